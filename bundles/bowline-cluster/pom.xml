@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-cluster</artifactId>
   <name>Bowline :: cluster</name>
-  <description>Roles: create, scale, delete a cluster; runs what a role is by a driver.</description>
+  <description>Creates, scales and deletes clusters, and runs the role of each host through a driver.</description>
 
   <dependencies>
     <dependency>

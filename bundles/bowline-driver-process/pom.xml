@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-driver-process</artifactId>
   <name>Bowline :: process driver</name>
-  <description>Runs a role of a cluster as a process on the host, as a provider describes it.</description>
+  <description>Runs a cluster role as a process on the host, as described by a provider.</description>
 
   <dependencies>
     <dependency>

@@ -44,7 +44,7 @@ class JoinTokenSlowIT {
             assertThat(Shell.run(leader, "", "link:join-token-revoke", "rack-7").exitCode())
                     .isEqualTo(4);
             assertThat(leader.rest().get("/audit").toString())
-                    .contains("link.join-token-create", "by the join token rack-7", "link.join-token-revoke")
+                    .contains("link.join-token-create", "with the join token rack-7", "link.join-token-revoke")
                     .doesNotContain(secret);
             for (Agent agent : site.agents()) {
                 assertThat(Files.readString(agent.base().resolve("log/bowline.log")))

@@ -12,18 +12,18 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.operation.Operation;
 
 /**
- * What became of each cluster that this host has seen since its start: of the newest, and of some before it. Safe for
- * use by any thread.
+ * The progress of the current cluster, and the outcome of the last few clusters that this host has seen since the agent
+ * started. Thread-safe.
  */
 final class ClusterHistory {
-    private static final int KEPT = 5;
+    private static final int MAX_PAST_OPERATIONS = 5;
 
     private final Clock clock;
 
     // All guarded by this.
-    private final Deque<Operation> past = new ArrayDeque<>(); // the newest first
+    private final Deque<Operation> past = new ArrayDeque<>(); // newest first
     private String group = "";
-    private long revision; // of the group, at the newest update
+    private long revision; // the group's revision at the last update
     private Optional<ClusterProgress> progress = Optional.empty();
     private Optional<Operation> current = Optional.empty();
 
@@ -31,10 +31,10 @@ final class ClusterHistory {
         this.clock = clock;
     }
 
-    /** Adds how the cluster is now; answers all, the newest first. */
+    /** Records the current state of the cluster and returns all operations, newest first. */
     synchronized List<Operation> update(GroupView from, ClusterView view) {
-        boolean overtaken = from.id().equals(group) && from.revision() < revision;
-        if (from.known() && !overtaken) { // else that no cluster is there means nothing
+        boolean stale = from.id().equals(group) && from.revision() < revision;
+        if (from.known() && !stale) { // an unknown or stale view does not prove that the cluster is gone
             revision = from.revision();
             add(from.id(), view);
         }
@@ -48,21 +48,21 @@ final class ClusterHistory {
         return current.isPresent();
     }
 
-    private void add(String now, ClusterView view) {
-        boolean moved = !now.equals(group);
-        group = now;
+    private void add(String groupId, ClusterView view) {
+        boolean groupChanged = !groupId.equals(group);
+        group = groupId;
         Optional<Running> cluster = view.cluster();
-        boolean over = cluster.map(there -> progress.stream().noneMatch(c -> c.isOf(there)))
-                .orElse(moved);
+        boolean over = cluster.map(running -> progress.stream().noneMatch(c -> c.isOf(running)))
+                .orElse(groupChanged);
         if (over) {
-            // What became of a cluster in a group that this host has left, it does not know.
-            (moved ? current.filter(Operation::over) : progress.map(before -> before.gone(view)))
+            // This host cannot know the outcome of an unfinished operation in a group that it has left.
+            (groupChanged ? current.filter(Operation::over) : progress.map(before -> before.deleted(view)))
                     .ifPresent(past::addFirst);
-            if (past.size() > KEPT) {
+            if (past.size() > MAX_PAST_OPERATIONS) {
                 past.removeLast();
             }
-            progress = cluster.map(there -> new ClusterProgress(clock, there));
+            progress = cluster.map(running -> new ClusterProgress(clock, running));
         }
-        current = progress.map(going -> going.update(view));
+        current = progress.map(tracker -> tracker.update(view));
     }
 }

@@ -20,14 +20,14 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.operation.Operation.Step;
 
 /**
- * How far a cluster is with its last change, as this host has seen it since its start: the log says what is wanted, not
- * when each host reached it. All changes of one cluster are one operation with the cluster's id, which each change
- * begins anew. For one thread at a time.
+ * Tracks the progress of the latest change to a cluster. Times are those observed by this host, because the replicated
+ * log records only the desired state, not when each host reached it. All changes to a cluster share one operation,
+ * which has the cluster's id and restarts with each change. Not thread-safe.
  */
 final class ClusterProgress {
     private static final String SCALE = "Scale";
     private static final String DELETE = "Delete";
-    private static final String LEFT = "It has left the cluster.";
+    private static final String LEFT = "The host has left the cluster.";
 
     private final Clock clock;
     private final String id;
@@ -46,18 +46,18 @@ final class ClusterProgress {
         this.since = created;
     }
 
-    /** One whose first node did not return has another id since, and is the same cluster. */
+    /** Whether this tracks the given cluster. A cluster gets a new id if its first node is lost during creation. */
     boolean isOf(Running cluster) {
         return cluster.id().equals(id)
                 || cluster.since().equals(created) && cluster.name().equals(name);
     }
 
-    /** Adds how the cluster is now, or that there is none any more. */
+    /** Records the current state of the cluster, or its deletion, and returns the updated operation. */
     Operation update(ClusterView view) {
         Optional<Running> cluster = view.cluster();
-        boolean before = steps.isEmpty() && isSettled(view); // it settled before this host's start
+        boolean before = steps.isEmpty() && isSettled(view); // settled before this agent started
         Instant now = before ? created : clock.instant();
-        boolean scaled = cluster.filter(this::hasOthers).isPresent();
+        boolean scaled = cluster.filter(this::nodesChanged).isPresent();
         String next = cluster.map(running -> verb(running.state(), scaled)).orElse(DELETE);
         if (ended.isPresent() && (scaled || isChanging(view) || !next.equals(verb))) {
             begin(now);
@@ -70,16 +70,16 @@ final class ClusterProgress {
         return operation(cluster);
     }
 
-    /** Whether all has ended here; another host may still end its part of a cluster before. */
+    /** Whether the change is complete. Hosts that are still leaving an earlier cluster are ignored. */
     private boolean isSettled(ClusterView view) {
         return (view.cluster().isEmpty() || runs(view))
                 && view.hosts().stream()
                         .filter(host -> steps.containsKey(host.host()))
                         .flatMap(host -> host.unfit().stream())
-                        .noneMatch(why -> why.refusal() == Refusal.IN_USE);
+                        .noneMatch(reason -> reason.refusal() == Refusal.IN_USE);
     }
 
-    /** While a cluster runs, a host may still end its part of one before: that is no change of this one. */
+    /** Whether a change is in progress. Cleanup after an earlier cluster does not count while this one is running. */
     private boolean isChanging(ClusterView view) {
         return !runs(view) && !isSettled(view);
     }
@@ -90,8 +90,8 @@ final class ClusterProgress {
                 .isPresent();
     }
 
-    /** Another cluster is there, so this one was deleted, perhaps before anybody looked. */
-    Operation gone(ClusterView view) {
+    /** Marks this cluster as deleted because another one has replaced it, possibly between two updates. */
+    Operation deleted(ClusterView view) {
         if (!verb.equals(DELETE)) {
             begin(clock.instant());
             verb = DELETE;
@@ -101,7 +101,7 @@ final class ClusterProgress {
         return operation(Optional.empty());
     }
 
-    /** Another change was made, of the nodes that were there after the last. */
+    /** Restarts the operation for a new change, with the nodes that remained after the previous one. */
     private void begin(Instant at) {
         since = at;
         ended = Optional.empty();
@@ -109,8 +109,8 @@ final class ClusterProgress {
         List.copyOf(steps.keySet()).forEach(host -> step(host, Status.IN_PROGRESS, ""));
     }
 
-    /** Whether nodes came or went, perhaps before anybody looked. */
-    private boolean hasOthers(Running cluster) {
+    /** Whether nodes were added or removed since the last update. */
+    private boolean nodesChanged(Running cluster) {
         Set<HostId> nodes = new HashSet<>();
         cluster.nodes().forEach(node -> nodes.add(node.host()));
         Set<HostId> known = new HashSet<>(steps.keySet());
@@ -118,7 +118,7 @@ final class ClusterProgress {
         return !known.isEmpty() && !known.equals(nodes);
     }
 
-    /** What is done in that state; as before if nothing is. */
+    /** Returns the verb for the operation's title. An idle cluster keeps the verb of its last change. */
     private String verb(ClusterView.State state, boolean scaled) {
         return switch (state) {
             case FORMING -> "Create";
@@ -129,11 +129,11 @@ final class ClusterProgress {
         };
     }
 
-    /** Once all has ended, what was done stays so, whatever becomes of a node later. */
+    /** Updates the step of each node. After the operation ends, completed steps stay completed even if a node fails. */
     private void addNodes(Running cluster) {
-        Set<HostId> gone = new HashSet<>(steps.keySet());
+        Set<HostId> removed = new HashSet<>(steps.keySet());
         for (ClusterView.Node node : cluster.nodes()) {
-            gone.remove(node.host());
+            removed.remove(node.host());
             Step before = steps.get(node.host());
             boolean done = before != null && before.status() == Status.COMPLETED;
             if (ended.isEmpty() || !done) {
@@ -141,7 +141,7 @@ final class ClusterProgress {
                 step(node.host(), node.name(), status, node.reason());
             }
         }
-        gone.forEach(host -> step(host, Status.COMPLETED, LEFT));
+        removed.forEach(host -> step(host, Status.COMPLETED, LEFT));
     }
 
     private static Status status(NodeState state) {
@@ -153,19 +153,19 @@ final class ClusterProgress {
         };
     }
 
-    /** The cluster is gone; some of its hosts may still end their part, or do so when they return. */
+    /** Updates the steps after a deletion. Some hosts may still be cleaning up, or will do so when they reconnect. */
     private void leave(ClusterView view) {
         Map<HostId, RefusalType> unfit = new HashMap<>();
         for (ClusterView.Candidate host : view.hosts()) {
-            host.unfit().ifPresent(why -> unfit.put(host.host(), why.refusal()));
+            host.unfit().ifPresent(reason -> unfit.put(host.host(), reason.refusal()));
         }
         for (Step step : List.copyOf(steps.values())) {
             HostId host = step.host().orElseThrow();
-            RefusalType why = unfit.getOrDefault(host, Refusal.NO_CLUSTER);
-            if (why == Refusal.IN_USE) {
+            RefusalType reason = unfit.getOrDefault(host, Refusal.NO_CLUSTER);
+            if (reason == Refusal.IN_USE) {
                 step(host, Status.IN_PROGRESS, "");
-            } else if (why == Refusal.PEER_UNREACHABLE && !step.message().equals(LEFT)) {
-                step(host, Status.PENDING, "It ends its part when it returns.");
+            } else if (reason == Refusal.PEER_UNREACHABLE && !step.message().equals(LEFT)) {
+                step(host, Status.PENDING, "The host will leave the cluster when it reconnects.");
             } else {
                 step(host, Status.COMPLETED, LEFT);
             }
@@ -176,7 +176,7 @@ final class ClusterProgress {
         step(host, steps.get(host).title(), status, message);
     }
 
-    /** Keeps the time at which the host came to that status. */
+    /** Updates a step. Its timestamp changes only when its status does. */
     private void step(HostId host, String title, Status status, String message) {
         steps.compute(
                 host,
@@ -200,6 +200,6 @@ final class ClusterProgress {
                 ended,
                 List.copyOf(steps.values()),
                 Optional.empty(),
-                forming ? Optional.of("Deletes the cluster; its hosts go back to Ready.") : Optional.empty());
+                forming ? Optional.of("Deletes the cluster and returns its hosts to Ready.") : Optional.empty());
     }
 }

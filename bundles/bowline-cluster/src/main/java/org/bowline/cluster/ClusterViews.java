@@ -23,7 +23,7 @@ import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.PlanTexts;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
-/** What is shown of the cluster, as of one moment. */
+/** Builds the views of the cluster from one snapshot. */
 record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts hosts) {
     ClusterView all(List<Choice> providers) {
         return new ClusterView(
@@ -45,7 +45,7 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
                 member.facts().name(),
                 snapshot.address(member.id()),
                 member.id().equals(snapshot.view().self()),
-                checks.toTake(member.id()));
+                checks.toAdd(member.id()));
     }
 
     private Running running(Cluster cluster) {
@@ -83,23 +83,23 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
     private ClusterView.Node node(Cluster cluster, Node node) {
         Optional<RoleState> role = hosts.role(cluster, node);
         NodeState state = state(cluster, node, role);
-        Reason away = new Reason(Refusal.PEER_UNREACHABLE, "It has not been heard of for a while");
-        boolean isAway = state == NodeState.AWAY;
-        String why = node.why().isEmpty() ? role.map(RoleState::reason).orElse("") : node.why();
+        Reason unreachable = new Reason(Refusal.PEER_UNREACHABLE, "The node is unreachable");
+        boolean isUnreachable = state == NodeState.AWAY;
+        String reason = node.why().isEmpty() ? role.map(RoleState::reason).orElse("") : node.why();
         return new ClusterView.Node(
                 node.host(),
                 snapshot.view().name(node.host()),
                 snapshot.address(node.host()),
                 node.role(),
                 state,
-                isAway ? away.detail() : why,
-                isAway ? away.fix() : role.map(RoleState::fix).orElse(""),
+                isUnreachable ? unreachable.detail() : reason,
+                isUnreachable ? unreachable.fix() : role.map(RoleState::fix).orElse(""),
                 role.map(RoleState::facts).orElse(Map.of()),
                 Optional.of(cluster.providerOf(node.host()))
                         .filter(runs -> !runs.equals(cluster.provider()))
                         .map(Cluster.Provider::title),
                 snapshot.view().voters().contains(node.host()),
-                checks.toChange().or(() -> checks.toRelease(node.host())));
+                checks.toChange().or(() -> checks.toRemove(node.host())));
     }
 
     private NodeState state(Cluster cluster, Node node, Optional<RoleState> role) {

@@ -71,8 +71,8 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * The group's cluster, changes of it, and what this host runs for it. Owns two threads: {@code bowline-cluster} brings
- * this host to its role, {@code bowline-cluster-lead} moves the cluster on where that falls to this host.
+ * Manages the group's cluster and this host's role in it. Owns two threads: {@code bowline-cluster} reconciles this
+ * host's role, and {@code bowline-cluster-lead} reconciles the cluster while this host is responsible for that.
  */
 @Component(
         immediate = true,
@@ -85,8 +85,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     @ObjectClassDefinition(name = "Bowline clusters")
     public @interface Config {
         @AttributeDefinition(
-                name = "Time to join, in seconds",
-                description = "A node that does not come up in that time lets others go first",
+                name = "Join timeout in seconds",
+                description = "How long a node may take to start before the next node is allowed to join",
                 min = "5")
         long join_seconds() default 120;
     }
@@ -97,7 +97,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private final Group group;
     private final Presence presence;
     private final Catalog catalog;
-    private final AtomicBoolean news = new AtomicBoolean(true); // since the history was updated last
+    private final AtomicBoolean historyStale = new AtomicBoolean(true); // since the history was last updated
     private final Audit audit;
     private final Supplier<List<HostRow>> hosts;
     private final ClusterSlices slices;
@@ -137,10 +137,10 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     /**
-     * @param folder of this module
-     * @param joinTimeout for which a node may take to come up
-     * @param hosts the table of linked hosts
-     * @param nanos a clock that only goes forward
+     * @param folder this module's data directory
+     * @param joinTimeout how long a node may take to start
+     * @param hosts supplies the table of linked hosts
+     * @param nanos a monotonic clock
      */
     GroupClusters(
             Path folder,
@@ -174,7 +174,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     @Activate
     void start() {
-        watches = List.of(group.watch(this::changed), presence.watch(this::heard), catalog.watchItems(this::changed));
+        watches = List.of(
+                group.watch(this::changed), presence.watch(this::onPresence), catalog.watchItems(this::changed));
         hostRounds.start();
         leaderRounds.start();
     }
@@ -189,26 +190,26 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private Duration hostRound() {
         Optional<RoleState> before = hostRole.state();
         Duration pause = hostRole.round();
-        boolean otherChoices = choices.refresh();
-        if (news.getAndSet(false)
+        boolean choicesChanged = choices.refresh();
+        if (historyStale.getAndSet(false)
                 && (history.hasCurrent() || slices.snapshot().cluster().isPresent())) {
             operations();
         }
-        if (otherChoices || !before.equals(hostRole.state())) {
+        if (choicesChanged || !before.equals(hostRole.state())) {
             listeners.wake();
         }
         return pause;
     }
 
     private void changed() {
-        heard();
+        onPresence();
         hostRounds.wake();
     }
 
-    private void heard() {
-        news.set(true);
+    private void onPresence() {
+        historyStale.set(true);
         if (history.hasCurrent()) {
-            hostRounds.wake(); // it notes when each node is done
+            hostRounds.wake(); // the round records when each node finishes
         }
         leaderRounds.wake();
         listeners.wake();
@@ -217,7 +218,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     @Override
     public ClusterView view() {
         Snapshot snapshot = slices.snapshot();
-        if (snapshot.decides() && choices.request()) {
+        if (snapshot.canCommit() && choices.request()) {
             hostRounds.wake();
         }
         return view(snapshot);
@@ -225,8 +226,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     private ClusterView view(Snapshot snapshot) {
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
-        ClusterHosts heard = new ClusterHosts(snapshot.view().self(), presence.heard());
-        return new ClusterViews(snapshot, checks, heard).all(choices.known());
+        ClusterHosts reports = new ClusterHosts(snapshot.view().self(), presence.heard());
+        return new ClusterViews(snapshot, checks, reports).all(choices.known());
     }
 
     @Override
@@ -236,7 +237,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     private Draft draft(Snapshot snapshot, ClusterChange change) throws IOException {
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
-        return new ClusterChangePlanner(snapshot, checks, queries, catalog, slices::listed, GroupClusters::newId)
+        return new ClusterChangePlanner(snapshot, checks, queries, catalog, slices::inCatalog, GroupClusters::newId)
                 .draft(change);
     }
 
@@ -248,7 +249,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     /**
-     * While nodes come and go there is a new entry every moment, so a change that one of them overtook is planned anew.
+     * Plans and commits a change. The cluster is updated often while nodes join or leave, so the change is planned
+     * again if it conflicts with a concurrent update.
      */
     @Override
     public void change(ClusterChange change, Actor actor, Guard guard) throws IOException {
@@ -263,7 +265,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         audit.during(actor, action, subject(change), work, next -> detail(change, next));
     }
 
-    /** The host that is scaled down or restarted; empty if the change is about the cluster. */
+    /** Returns the id of the node that the change targets, or an empty string if it targets the whole cluster. */
     private static String subject(ClusterChange change) {
         if (change instanceof ClusterChange.Restart restart) {
             return restart.node().value();
@@ -274,11 +276,11 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         return change instanceof ClusterChange.Replace replace ? replace.node().value() : "";
     }
 
-    /** The cluster as it is wanted after the change, in one sentence. */
+    /** Describes the desired state after the change, for the audit log. */
     private String detail(ClusterChange change, Cluster next) {
         GroupView view = group.view();
         if (change instanceof ClusterChange.Upgrade || change instanceof ClusterChange.Rollback) {
-            return next.name() + " goes to " + next.provider().title();
+            return next.name() + " switches to " + next.provider().title();
         }
         if (change instanceof ClusterChange.Restart restart) {
             return view.name(restart.node()) + " restarts "
@@ -305,17 +307,17 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
                 "cluster.credentials",
                 node.value(),
                 () -> queries.credentials(slices.snapshot(), node),
-                found -> "Of " + group.view().name(node) + ": " + new TreeSet<>(found.keySet()));
+                found -> "Credentials of " + group.view().name(node) + ": " + new TreeSet<>(found.keySet()));
     }
 
-    /** How far the cluster is with the last change, and those before it. */
+    /** Returns the progress of the latest cluster change, followed by the outcomes of earlier clusters. */
     @Override
     public List<Operation> operations() {
         Snapshot snapshot = slices.snapshot();
         return history.update(snapshot.view(), view(snapshot));
     }
 
-    /** Only a cluster whose first nodes still come up; other changes have one that undoes them. */
+    /** Cancels the creation of a cluster. Other changes cannot be cancelled; make the opposite change instead. */
     @Override
     public void cancel(String id, Actor actor) throws IOException {
         change(new ClusterChange.Delete(), actor, view -> requireForming(id));
@@ -327,7 +329,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
                 .allMatch(now -> now.cancelling().isEmpty())) {
             throw new RefusedException(
                     view().cluster().isPresent() ? Refusal.CLUSTER_EXISTS : Refusal.NO_CLUSTER,
-                    "Only while its first nodes come up is it cancelled");
+                    "The operation can be cancelled only while the cluster is being created");
         }
     }
 
@@ -351,7 +353,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         return "cluster-role";
     }
 
-    /** How this host's role is; empty if it has none. */
+    /** Returns the state of this host's role, or empty if it has no role. */
     Optional<RoleState> role() {
         return hostRole.state();
     }
@@ -360,6 +362,6 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     public Optional<Complaint> complaint() {
         return role().filter(role -> role.state() != RoleState.State.STARTING
                         && !role.reason().isEmpty())
-                .map(role -> new Complaint("Its role: " + role.reason(), role.fix()));
+                .map(role -> new Complaint("Cluster role: " + role.reason(), role.fix()));
     }
 }

@@ -11,7 +11,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.osgi.service.component.annotations.Component;
 
-/** Gives hosts their roles and runs nothing: for sites that start their workload themselves. */
+/** Assigns roles to hosts without running anything, for sites that start their own workload. */
 @Component
 public final class RolesOnlyDriver implements RoleDriver {
     @Override
@@ -22,13 +22,13 @@ public final class RolesOnlyDriver implements RoleDriver {
     @Override
     public String inspect(Optional<Digest> content) throws RefusedException {
         if (content.isPresent()) {
-            throw new RefusedException(Refusal.PROVIDER_INVALID, "Roles alone run no content; name none");
+            throw new RefusedException(Refusal.PROVIDER_INVALID, "The roles-only driver does not accept a provider");
         }
         return "Roles only";
     }
 
     @Override
-    public RoleState reconcile(Assignment wanted) {
+    public RoleState reconcile(Assignment assignment) {
         return RoleState.running(Map.of());
     }
 
@@ -39,6 +39,6 @@ public final class RolesOnlyDriver implements RoleDriver {
 
     @Override
     public void stop(boolean erase) {
-        // nothing runs, and nothing was kept
+        // this driver has no processes to stop and no data to erase
     }
 }

@@ -20,16 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a new cluster could run: each driver that needs no content, and the content of the kinds that drivers run.
+ * The workloads that a new cluster can run: every driver that needs no content, and every content item of a kind that a
+ * driver supports.
  *
- * <p>An upload alone does not make any host parse it. Content is listed under its file name until a client has
+ * <p>Hosts do not parse content just because it was uploaded. An item appears under its file name until a client has
  * {@linkplain #request requested} the list, and then under the title that its driver reports. Only one thread may call
  * {@link #refresh}.
  */
 final class WorkloadChoices {
     private static final Logger LOG = LoggerFactory.getLogger(WorkloadChoices.class);
 
-    /** No further inspection starts in a refresh after this time, because its thread also runs this host's role. */
+    /**
+     * A refresh starts no more inspections after this time, because the same thread also reconciles this host's role.
+     */
     private static final Duration TIME_BUDGET = Duration.ofSeconds(1);
 
     /** Refusals that depend on this host's state rather than on the content. */
@@ -38,7 +41,7 @@ final class WorkloadChoices {
     private final Supplier<List<RoleDriver>> drivers;
     private final Supplier<List<CatalogItem>> catalog;
     private Map<Key, Inspection> inspected = Map.of();
-    private Duration budget = Duration.ZERO; // what is left in the current refresh
+    private Duration budget = Duration.ZERO; // time remaining in the current refresh
     private volatile List<Choice> known = List.of();
     private volatile boolean incomplete;
     private volatile boolean requested;
@@ -53,7 +56,7 @@ final class WorkloadChoices {
         this.catalog = catalog;
     }
 
-    /** As of the last {@link #refresh}. */
+    /** Returns the choices found by the last {@link #refresh}. */
     List<Choice> known() {
         return known;
     }
@@ -71,9 +74,9 @@ final class WorkloadChoices {
         List<Choice> choices = new ArrayList<>();
         List<RoleDriver> withContent = new ArrayList<>();
         for (RoleDriver driver : drivers.get()) {
-            Choice alone = choice(driver, Optional.empty(), "");
-            if (alone.unfit().isEmpty()) {
-                choices.add(alone);
+            Choice withoutContent = choice(driver, Optional.empty(), "");
+            if (withoutContent.unfit().isEmpty()) {
+                choices.add(withoutContent);
             } else {
                 withContent.add(driver);
             }
@@ -118,8 +121,8 @@ final class WorkloadChoices {
         } catch (RefusedException e) {
             return new Choice(driver.name(), content, name, Optional.of(e.reason()));
         } catch (IOException e) {
-            LOG.warn("{} cannot be read now", name, e);
-            Reason unfit = new Reason(Refusal.CONTENT_NOT_HERE, "It cannot be read now");
+            LOG.warn("Cannot read content item {}", name, e);
+            Reason unfit = new Reason(Refusal.CONTENT_NOT_HERE, name + " cannot be read at the moment");
             return new Choice(driver.name(), content, name, Optional.of(unfit));
         }
     }

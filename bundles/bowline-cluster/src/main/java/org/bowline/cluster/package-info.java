@@ -1,4 +1,4 @@
-/** The group's cluster: who has a role in it, and what the role runs on this host. */
+/** Manages the group's cluster: the role of each host, and the workload that this host runs. */
 @NullMarked
 package org.bowline.cluster;
 

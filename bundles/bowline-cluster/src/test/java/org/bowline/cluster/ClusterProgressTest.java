@@ -19,10 +19,10 @@ import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.junit.jupiter.api.Test;
 
-/** The cluster as an operation that can be followed. */
+/** Tests how cluster changes are reported as operations. */
 class ClusterProgressTest extends FiveHosts {
     @Test
-    void itsWayIsOneOperationThatEachOrderBeginsAnew() throws IOException {
+    void eachChangeRestartsTheSameOperation() throws IOException {
         assertThat(a.clusters().operations()).isEmpty();
         a.create(fleet.roles("a b c", "d"));
         fleet.awaitRunning("a b c", "d");
@@ -41,7 +41,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void anAgentThatStartsWithAClusterSeesItAsItIs() throws IOException {
+    void aRestartedAgentReportsAnExistingClusterAsCompleted() throws IOException {
         a.create(fleet.roles("a", "b d"));
         fleet.awaitRunning("a", "b d");
 
@@ -54,7 +54,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void aHostThatIsAwayAtADeletionEndsItsPartLater() throws IOException {
+    void aHostThatIsUnreachableDuringADeletionCleansUpLater() throws IOException {
         a.create(fleet.roles("a", "b d"));
         fleet.awaitRunning("a", "b d");
         soon(() -> assertThat(ended(a)).isEqualTo("Create cluster edge: a b d"));
@@ -68,7 +68,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void aScaledClusterRestsOnceWhoWasRemovedHasEndedItsPart() throws IOException {
+    void aScaleDownCompletesOnceTheRemovedNodeHasCleanedUp() throws IOException {
         a.create(fleet.roles("a", "b d"));
         fleet.awaitRunning("a", "b d");
         d.driver.stuck = true;
@@ -84,7 +84,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void whoEndsItsPartOfAClusterBeforeBeginsNothingAnew() throws IOException {
+    void cleanupOfAPreviousClusterDoesNotRestartTheOperation() throws IOException {
         a.create(fleet.roles("a", "b d"));
         fleet.awaitRunning("a", "b d");
         d.stop();
@@ -101,7 +101,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void whoCannotEndItsPartOfAClusterBeforeIsNotWaitedFor() throws IOException {
+    void aHostStuckInAPreviousClusterDoesNotBlockTheOperation() throws IOException {
         a.create(fleet.roles("a", "b d"));
         fleet.awaitRunning("a", "b d");
         d.stop();
@@ -120,7 +120,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void whoIsAwayWhenAClusterThatFormsIsDeletedHasNotLeftIt() throws IOException {
+    void anUnreachableHostStaysPendingWhenAFormingClusterIsDeleted() throws IOException {
         ClusterHistory history = new ClusterHistory(Clock.systemUTC());
         b.driver.slow = true;
         a.create(fleet.roles("a", "b d"));
@@ -130,7 +130,7 @@ class ClusterProgressTest extends FiveHosts {
         a.change(new ClusterChange.Delete());
         soon(() -> assertThat(a.view().cluster()).isEmpty());
 
-        assertThat(stepOfD(history).message()).isEqualTo("It ends its part when it returns.");
+        assertThat(stepOfD(history).message()).contains("when it reconnects");
         assertThat(stepOfD(history).status()).isEqualTo(Status.PENDING);
     }
 
@@ -141,7 +141,9 @@ class ClusterProgressTest extends FiveHosts {
                 .orElseThrow();
     }
 
-    /** The operation with the hosts that came to their end; empty while it goes on. */
+    /**
+     * Returns the title of the latest operation and its completed hosts, or an empty string while it is in progress.
+     */
     private static String ended(TestAgent agent) {
         return agent.clusters().operations().stream()
                 .limit(1)
@@ -156,7 +158,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void aClusterThatStillFormsIsCancelledByDeletingIt() throws IOException {
+    void cancellingAFormingClusterDeletesIt() throws IOException {
         b.driver.slow = true;
         a.create(fleet.roles("a", "b"));
         Operation forming = a.clusters().operations().get(0);
@@ -169,11 +171,11 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void aClusterThatCameUpMeanwhileIsNotDeletedByCancelling() throws IOException {
+    void cancellingDoesNotDeleteAClusterThatHasJustFinishedForming() throws IOException {
         b.driver.slow = true;
         a.create(fleet.roles("a", "b"));
         String id = a.clusters().operations().get(0).id();
-        a.meanwhile(() -> {
+        a.duringNextPlan(() -> {
             b.driver.slow = false;
             fleet.awaitRunning("a", "b");
         });
@@ -187,7 +189,7 @@ class ClusterProgressTest extends FiveHosts {
     void theGuardOfAChangeAlsoSeesAClusterThatChangedBeforeTheCommit() throws IOException {
         b.driver.slow = true;
         a.create(fleet.roles("a", "b"));
-        a.meanwhile(() -> {
+        a.duringNextPlan(() -> {
             b.driver.slow = false;
             fleet.awaitRunning("a", "b");
         });
@@ -203,7 +205,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void whatEndedIsFoundAfterAnotherClusterWasCreated() throws IOException {
+    void aFinishedOperationStaysInTheHistoryAfterAnotherClusterIsCreated() throws IOException {
         a.create(fleet.roles("a", "b"));
         fleet.awaitRunning("a", "b");
         String first = a.clusters().operations().get(0).id();
@@ -218,7 +220,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void whoDidNotLookMeanwhileSeesWhatBecameOfTheClusterBefore() throws IOException {
+    void aClusterReplacedBetweenTwoUpdatesIsReportedAsDeleted() throws IOException {
         ClusterHistory history = new ClusterHistory(Clock.systemUTC());
         a.create(fleet.roles("a", "b"));
         fleet.awaitRunning("a", "b");
@@ -235,15 +237,15 @@ class ClusterProgressTest extends FiveHosts {
 
         assertThat(seen).extracting(Operation::title).containsExactly("Create cluster edge", "Delete cluster edge");
         assertThat(seen.get(1).steps()).allMatch(step -> step.status() == Status.COMPLETED);
-        assertThat(history.update(before, first)).as("after a slower look").isEqualTo(seen);
+        assertThat(history.update(before, first)).as("after a stale update").isEqualTo(seen);
     }
 
     @Test
-    void aHostThatLeavesTheGroupDoesNotSayThatItsClusterWasDeleted() throws IOException {
+    void aHostThatLeavesTheGroupDoesNotReportTheClusterAsDeleted() throws IOException {
         a.create(fleet.roles("a", "b"));
         fleet.awaitRunning("a", "b");
         soon(() -> assertThat(ended(e)).isEqualTo("Create cluster edge: a b"));
-        e.stop(); // from now on only the test looks
+        e.stop(); // from here on, only the test updates the history
 
         e.group.starve(OptionalLong.of(0));
         assertThat(ended(e)).isEqualTo("Create cluster edge: a b");

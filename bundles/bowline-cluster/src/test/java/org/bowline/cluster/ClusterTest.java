@@ -34,7 +34,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void hostsJoinOneAfterTheOtherAndShareASecretThatOthersNeverSee() throws IOException {
+    void nodesJoinInTurnAndShareASecretThatOtherHostsNeverSee() throws IOException {
         cluster();
 
         assertThat(a.driver.calls).containsExactlyInAnyOrder("admit b", "admit c", "admit d");
@@ -49,14 +49,14 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void oneHostAloneIsACluster() throws IOException {
+    void aSingleHostCanFormACluster() throws IOException {
         a.create(fleet.roles("a", ""));
 
         fleet.awaitRunning("a", "");
     }
 
     @Test
-    void whatIsMissingIsListedAndNothingIsChanged() throws IOException {
+    void unmetRequirementsAreListedAndNothingChanges() throws IOException {
         long before = a.group.view().revision();
         a.content.put(c.id(), new HostRow.Cell("syncing", 10, "10 % of x", ""));
 
@@ -79,7 +79,21 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void anyControlPlaneNodeScalesAndTheFirstMayGo() throws IOException {
+    void thePlanExplainsWhyAHostIsNotSyncedEvenIfItReportsNoReason() throws IOException {
+        assertThat(notSyncedDetail(new HostRow.Cell("syncing", 40, "", ""))).isEqualTo("c is still syncing (40 %)");
+        assertThat(notSyncedDetail(new HostRow.Cell("not-synced", 0, "", ""))).isEqualTo("c is not synced");
+        assertThat(notSyncedDetail(new HostRow.Cell("not-synced", 7, "disk full", "")))
+                .isEqualTo("c is not synced: disk full");
+    }
+
+    private String notSyncedDetail(HostRow.Cell content) throws IOException {
+        a.content.put(c.id(), content);
+        return refused(Refusal.HOST_NOT_SYNCED, () -> a.create(fleet.roles("a", "c")))
+                .detail();
+    }
+
+    @Test
+    void anyControlPlaneNodeCanScaleAndTheFirstNodeCanLeave() throws IOException {
         cluster();
         refused(Refusal.USE_THE_LEADER, () -> d.change(new ClusterChange.Delete()));
         refused(Refusal.CLUSTER_EXISTS, () -> b.create(fleet.roles("b", "")));
@@ -100,7 +114,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void whatCannotBeEndedIsToldOnceAndTriedAgain() throws IOException {
+    void aFailureToStopIsLoggedOnceAndRetried() throws IOException {
         a.create(fleet.roles("a", ""));
         fleet.awaitRunning("a", "");
         a.driver.stuck = true;
@@ -120,7 +134,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void aDeadNodeIsReadyAtOnceAndEndsItsPartOnReturn() throws IOException {
+    void aDeadNodeIsRemovedImmediatelyAndCleansUpWhenItReconnects() throws IOException {
         cluster();
         c.stop();
 
@@ -133,7 +147,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void deleteLeavesOneLeaderAndWaitsForNobody() throws IOException {
+    void deleteLeavesOneLeaderAndDoesNotWaitForUnreachableHosts() throws IOException {
         cluster();
         d.stop();
 
@@ -152,7 +166,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void whoBrokeOffADeleteEndsItWhenItReturnsOrAnotherDoes() throws IOException {
+    void controlPlaneNodesThatMissedADeletionCleanUpWhenTheyReconnect() throws IOException {
         cluster();
         a.stop();
         c.stop();
@@ -168,7 +182,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void aNodeThatDoesNotComeUpLetsOthersGoFirst() throws IOException {
+    void aNodeThatFailsToStartDoesNotBlockTheOthers() throws IOException {
         b.driver.broken = true;
         a.create(fleet.roles("a b c", "d"));
         soon(() -> assertThat(state(a, "b")).isEqualTo(ClusterView.NodeState.FAILED));
@@ -182,8 +196,8 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void ofTwoThatAreCreatedAtOnceOneHolds() throws IOException {
-        a.meanwhile(() -> a.create(fleet.roles("a", "d")));
+    void onlyOneOfTwoConcurrentCreationsSucceeds() throws IOException {
+        a.duringNextPlan(() -> a.create(fleet.roles("a", "d")));
 
         refused(Refusal.CLUSTER_EXISTS, () -> a.create(fleet.roles("a b c", "")));
 
@@ -192,11 +206,11 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void whatIsRetiredMeanwhileIsNotRun() throws IOException {
+    void creationFailsIfTheProviderIsRemovedConcurrently() throws IOException {
         Digest content = new Digest("sha256:" + "ab".repeat(32));
         Slice<String> contents = a.group.slice("content", String.class);
         a.group.commit(Commit.of(TestAgent.ADMIN, contents.put(content.value(), "a provider")));
-        a.meanwhile(() -> a.group.commit(Commit.of(TestAgent.ADMIN, contents.remove(content.value()))));
+        a.duringNextPlan(() -> a.group.commit(Commit.of(TestAgent.ADMIN, contents.remove(content.value()))));
 
         refused(
                 Refusal.CONTENT_UNKNOWN,
@@ -206,9 +220,9 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void anOrderThatAStepOvertookHoldsAllTheSame() throws IOException {
+    void aChangeIsRetriedAfterAConflictingUpdate() throws IOException {
         cluster();
-        b.meanwhile(() -> a.change(new ClusterChange.Add(Map.of(e.id(), NodeRole.WORKER))));
+        b.duringNextPlan(() -> a.change(new ClusterChange.Add(Map.of(e.id(), NodeRole.WORKER))));
 
         b.change(new ClusterChange.Remove(d.id()));
 
@@ -216,11 +230,11 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void deletedWhileAHostJoins() throws IOException {
+    void aClusterCanBeDeletedWhileAHostIsJoining() throws IOException {
         cluster();
         e.driver.broken = true;
         b.change(new ClusterChange.Add(Map.of(e.id(), NodeRole.WORKER)));
-        soon(() -> assertThat(e.clusters().role()).map(RoleState::reason).hasValue("It is broken"));
+        soon(() -> assertThat(e.clusters().role()).map(RoleState::reason).hasValue("The workload is broken"));
 
         c.change(new ClusterChange.Delete());
 
@@ -231,7 +245,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void theLastThatRunsStaysUntilItsSuccessorDoes() throws IOException {
+    void theLastRunningNodeStaysUntilItsReplacementIsRunning() throws IOException {
         a.create(fleet.roles("a", ""));
         fleet.awaitRunning("a", "");
         b.driver.broken = true;
@@ -242,12 +256,12 @@ class ClusterTest extends FiveHosts {
         b.driver.broken = false;
         fleet.skip(Duration.ofSeconds(11));
 
-        fleet.awaitRunning("b", ""); // nobody but a could let it in
+        fleet.awaitRunning("b", ""); // only a could admit b
         soon(() -> assertThat(a.driver.calls).endsWith("erased"));
     }
 
     @Test
-    void whoStillStartsKeepsItsTurnAndWhoFailedDoesNot() throws IOException {
+    void theJoinTimeoutAppliesToFailedNodesButNotToStartingOnes() throws IOException {
         b.driver.slow = true;
         d.driver.broken = true;
         a.create(fleet.roles("a b c", "d"));
@@ -265,7 +279,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void aWorkerThatTookTheGroupOverDeletesTheCluster() throws IOException {
+    void aWorkerCanDeleteTheClusterAfterATakeover() throws IOException {
         a.create(fleet.roles("a", "d"));
         fleet.awaitRunning("a", "d");
         a.stop();
@@ -280,7 +294,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void aDeletionWhoseHostFollowsSinceIsEndedByTheNewLeader() throws IOException {
+    void theNewLeaderFinishesADeletionThatTheFormerLeaderStarted() throws IOException {
         a.create(fleet.roles("a", "d"));
         fleet.awaitRunning("a", "d");
         a.stop();
@@ -298,7 +312,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void aMinorityRefusesOrdersAndSaysSinceWhen() throws IOException {
+    void aNodeWithoutAQuorumRefusesChangesAndReportsWhenItWasLost() throws IOException {
         cluster();
         b.group.loseLeader(Optional.of(Duration.ofSeconds(42)));
 
@@ -308,7 +322,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void whatNobodyIsLeftToCarryOutIsRefused() throws IOException {
+    void aChangeIsRefusedIfNoRunningNodeCanCarryItOut() throws IOException {
         a.driver.slow = true;
         a.create(fleet.roles("a b c", ""));
         soon(() -> assertThat(state(b, "a")).isEqualTo(ClusterView.NodeState.JOINING));
@@ -328,7 +342,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void theNodeThatTookOverScalesDownThoseThatWillNotReturn() throws IOException {
+    void theNodeThatTookOverCanRemoveTheLostNodes() throws IOException {
         cluster();
         a.stop();
         b.stop();
@@ -343,7 +357,7 @@ class ClusterTest extends FiveHosts {
     }
 
     @Test
-    void whatATakeoverKnewNothingOfEndsAndIsKept() throws IOException {
+    void aClusterUnknownToTheNewLeaderIsStoppedButNotErased() throws IOException {
         b.group.loseLeader(Optional.of(Group.LOST));
         Takeover takeover = b.group.takeOver(TestAgent.ADMIN);
         a.create(fleet.roles("a", ""));

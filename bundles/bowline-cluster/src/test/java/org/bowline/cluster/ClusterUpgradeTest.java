@@ -49,7 +49,7 @@ class ClusterUpgradeTest extends FiveHosts {
         fleet.awaitRunning("a b c", "d");
     }
 
-    /** What a, b, c and d run, a digit each. */
+    /** Returns the versions that a, b, c and d are running, one digit each. */
     private String versions() {
         return Stream.of(a, b, c, d)
                 .map(agent -> agent.driver
@@ -69,7 +69,7 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
-    void aNodeWaitsUntilTheOneBeforeItRunsTheNewVersion() throws IOException {
+    void eachNodeWaitsUntilThePreviousOneRunsTheNewVersion() throws IOException {
         b.driver.slow = true;
 
         c.change(new ClusterChange.Upgrade(TWO, true));
@@ -113,8 +113,8 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
-    void aRollbackGoesOnPastANodeThatStillFails() throws IOException {
-        b.driver.broken = true; // as if it needed the old version of a
+    void aRollbackContinuesPastANodeThatStillFails() throws IOException {
+        b.driver.broken = true; // simulates b depending on a's old version
         a.change(new ClusterChange.Upgrade(TWO, false));
         awaitVersions(ClusterView.State.UPGRADE_STOPPED, "2111");
 
@@ -140,7 +140,7 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
-    void independentNodesJoinThoughTheFirstDoesNotRun() throws IOException {
+    void independentNodesJoinEvenIfTheFirstNodeIsNotRunning() throws IOException {
         Stream.of(a, b, c).forEach(agent -> {
             agent.driver.inOrder = false;
             agent.driver.broken = true;
@@ -156,7 +156,7 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
-    void aHostThatWasOffGetsItsTurnWhenItReturns() throws IOException {
+    void anOfflineHostIsUpgradedWhenItReconnects() throws IOException {
         b.stop();
 
         a.change(new ClusterChange.Upgrade(TWO, false));
@@ -167,13 +167,13 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
-    void aHostThatIsLostInItsTurnIsWaitedForUntilItIsRemoved() throws IOException {
+    void aHostLostDuringItsUpgradeBlocksTheRestUntilItIsRemoved() throws IOException {
         d.driver.slow = true;
         a.change(new ClusterChange.Upgrade(TWO, true));
         d.stop();
 
         ClusterChange remove = new ClusterChange.Remove(d.id());
-        assertThat(a.clusters().plan(remove).warnings()).anyMatch(line -> line.startsWith("The upgrade waits for d"));
+        assertThat(a.clusters().plan(remove).warnings()).anyMatch(line -> line.contains("waiting for d"));
         assertThat(versions()).isEqualTo("1111");
         a.change(remove);
 
@@ -181,7 +181,7 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
-    void thePlanSaysOnceWhatAllHostsFind() throws IOException {
+    void thePlanShowsAFindingOnceIfAllHostsReportIt() throws IOException {
         Reason port = new Reason(Refusal.PORT_TAKEN, "8080");
         Stream.of(a, b, c).forEach(agent -> agent.driver.found = new Preflight("", List.of(), List.of("No way back")));
         d.driver.found = new Preflight("Pods: web", List.of(port), List.of("No way back", "Old kernel"));
@@ -191,7 +191,7 @@ class ClusterUpgradeTest extends FiveHosts {
         assertThat(plan.missing()).containsExactly(new ClusterPlan.Missing("d", port));
         assertThat(plan.warnings()).containsExactly("No way back", "d: Old kernel");
         assertThat(plan.changes().get(0))
-                .isEqualTo(new ActionPlan.Change("d", "goes from fake 1 to fake 2. Pods: web"));
+                .isEqualTo(new ActionPlan.Change("d", "switches from fake 1 to fake 2. Pods: web"));
         refused(Refusal.PORT_TAKEN, () -> a.change(new ClusterChange.Upgrade(TWO, true)));
         refused(Refusal.UPGRADE_REFUSED, () -> a.change(new ClusterChange.Upgrade(ONE, true)));
     }
@@ -211,7 +211,7 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
-    void onlyControlPlaneNodesLookIntoOthers() throws IOException {
+    void onlyControlPlaneNodesCanInspectOtherNodes() throws IOException {
         assertThat(b.clusters().logs(d.id(), 7, "x")).isEqualTo(new LogPage(List.of("d wrote 7"), "x+"));
         assertThat(d.clusters().logs(d.id(), 5000, "").lines()).containsExactly("d wrote 1000");
         assertThat(b.clusters().credentials(c.id(), TestAgent.ADMIN)).containsEntry("key", "of c");
@@ -219,7 +219,7 @@ class ClusterUpgradeTest extends FiveHosts {
 
         refused(Refusal.USE_THE_LEADER, () -> d.clusters().logs(a.id(), 1, ""));
         refused(Refusal.HOST_UNKNOWN, () -> a.clusters().logs(e.id(), 1, ""));
-        assertThatIOException().as("a worker that asks all the same").isThrownBy(() -> {
+        assertThatIOException().as("a worker that bypasses its own check").isThrownBy(() -> {
             try (Channel channel = d.peers().open(a.id(), "node/1")) {
                 channel.output().write(Fuzz.framed("{\"driver\":\"fake\"}".getBytes(StandardCharsets.UTF_8)));
                 new DataInputStream(channel.input()).readInt();

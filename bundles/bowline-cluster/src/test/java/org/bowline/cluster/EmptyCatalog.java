@@ -11,7 +11,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
 
-/** A group without content. */
+/** A catalog with no content. */
 final class EmptyCatalog implements Catalog {
     @Override
     public List<CatalogItem> items() {
@@ -45,7 +45,7 @@ final class EmptyCatalog implements Catalog {
 
     @Override
     public void retryNow() {
-        // nothing waits
+        // there are no transfers to retry
     }
 
     @Override

@@ -15,20 +15,20 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
 import org.bowline.api.peers.HealthCheck;
 
-/** Runs a role in memory; a test can have it fail. */
+/** An in-memory driver that tests can configure to fail. */
 final class FakeDriver implements RoleDriver {
     static final String NAME = "fake";
 
     final List<String> calls = new CopyOnWriteArrayList<>();
     volatile Optional<Assignment> running = Optional.empty();
     volatile boolean broken;
-    volatile Set<Digest> bad = Set.of(); // versions that do not run
+    volatile Set<Digest> bad = Set.of(); // versions that fail to start
     volatile Preflight found = Preflight.PASSED;
     volatile boolean inOrder = true;
     volatile boolean slow;
     volatile boolean stuck;
-    volatile Set<String> keeps = Set.of(); // names of nodes that it does not let go
-    volatile Runnable whileItTries = () -> {}; // to let one of them go
+    volatile Set<String> cannotExpel = Set.of(); // names of the nodes that cannot be expelled
+    volatile Runnable onFailedExpel = () -> {}; // runs before each failed expulsion
 
     @Override
     public String name() {
@@ -40,7 +40,7 @@ final class FakeDriver implements RoleDriver {
         return content.map(digest -> "fake " + digest.hex().charAt(0)).orElse("fake 1.0");
     }
 
-    /** The digest of the one image that this version uses. */
+    /** Returns the digest of the only image that the given version uses. */
     static Digest image(Digest content) {
         return new Digest(Digest.PREFIX + "f" + content.hex().substring(1));
     }
@@ -71,15 +71,15 @@ final class FakeDriver implements RoleDriver {
     }
 
     @Override
-    public RoleState reconcile(Assignment wanted) {
-        if (broken || wanted.content().filter(bad::contains).isPresent()) {
-            return RoleState.failed("It is broken", "Mend it.");
+    public RoleState reconcile(Assignment assignment) {
+        if (broken || assignment.content().filter(bad::contains).isPresent()) {
+            return RoleState.failed("The workload is broken", "Fix the workload.");
         }
         if (slow) {
-            return RoleState.starting("It unpacks");
+            return RoleState.starting("Unpacking");
         }
-        running = Optional.of(wanted);
-        return RoleState.running(Map.of("url", "http://" + wanted.self().address()));
+        running = Optional.of(assignment);
+        return RoleState.running(Map.of("url", "http://" + assignment.self().address()));
     }
 
     @Override
@@ -104,9 +104,9 @@ final class FakeDriver implements RoleDriver {
 
     @Override
     public void expel(Assignment own, Assignment.Peer node) throws IOException {
-        if (keeps.contains(node.name())) {
-            whileItTries.run();
-            throw new IOException("it cannot do without " + node.name());
+        if (cannotExpel.contains(node.name())) {
+            onFailedExpel.run();
+            throw new IOException("cannot expel " + node.name());
         }
         calls.add("expel " + node.name());
     }

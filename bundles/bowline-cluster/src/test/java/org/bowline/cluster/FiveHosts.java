@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Five linked hosts, of which {@code a} leads. */
+/** Five linked hosts, with {@code a} as the leader. */
 abstract class FiveHosts {
     @TempDir
     Path base;

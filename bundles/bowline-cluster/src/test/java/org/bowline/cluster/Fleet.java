@@ -24,7 +24,7 @@ import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
 
-/** A linked group of hosts, led by the first. */
+/** A group of linked hosts, with the first as the leader. */
 final class Fleet implements Closeable {
     final LoopbackNetwork network = new LoopbackNetwork();
     final MemoryGroup.World world = new MemoryGroup.World();
@@ -57,18 +57,18 @@ final class Fleet implements Closeable {
         skipped.addAndGet(time.toNanos());
     }
 
-    /** So much time goes by again and again: it counts from when a host first sees why. */
-    void skipUntil(Duration time, BooleanSupplier seen) {
+    /** Advances the clock repeatedly until the condition holds, because a timer starts only when a host notices. */
+    void skipUntil(Duration time, BooleanSupplier condition) {
         await().until(() -> {
-            boolean there = seen.getAsBoolean();
-            if (!there) {
+            boolean met = condition.getAsBoolean();
+            if (!met) {
                 skip(time);
             }
-            return there;
+            return met;
         });
     }
 
-    /** Roles by names, such as {@code "a b c", "d"}. */
+    /** Builds a role map from space-separated host names, such as {@code "a b c", "d"}. */
     Map<HostId, NodeRole> roles(String leaders, String workers) {
         Map<HostId, NodeRole> roles = new HashMap<>();
         names(leaders).forEach(name -> roles.put(get(name).id(), NodeRole.CONTROL_PLANE));
@@ -84,14 +84,14 @@ final class Fleet implements Closeable {
         soon(() -> assertRunning(leaders, workers));
     }
 
-    /** That each host that is on sees the cluster run with exactly these nodes. */
+    /** Asserts that every running host sees a running cluster with exactly these nodes. */
     void assertRunning(String leaders, String workers) {
-        List<String> wanted = new ArrayList<>(names(leaders));
-        wanted.addAll(names(workers));
+        List<String> expected = new ArrayList<>(names(leaders));
+        expected.addAll(names(workers));
         for (TestAgent agent : agents.stream().filter(TestAgent::isOn).toList()) {
             assertThat(agent.view().cluster()).as("cluster").isPresent();
             ClusterView.Running now = agent.view().cluster().orElseThrow();
-            assertThat(now.nodes()).extracting(ClusterView.Node::name).containsExactlyInAnyOrderElementsOf(wanted);
+            assertThat(now.nodes()).extracting(ClusterView.Node::name).containsExactlyInAnyOrderElementsOf(expected);
             assertThat(now.state()).isEqualTo(ClusterView.State.RUNNING);
         }
         assertThat(get(names(leaders).get(0)).group.view().voters())
@@ -103,11 +103,11 @@ final class Fleet implements Closeable {
         await().untilAsserted(assertion);
     }
 
-    /** That it is refused for that cause. */
-    static RefusedException refused(Refusal why, ThrowingCallable action) {
+    /** Asserts that the action is refused for the given reason. */
+    static RefusedException refused(Refusal expected, ThrowingCallable action) {
         RefusedException refused = catchThrowableOfType(RefusedException.class, action);
-        assertThat(refused).as("is refused").isNotNull();
-        assertThat(refused.refusal()).isEqualTo(why);
+        assertThat(refused).as("refusal").isNotNull();
+        assertThat(refused.refusal()).isEqualTo(expected);
         return refused;
     }
 

@@ -23,18 +23,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The agent that moves a cluster on is ended after each entry that a change takes: whether it returns or not, and
- * whoever else is away, what was begun comes to its end.
+ * Kills the acting agent after each log entry of a change. The change must complete whether or not that agent restarts,
+ * and even if another host is unreachable.
  */
 class KilledAtEachStepTest {
-    private static final int MOST_STEPS = 40; // more than any change takes
+    private static final int MAX_STEPS = 40; // more than any change needs
     private static final Duration LONG = Group.LOST.plusSeconds(1);
 
     @TempDir
     private Path base;
 
-    /** A part of the story. */
-    private interface Part {
+    /** One phase of a scenario. */
+    private interface Phase {
         void in(Fleet fleet) throws IOException;
     }
 
@@ -64,7 +64,7 @@ class KilledAtEachStepTest {
                         .change(new ClusterChange.Remove(fleet.get("c").id())),
                 fleet -> fleet.assertRunning("a b", "d"),
                 fleet -> fleet.awaitRunning("a b", "d")),
-        /** The one that moved the cluster on so far goes; the next in its place is ended. */
+        /** The acting host leaves the cluster, and its successor is killed. */
         REPLACE(
                 "b",
                 "d",
@@ -85,21 +85,21 @@ class KilledAtEachStepTest {
                 KilledAtEachStepTest::awaitDeleted);
 
         private final String killed;
-        private final String away;
-        private final Part before;
-        private final Part given;
-        private final Part end;
-        private final Part endWithout;
+        private final String unreachable;
+        private final Phase before;
+        private final Phase given;
+        private final Phase end;
+        private final Phase endWithout;
 
         /**
-         * @param killed name of the host whose agent is ended
-         * @param away name of another one that may be away all the time
-         * @param end what has to hold at last
-         * @param endWithout what an operator can still come to if the one that is ended stays so
+         * @param killed the name of the host whose agent is killed
+         * @param unreachable the name of another host that may be unreachable throughout
+         * @param end asserts the final state
+         * @param endWithout reaches the state that an operator can achieve if the killed agent never restarts
          */
-        Scenario(String killed, String away, Part before, Part given, Part end, Part endWithout) {
+        Scenario(String killed, String unreachable, Phase before, Phase given, Phase end, Phase endWithout) {
             this.killed = killed;
-            this.away = away;
+            this.unreachable = unreachable;
             this.before = before;
             this.given = given;
             this.end = end;
@@ -130,7 +130,7 @@ class KilledAtEachStepTest {
                 assertThat(Stream.of("b", "c", "d").map(fleet::get)).allMatch(host -> host.driver.running.isEmpty()));
     }
 
-    /** The first node is replaced, or the cluster is deleted if nobody but that one was up. */
+    /** Replaces the first node, or deletes the cluster if no other node had started. */
     private static void replaceOrDelete(Fleet fleet) throws IOException {
         TestAgent b = fleet.get("b");
         ClusterChange replace =
@@ -165,7 +165,7 @@ class KilledAtEachStepTest {
 
     @ParameterizedTest
     @EnumSource
-    void isEndedWhenTheAgentReturns(Scenario change) throws IOException {
+    void aChangeCompletesWhenTheAgentRestarts(Scenario change) throws IOException {
         atEachStep(change, change.given, change.end, fleet -> {
             fleet.get(change.killed).start();
             soon(() -> change.end.in(fleet));
@@ -174,72 +174,72 @@ class KilledAtEachStepTest {
 
     @ParameterizedTest
     @EnumSource
-    void isEndedWithoutTheAgent(Scenario change) throws IOException {
+    void aChangeCompletesWithoutTheKilledAgent(Scenario change) throws IOException {
         atEachStep(change, change.given, change.end, fleet -> {
             takeOverFrom(fleet.get(change.killed), fleet);
             change.endWithout.in(fleet);
         });
     }
 
-    /** As an operator does if nobody is left who decides. */
+    /** Takes over as an operator would when the only voter is lost. */
     private static void takeOverFrom(TestAgent lost, Fleet fleet) throws IOException {
         if (lost.group.view().voters().equals(Set.of(lost.id()))) {
-            TestAgent heir = fleet.get("b");
-            heir.group.loseLeader(Optional.of(Group.LOST));
-            Takeover takeover = heir.group.takeOver(TestAgent.ADMIN);
+            TestAgent successor = fleet.get("b");
+            successor.group.loseLeader(Optional.of(Group.LOST));
+            Takeover takeover = successor.group.takeOver(TestAgent.ADMIN);
             for (String name : Set.of("c", "d", "e")) {
                 fleet.get(name).group.loseLeader(Optional.of(Group.LOST));
-                fleet.get(name).group.consider(takeover, heir.id());
+                fleet.get(name).group.consider(takeover, successor.id());
             }
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void isEndedThoughAnotherIsAway(Scenario change) throws IOException {
+    void aChangeCompletesWhileAnotherHostIsUnreachable(Scenario change) throws IOException {
         atEachStep(
                 change,
                 fleet -> {
                     change.given.in(fleet);
-                    fleet.get(change.away).stop();
+                    fleet.get(change.unreachable).stop();
                 },
                 fleet -> assertOthersRun(change, fleet),
                 fleet -> {
                     fleet.get(change.killed).start();
                     soon(() -> assertOthersRun(change, fleet));
-                    fleet.get(change.away).start();
+                    fleet.get(change.unreachable).start();
                     soon(() -> change.end.in(fleet));
                 });
     }
 
-    /** Nobody comes or goes any more, but for who is away. */
+    /** Asserts that all nodes except the unreachable one are running. */
     private static void assertOthersRun(Scenario change, Fleet fleet) {
         assertThat(fleet.get(change.killed).view().cluster().stream())
                 .flatMap(ClusterView.Running::nodes)
-                .filteredOn(node -> !node.name().equals(change.away))
+                .filteredOn(node -> !node.name().equals(change.unreachable))
                 .allMatch(node -> node.state() == ClusterView.NodeState.RUNNING);
     }
 
     /**
-     * @param end by which it is known that no step of the change is left
-     * @param after what follows once the agent was ended
+     * @param end asserts that the change has no steps left
+     * @param after runs after the agent was killed
      */
-    private void atEachStep(Scenario change, Part given, Part end, Part after) throws IOException {
+    private void atEachStep(Scenario change, Phase given, Phase end, Phase after) throws IOException {
         boolean more = true;
         for (int step = 1; more; step++) {
-            assertThat(step).as("steps of one change").isLessThan(MOST_STEPS);
+            assertThat(step).as("steps of one change").isLessThan(MAX_STEPS);
             Path folder = base.resolve("step" + step);
             try (Fleet fleet = new Fleet(folder, "a", "b", "c", "d", "e")) {
                 change.before.in(fleet);
                 TestAgent victim = fleet.get(change.killed);
-                long wanted = victim.group.view().revision() + step;
+                long target = victim.group.view().revision() + step;
                 given.in(fleet);
                 await().untilAsserted(() -> {
-                    if (victim.group.view().revision() < wanted) {
-                        end.in(fleet); // then it takes no step more
+                    if (victim.group.view().revision() < target) {
+                        end.in(fleet); // the change has no more steps
                     }
                 });
-                more = victim.group.view().revision() >= wanted;
+                more = victim.group.view().revision() >= target;
                 victim.stop();
                 after.in(fleet);
             }

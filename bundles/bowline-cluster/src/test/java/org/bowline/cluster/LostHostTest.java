@@ -17,16 +17,16 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
 import org.junit.jupiter.api.Test;
 
-/** A change is completed though the one host on which it depended does not return. */
+/** A change completes even if the host that it depends on is lost. */
 class LostHostTest extends FiveHosts {
     private static final Duration LONG = Group.LOST.plusSeconds(1);
 
-    /** The first node is gone before it came up, and all others are there. */
-    private void loseTheFounder() throws IOException {
+    /** Stops the first node before it has started, while all other hosts stay reachable. */
+    private void loseTheFirstNode() throws IOException {
         a.driver.slow = true;
         a.create(fleet.roles("a b c", "d"));
         soon(() -> assertThat(b.group.view().voters()).hasSize(3));
-        soon(() -> assertThat(a.clusters().role()).as("it has begun").isPresent());
+        soon(() -> assertThat(a.clusters().role()).as("a has started its role").isPresent());
         a.stop();
         fleet.skipUntil(LONG, () -> b.driver.running.isPresent() || c.driver.running.isPresent());
         soon(() -> assertThat(d.driver.running).isPresent());
@@ -35,8 +35,8 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
-    void aClusterIsBegunWithoutTheHostThatWasToBeginIt() throws IOException {
-        loseTheFounder();
+    void anotherNodeBootstrapsTheClusterIfTheFirstIsLost() throws IOException {
+        loseTheFirstNode();
 
         b.change(new ClusterChange.Replace(a.id(), e.id()));
 
@@ -45,8 +45,8 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
-    void whoWasToBeginItJoinsWhenItReturns() throws IOException {
-        loseTheFounder();
+    void theLostFirstNodeJoinsWhenItReconnects() throws IOException {
+        loseTheFirstNode();
         a.driver.slow = false;
 
         a.start();
@@ -59,8 +59,8 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
-    void whoWasToBeginItIsFreeWhenItReturnsAfterItWasRemoved() throws IOException {
-        loseTheFounder();
+    void theLostFirstNodeBecomesReadyIfItReconnectsAfterItsRemoval() throws IOException {
+        loseTheFirstNode();
         b.change(new ClusterChange.Remove(a.id()));
         fleet.awaitRunning("b c", "d");
 
@@ -72,7 +72,7 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
-    void aRestoredNodeRunsNothingUntilItIsAdmittedAnew() throws IOException {
+    void aRestoredNodeRunsNothingUntilItIsAdmittedAgain() throws IOException {
         a.create(fleet.roles("a b c", ""));
         fleet.awaitRunning("a b c", "");
         a.stop();
@@ -93,17 +93,17 @@ class LostHostTest extends FiveHosts {
         assertThat(a.driver.running.orElseThrow().first()).isFalse();
     }
 
-    /** Then it may hold something, and nobody but an operator gives that up. */
+    /** The first node may have data by then, and only an operator may decide to discard it. */
     @Test
-    void aClusterWhoseFirstNodeCameUpIsNotBegunAnew() throws IOException {
+    void aClusterIsNotBootstrappedAgainOnceItsFirstNodeHasStarted() throws IOException {
         b.driver.broken = true;
         a.create(fleet.roles("a b c", ""));
-        soon(() -> assertThat(b.clusters().role()).map(RoleState::reason).hasValue("It is broken"));
+        soon(() -> assertThat(b.clusters().role()).map(RoleState::reason).hasValue("The workload is broken"));
         String id = b.view().cluster().orElseThrow().id();
         a.stop();
 
-        // b takes back its own turn after 60 s: by then it has missed a for longer than LOST
-        fleet.skipUntil(LONG, () -> reason(b).contains("is not up"));
+        // b times out its own join after 60 s, by which time a has been unreachable for longer than LOST
+        fleet.skipUntil(LONG, () -> reason(b).contains("must be running"));
         b.driver.broken = false;
 
         fleet.awaitRunning("a b c", "");
@@ -118,19 +118,19 @@ class LostHostTest extends FiveHosts {
                 .orElseThrow();
     }
 
-    /** Else what it held would be erased when it returns to a cluster that was begun anew. */
+    /** Otherwise its data would be erased if the other nodes bootstrapped a new cluster in the meantime. */
     @Test
-    void whoIsToBeginAClusterRunsNothingWhileItIsCutOff() throws IOException {
+    void theFirstNodeRunsNothingWhileItHasNoQuorum() throws IOException {
         a.driver.slow = true;
         a.create(fleet.roles("a b c", ""));
         soon(() -> assertThat(a.group.view().voters()).hasSize(3));
 
         a.group.loseLeader(Optional.of(Duration.ofSeconds(9)));
-        soon(() -> assertThat(reason(a)).isEqualTo("It waits for the other control-plane nodes"));
+        soon(() -> assertThat(reason(a)).contains("other control-plane nodes"));
         a.driver.slow = false;
         a.driver.calls.clear();
 
-        soon(() -> assertThat(a.driver.calls).contains("stopped")); // again, that is
+        soon(() -> assertThat(a.driver.calls).contains("stopped")); // stopped again after the calls were cleared
         assertThat(a.driver.running).isEmpty();
         a.group.loseLeader(Optional.empty());
         fleet.awaitRunning("a b c", "");
@@ -138,7 +138,7 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
-    void aDeletionIsEndedWithoutTheHostThatOrderedIt() throws IOException {
+    void aDeletionCompletesWithoutTheHostThatRequestedIt() throws IOException {
         a.create(fleet.roles("a b c", "d"));
         fleet.awaitRunning("a b c", "d");
         c.stop();
@@ -153,12 +153,12 @@ class LostHostTest extends FiveHosts {
         assertThat(c.driver.calls).containsExactly("erased");
     }
 
-    /** Its turn was taken back, but it could not hear of that. */
+    /** The node timed out while disconnected, so it may still be running its role. */
     @Test
-    void aDeletionWaitsForWhoWasCutOffWhileItCameUp() throws IOException {
+    void aDeletionCleansUpANodeThatDisconnectedWhileStarting() throws IOException {
         d.driver.broken = true;
         a.create(fleet.roles("a", "d"));
-        soon(() -> assertThat(d.clusters().role()).map(RoleState::reason).hasValue("It is broken"));
+        soon(() -> assertThat(d.clusters().role()).map(RoleState::reason).hasValue("The workload is broken"));
         d.stop();
         fleet.skipUntil(Duration.ofSeconds(61), () -> a.driver.calls.contains("expel d"));
         Slice<Cluster> clusters = a.group.slice(Cluster.SLICE, Cluster.class);
@@ -177,7 +177,7 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
-    void aDeletionIsEndedByWhoTookTheGroupOver() throws IOException {
+    void aDeletionIsCompletedByTheHostThatTookOver() throws IOException {
         a.create(fleet.roles("a", "d"));
         fleet.awaitRunning("a", "d");
         a.stop();

@@ -15,35 +15,35 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.cluster.RoleState.State;
 import org.junit.jupiter.api.Test;
 
-/** Nodes come and go one after the other, and one that cannot holds up nobody. */
+/** Nodes join and leave one at a time, and a node that is stuck does not block the others. */
 class NodeTurnsTest extends FiveHosts {
     @Test
-    void whoCannotBeLetGoHoldsUpNobody() throws IOException {
+    void aNodeThatCannotBeExpelledDoesNotBlockOthers() throws IOException {
         a.create(fleet.roles("a", "d e"));
         fleet.awaitRunning("a", "d e");
-        a.driver.keeps = Set.of("d");
+        a.driver.cannotExpel = Set.of("d");
 
         a.change(new ClusterChange.Remove(d.id()));
         a.change(new ClusterChange.Remove(e.id()));
 
         soon(() -> assertThat(e.driver.calls).containsExactly("erased"));
         assertThat(d.driver.running).isPresent();
-        a.driver.keeps = Set.of();
+        a.driver.cannotExpel = Set.of();
         fleet.skip(Duration.ofSeconds(11));
         fleet.awaitRunning("a", "");
     }
 
-    /** Each is due again before the other has failed. */
+    /** Each node's retry becomes due before the other node's attempt has failed. */
     @Test
-    void twoThatCannotBeLetGoForLongHoldUpNobody() throws IOException {
+    void twoNodesWithSlowFailingExpulsionsDoNotBlockOthers() throws IOException {
         a.create(fleet.roles("a", "b d e"));
         fleet.awaitRunning("a", "b d e");
-        a.driver.whileItTries = () -> fleet.skip(Duration.ofSeconds(11));
-        a.driver.keeps = Set.of("b", "d");
+        a.driver.onFailedExpel = () -> fleet.skip(Duration.ofSeconds(11));
+        a.driver.cannotExpel = Set.of("b", "d");
         a.change(new ClusterChange.Remove(b.id()));
         a.change(new ClusterChange.Remove(d.id()));
-        soon(() -> assertThat(reasons()).contains("it cannot do without b"));
-        soon(() -> assertThat(reasons()).contains("it cannot do without d"));
+        soon(() -> assertThat(reasons()).contains("cannot expel b"));
+        soon(() -> assertThat(reasons()).contains("cannot expel d"));
 
         a.change(new ClusterChange.Remove(e.id()));
         a.change(new ClusterChange.Add(fleet.roles("", "c")));
@@ -58,9 +58,9 @@ class NodeTurnsTest extends FiveHosts {
                 .toList();
     }
 
-    /** What it holds would be erased when it returns. */
+    /** Otherwise its data would be erased when it reconnects. */
     @Test
-    void theOnlyNodeThatCameUpIsNotLetGoWhileItIsAway() throws IOException {
+    void theOnlyJoinedNodeIsNotRemovedWhileItIsUnreachable() throws IOException {
         a.create(fleet.roles("a", ""));
         fleet.awaitRunning("a", "");
         b.driver.broken = true;
@@ -72,7 +72,7 @@ class NodeTurnsTest extends FiveHosts {
         fleet.skipUntil(
                 Duration.ofSeconds(61),
                 () -> b.view().cluster().orElseThrow().nodes().stream()
-                        .anyMatch(node -> node.reason().contains("is not up")));
+                        .anyMatch(node -> node.reason().contains("must be running")));
 
         assertThat(b.view().cluster().orElseThrow().nodes())
                 .extracting(ClusterView.Node::name)
@@ -84,7 +84,7 @@ class NodeTurnsTest extends FiveHosts {
     }
 
     @Test
-    void whoIsReplacedStaysWhileItsSuccessorIsUnheard() throws IOException {
+    void aReplacedNodeStaysUntilItsUnreachableReplacementTimesOut() throws IOException {
         a.create(fleet.roles("a b c", ""));
         fleet.awaitRunning("a b c", "");
         e.driver.broken = true;
@@ -98,7 +98,7 @@ class NodeTurnsTest extends FiveHosts {
     }
 
     @Test
-    void workersLeaveThoughNoControlPlaneNodeRuns() throws IOException {
+    void workersCanLeaveEvenIfNoControlPlaneNodeIsRunning() throws IOException {
         a.create(fleet.roles("a", "d e"));
         fleet.awaitRunning("a", "d e");
         a.driver.broken = true;
@@ -114,7 +114,7 @@ class NodeTurnsTest extends FiveHosts {
     }
 
     @Test
-    void whereNoControlPlaneNodeWouldBeLeftNothingIsReckonedOfIt() throws IOException {
+    void thereIsNoFaultToleranceWarningIfNoControlPlaneNodeWouldRemain() throws IOException {
         a.create(fleet.roles("a", ""));
 
         assertThat(a.clusters().plan(new ClusterChange.Remove(a.id())).warnings())
@@ -122,7 +122,7 @@ class NodeTurnsTest extends FiveHosts {
     }
 
     @Test
-    void whoStillWaitsForItsTurnIsRemovedWhileTheFirstNodeStarts() throws IOException {
+    void aWaitingNodeCanBeRemovedWhileTheFirstNodeIsStarting() throws IOException {
         a.driver.slow = true;
         a.create(fleet.roles("a b c", ""));
         soon(() -> assertThat(a.group.view().voters()).hasSize(3));
@@ -135,24 +135,24 @@ class NodeTurnsTest extends FiveHosts {
     }
 
     @Test
-    void whoDoesNotComeUpAndCannotBeLetGoHoldsUpNobody() throws IOException {
+    void aNodeThatCanNeitherStartNorBeExpelledDoesNotBlockOthers() throws IOException {
         a.create(fleet.roles("a", "d"));
         fleet.awaitRunning("a", "d");
         b.driver.broken = true;
-        a.driver.keeps = Set.of("b");
+        a.driver.cannotExpel = Set.of("b");
         a.change(new ClusterChange.Add(fleet.roles("", "b")));
 
         fleet.skipUntil(
                 Duration.ofSeconds(61),
                 () -> b.view().cluster().orElseThrow().nodes().stream()
-                        .anyMatch(node -> node.reason().contains("cannot do without b")));
+                        .anyMatch(node -> node.reason().contains("cannot expel b")));
         a.change(new ClusterChange.Remove(d.id()));
 
         soon(() -> assertThat(d.driver.calls).containsExactly("erased"));
     }
 
     @Test
-    void aHostWithoutTheDriverLetsOthersGoFirst() throws IOException {
+    void aHostWithoutTheDriverDoesNotBlockOthers() throws IOException {
         b.clusters().drivers = List.of();
         a.create(fleet.roles("a b c", ""));
         soon(() -> assertThat(b.clusters().role()).map(RoleState::state).hasValue(State.STARTING));

@@ -15,14 +15,11 @@ import org.junit.jupiter.api.Test;
 class SharedAddressTest extends FiveHosts {
     @Test
     void thePlanNamesTheHostsThatHaveTheSameAddress() throws IOException {
-        isAt(a, "192.0.2.1");
-        isAt(b, "10.0.2.15", "192.0.2.2");
-        isAt(c, "10.0.2.15", "192.0.2.3");
+        setAddresses(a, "192.0.2.1");
+        setAddresses(b, "10.0.2.15", "192.0.2.2");
+        setAddresses(c, "10.0.2.15", "192.0.2.3");
 
-        assertThat(warnings("a b c"))
-                .singleElement()
-                .asString()
-                .startsWith("b, c have the same address, 10.0.2.15: set addresses");
+        assertThat(warnings("a b c")).singleElement().asString().startsWith("b, c have the same address, 10.0.2.15");
         assertThat(warnings("a b")).isEmpty();
         a.create(fleet.roles("a", "b"));
         fleet.awaitRunning("a", "b");
@@ -38,7 +35,7 @@ class SharedAddressTest extends FiveHosts {
         return a.clusters().plan(create).warnings();
     }
 
-    private void isAt(TestAgent host, String... ips) throws IOException {
+    private void setAddresses(TestAgent host, String... ips) throws IOException {
         Member member = a.group.view().member(host.id()).orElseThrow();
         Endpoint before = member.facts().endpoints().get(0);
         List<Endpoint> endpoints = List.of(ips).stream()

@@ -34,7 +34,7 @@ import org.bowline.testkit.ModuleThreads;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** One host with this module and a fake driver; everything else is in memory. */
+/** A host with the cluster module and a fake driver. All other services are in-memory fakes. */
 final class TestAgent implements Closeable {
     static final Actor ADMIN = new Actor("admin", "rest");
     private static final Cell SYNCED = new Cell("synced", 100, "", "");
@@ -51,9 +51,9 @@ final class TestAgent implements Closeable {
     private GroupClusters clusters;
     private final ModuleThreads threads = new ModuleThreads("bowline-cluster");
     private volatile boolean on;
-    private final ThreadLocal<Action> meanwhile = ThreadLocal.withInitial(() -> () -> {});
+    private final ThreadLocal<Action> duringNextPlan = ThreadLocal.withInitial(() -> () -> {});
 
-    /** Something that is done meanwhile. */
+    /** An action that a test runs concurrently with a change. */
     interface Action {
         void run() throws IOException;
     }
@@ -69,7 +69,7 @@ final class TestAgent implements Closeable {
         start();
     }
 
-    /** Starts the agent's module, anew from the disk if it was stopped. */
+    /** Starts the module. After a stop, it reloads its state from disk. */
     void start() throws IOException {
         clusters = new GroupClusters(
                 host.data().resolve("cluster"),
@@ -108,7 +108,7 @@ final class TestAgent implements Closeable {
         threads.awaitEnd();
     }
 
-    /** The agent is gone, as others see it too. */
+    /** Stops the agent and makes it unreachable for the other hosts. */
     void stop() {
         stopClusters();
         on = false;
@@ -154,27 +154,29 @@ final class TestAgent implements Closeable {
         change(new ClusterChange.Create("edge", FakeDriver.NAME, Optional.empty(), nodes));
     }
 
-    /** While this host plans the next change of this thread, that is done too. */
-    void meanwhile(Action other) {
-        meanwhile.set(other);
+    /** Runs the action while this host plans the calling thread's next change. */
+    void duringNextPlan(Action other) {
+        duringNextPlan.set(other);
     }
 
-    /** The table of linked hosts, as pairing would make it. */
+    /** Builds the table of linked hosts in place of the pairing module. */
     private List<HostRow> rows() {
-        Action other = meanwhile.get();
-        meanwhile.remove();
+        Action other = duringNextPlan.get();
+        duringNextPlan.remove();
         try {
             other.run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Map<HostId, PresenceReport> heard = presence.heard();
-        return group.view().members().stream().map(member -> row(member, heard)).toList();
+        Map<HostId, PresenceReport> reports = presence.heard();
+        return group.view().members().stream()
+                .map(member -> row(member, reports))
+                .toList();
     }
 
-    private HostRow row(Member member, Map<HostId, PresenceReport> heard) {
-        PresenceReport said = heard.get(member.id());
-        boolean reachable = said != null && said.reachable();
+    private HostRow row(Member member, Map<HostId, PresenceReport> reports) {
+        PresenceReport report = reports.get(member.id());
+        boolean reachable = report != null && report.reachable();
         return new HostRow(
                 member.id(),
                 member.facts().name(),

@@ -85,7 +85,7 @@ class WorkloadChoicesTest implements RoleDriver {
     }
 
     @Override
-    public RoleState reconcile(Assignment wanted) {
+    public RoleState reconcile(Assignment assignment) {
         throw new AssertionError("listing choices must not run anything");
     }
 

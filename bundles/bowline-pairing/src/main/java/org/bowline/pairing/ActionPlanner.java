@@ -18,9 +18,9 @@ import org.bowline.pairing.state.GroupsInPresence;
 import org.bowline.pairing.state.LinkEligibility;
 import org.bowline.pairing.state.PairingServices;
 
-/** Tells what an action would change on which host, and what stays. Never waits. */
+/** Describes what an action would change on each host, and what it would leave unchanged. Never blocks. */
 record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
-    private static final String CONTENT_STAYS = "All content stays on every host that has it";
+    private static final String CONTENT_STAYS = "Every host keeps its content";
 
     ActionPlan plan(Action action, Optional<HostId> host) throws RefusedException {
         return switch (action) {
@@ -41,15 +41,15 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         boolean self = member.id().equals(services.self());
         String name = member.facts().name();
         List<Change> changes = new ArrayList<>();
-        changes.add(new Change(name, "leaves the group, is on its own, and may be linked to another leader"));
-        changes.add(new Change("all others", "take " + name + " off the table and trust it no more"));
+        changes.add(new Change(name, "leaves the group, becomes standalone and can be linked to another leader"));
+        changes.add(new Change("all others", "remove " + name + " from Linked Edge Hosts and stop trusting it"));
         if (!self && !services.groups().reachable(member.id())) {
-            changes.add(new Change(name, "cannot be told now: it learns of it when it returns"));
+            changes.add(new Change(name, "is unreachable and will be notified when it reconnects"));
         }
         return new ActionPlan(
                 Action.UNLINK,
                 changes,
-                List.of(name + " keeps the content that it holds", "The others and their content stay as they are"),
+                List.of(name + " keeps its content", "Other hosts and their content are not affected"),
                 self ? eligibility.cannotUnlink() : eligibility.cannotUnlink(member));
     }
 
@@ -58,8 +58,8 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         return new ActionPlan(
                 Action.FORGET,
                 List.of(
-                        new Change("all hosts", "take " + name + " off the table, trust it no more"),
-                        new Change(name, "learns that it is out if it ever returns; it never rejoins by" + " itself")),
+                        new Change("all hosts", "remove " + name + " from Linked Edge Hosts and stop trusting it"),
+                        new Change(name, "becomes standalone if it ever reconnects, and does not rejoin")),
                 List.of(CONTENT_STAYS),
                 eligibility.cannotForget(member, services.groups()));
     }
@@ -73,7 +73,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         changes.add(new Change(self, "becomes the leader of this group in generation " + (above + 1)));
         for (Member member : view.members()) {
             if (!member.id().equals(view.self())) {
-                changes.add(new Change(member.facts().name(), joins(view, groups, member)));
+                changes.add(new Change(member.facts().name(), takeoverEffect(view, groups, member)));
             }
         }
         return new ActionPlan(
@@ -81,38 +81,40 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 changes,
                 List.of(
                         CONTENT_STAYS,
-                        "All hosts stay linked, as " + self + " knows them now",
-                        "What another host alone accepted meanwhile is set aside there, and" + " listed"),
+                        "All hosts that " + self + " currently knows stay linked",
+                        "Changes that only another host accepted are set aside and listed on that host"),
                 eligibility.cannotTakeOver());
     }
 
-    private static String joins(GroupView view, GroupsInPresence groups, Member member) {
-        Optional<GroupReport> heardGroup = groups.of(member.id());
+    private static String takeoverEffect(GroupView view, GroupsInPresence groups, Member member) {
+        Optional<GroupReport> reportedGroup = groups.of(member.id());
         if (!groups.reachable(member.id())) {
             return view.voters().contains(member.id())
-                    ? "is lost; when it returns it follows, or asks its operator"
-                    : "cannot be reached now; it follows when it returns";
+                    ? "is lost; when it reconnects, it becomes a follower or asks its operator to decide"
+                    : "is unreachable and will follow the new leader when it reconnects";
         }
-        boolean newer = heardGroup
-                .filter(there -> there.id().equals(view.id()))
-                .filter(there -> there.revision() > view.revision())
+        boolean newer = reportedGroup
+                .filter(report -> report.id().equals(view.id()))
+                .filter(report -> report.revision() > view.revision())
                 .isPresent();
-        return newer ? "follows, and sets aside what it holds newer: taking over there would keep it" : "follows";
+        return newer
+                ? "follows the new leader and sets aside its newer changes; to keep them, take over on that host"
+                : "follows the new leader";
     }
 
     private ActionPlan yielding() {
         GroupView view = eligibility.group();
         String self = services.name();
-        String by = view.claim().map(claim -> view.name(claim.by())).orElse("who took over");
+        String by = view.claim().map(claim -> view.name(claim.by())).orElse("the new leader");
         return new ActionPlan(
                 Action.YIELD,
                 List.of(
-                        new Change(self, "leads no more and follows " + by),
+                        new Change(self, "stops leading and follows " + by),
                         new Change("its followers", "follow " + by + " too")),
-                List.of(CONTENT_STAYS, "What " + self + " alone accepted is set aside here, and listed"),
+                List.of(CONTENT_STAYS, "Changes that only " + self + " accepted are set aside and listed here"),
                 view.claim().isPresent()
                         ? Optional.empty()
-                        : Optional.of(new Reason(Refusal.NOT_CHALLENGED, "Nobody took it over")));
+                        : Optional.of(new Reason(Refusal.NOT_CHALLENGED, "There has been no takeover")));
     }
 
     private ActionPlan newIdentity() {
@@ -122,12 +124,12 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 List.of(
                         new Change(
                                 self,
-                                "gets another key, starts its services again, and is on its own;"
-                                        + " users sign in again"),
+                                "gets a new key, restarts its services and becomes standalone;"
+                                        + " users must sign in again"),
                         new Change(
                                 "all others",
-                                "keep the machine with the old key in the table; if there is none,"
-                                        + " forget its row there")),
+                                "keep listing the machine with the old key; if that machine"
+                                        + " no longer exists, forget it on the leader")),
                 List.of(self + " keeps its content, settings and users"),
                 Optional.empty());
     }
@@ -136,7 +138,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         String self = services.name();
         return new ActionPlan(
                 Action.STOP_LEADING,
-                List.of(new Change(self, "generates no tokens any more; the one shown now is dead at" + " once")),
+                List.of(new Change(self, "stops generating tokens; the current token becomes invalid immediately")),
                 List.of(CONTENT_STAYS, self + " can be linked to another leader"),
                 eligibility.cannotStop());
     }

@@ -16,7 +16,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** The links of this host among all operations. */
+/** Exposes this host's link attempts as operations. */
 @Component
 public final class LinkOperations implements Operations {
     private final TokenPairing pairing;
@@ -44,7 +44,9 @@ public final class LinkOperations implements Operations {
                 run.since(),
                 status.over() ? Optional.of(lastTaken(steps)) : Optional.empty(),
                 steps,
-                link.reason().map(why -> new Operation.Cause(why.code(), why.title() + ": " + why.detail(), why.fix())),
+                link.reason()
+                        .map(reason -> new Operation.Cause(
+                                reason.code(), reason.title() + ": " + reason.detail(), reason.fix())),
                 Optional.empty());
     }
 
@@ -62,10 +64,12 @@ public final class LinkOperations implements Operations {
 
     @Override
     public void cancel(String id, Actor actor) throws RefusedException {
-        boolean goesOn = operations().stream().anyMatch(it -> it.id().equals(id) && !it.over());
-        throw goesOn
-                ? new RefusedException(Refusal.LINK_IN_PROGRESS, "It ends by itself within a minute; then unlink")
-                : new RefusedException(Refusal.NOT_FOUND, "That link has ended");
+        boolean inProgress = operations().stream().anyMatch(it -> it.id().equals(id) && !it.over());
+        throw inProgress
+                ? new RefusedException(
+                        Refusal.LINK_IN_PROGRESS,
+                        "A link cannot be cancelled. Wait up to a minute for it to finish, then unlink")
+                : new RefusedException(Refusal.NOT_FOUND, "The link operation has already finished");
     }
 
     @Override

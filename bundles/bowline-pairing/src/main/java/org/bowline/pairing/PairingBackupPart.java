@@ -3,7 +3,7 @@ package org.bowline.pairing;
 import org.bowline.api.identity.BackupPart;
 import org.osgi.service.component.annotations.Component;
 
-/** The state of linking in a backup. */
+/** Includes the pairing state in backups. */
 @Component
 public final class PairingBackupPart implements BackupPart {
     @Override

@@ -21,15 +21,15 @@ import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.wire.PairingChannel;
 import org.bowline.pairing.wire.PairingMessages;
 
-/** Answers other hosts on {@code pair/1}, the one protocol that strangers may open. */
+/** Serves {@code pair/1}, the only protocol that untrusted hosts may open. */
 final class PairingHandler {
 
-    /** Exchanges at once, of hosts that have said something; a further one is told to try again. */
-    private static final int MOST = 32;
+    /** The maximum number of concurrent exchanges, counted from their first message. Further hosts must retry. */
+    private static final int MAX_EXCHANGES = 32;
 
     private static final Duration WAIT = Duration.ofSeconds(2);
 
-    private final Semaphore permits = new Semaphore(MOST);
+    private final Semaphore permits = new Semaphore(MAX_EXCHANGES);
     private final PairingServices services;
     private final Group group;
     private final LinkServer linkServer;
@@ -55,11 +55,12 @@ final class PairingHandler {
         try (PairingChannel stream = new PairingChannel(channel)) {
             PairingMessages.Envelope first = stream.receiveFirst();
             if (!permits.tryAcquire(WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                stream.refuse(new RefusedException(Refusal.PAIRING_THROTTLED, MOST + " exchanges are under way"));
+                stream.refuse(new RefusedException(
+                        Refusal.PAIRING_THROTTLED, MAX_EXCHANGES + " pairing requests are already in progress"));
                 return;
             }
             try {
-                answer(stream, first);
+                dispatch(stream, first);
             } catch (RefusedException e) {
                 stream.refuse(e);
             } finally {
@@ -70,7 +71,7 @@ final class PairingHandler {
         }
     }
 
-    private void answer(PairingChannel stream, PairingMessages.Envelope first) throws IOException {
+    private void dispatch(PairingChannel stream, PairingMessages.Envelope first) throws IOException {
         HostId peer = stream.channel().peer();
         switch (first.kind()) {
             case "hello" -> linkServer.serve(stream, first);
@@ -85,21 +86,21 @@ final class PairingHandler {
             }
             case "takeover" -> {
                 Takeover takeover =
-                        stream.body(first, PairingMessages.Shown.class).takeover();
+                        stream.body(first, PairingMessages.TakeoverNotice.class).takeover();
                 if (takeover == null) {
-                    throw new IOException("takeover of nothing");
+                    throw new IOException("the takeover message contains no takeover");
                 }
                 takeovers.consider(takeover, peer);
                 done(stream);
             }
             case PairingMessages.MEMBERSHIP -> {
-                PairingMessages.Ask ask = stream.body(first, PairingMessages.Ask.class);
-                if (ask.group() == null) {
-                    throw new IOException("question about no group");
+                PairingMessages.MembershipRequest request = stream.body(first, PairingMessages.MembershipRequest.class);
+                if (request.group() == null) {
+                    throw new IOException("the membership request contains no group id");
                 }
-                stream.send(PairingMessages.MEMBERSHIP, group.standing(peer, ask.group()));
+                stream.send(PairingMessages.MEMBERSHIP, group.standing(peer, request.group()));
             }
-            default -> throw new IOException("unknown kind of message " + first.kind());
+            default -> throw new IOException("unknown message kind " + first.kind());
         }
     }
 
@@ -108,12 +109,18 @@ final class PairingHandler {
         if (admission.confirm(peer, member.link())) {
             services.audit()
                     .record(AuditEvent.done(
-                            PairingServices.actor(peer), "link.confirmed", peer.value(), "It is linked"));
+                            PairingServices.actor(peer),
+                            "link.confirmed",
+                            peer.value(),
+                            "The host confirmed its link"));
         }
         incoming.completed(peer);
     }
 
-    /** Also from a group that this one has taken over: a host that left it meanwhile is to be free here. */
+    /**
+     * Handles a leave notice. A notice for the group that this one took over is also accepted, because the host may
+     * have left around the time of the takeover.
+     */
     private void leave(HostId peer, String address, PairingMessages.Member member) throws IOException {
         boolean takenOver = member.group() != null
                 && group.standing(peer, member.group()).state() == MembershipStatus.State.RETIRED;
@@ -121,13 +128,14 @@ final class PairingHandler {
             requireThisGroup(member.group());
         }
         if (!group.view().voter()) {
-            throw new RefusedException(Refusal.USE_THE_LEADER, "This host decides nothing here");
+            throw new RefusedException(Refusal.USE_THE_LEADER, "This host is a follower and cannot remove members");
         }
         if (!admission.isLinked(peer, member.link())) {
-            return; // out already, or linked anew since it sent the notice
+            return; // already removed, or linked again since it sent the notice
         }
         if (services.groups().isCopy(peer, services.self(), address)) {
-            throw new RefusedException(Refusal.HOST_COPIED, "It is a copy, and would take the other machine out");
+            throw new RefusedException(
+                    Refusal.HOST_COPIED, "Unlinking this copy would remove the original host from the group");
         }
         Actor actor = PairingServices.actor(peer);
         services.audit()
@@ -135,9 +143,9 @@ final class PairingHandler {
                         actor,
                         "link.left",
                         peer.value(),
-                        "It has unlinked itself",
+                        "The host unlinked itself",
                         () -> admission.expel(peer, member.link(), actor));
-        incoming.gone(peer);
+        incoming.removed(peer);
     }
 
     private void requireThisGroup(String groupId) throws RefusedException {

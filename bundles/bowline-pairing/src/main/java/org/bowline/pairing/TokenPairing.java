@@ -69,8 +69,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * Pairing by tokens with a one-time password. Owns two threads: {@code bowline-pairing} keeps a leader in order and
- * never waits for other hosts, {@code bowline-unlink} tells others what they have to know; a link runs on a third.
+ * Links hosts using tokens with a one-time password. The {@code bowline-pairing} thread does the leader's periodic
+ * work, {@code bowline-unlink} makes the blocking calls to other hosts, and each link runs on its own thread.
  */
 @Component(
         service = {Pairing.class, ProtocolHandler.class, TokenPairing.class},
@@ -92,7 +92,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     private final ReconcileLoop leaderRounds;
     private final ReconcileLoop followerRounds;
 
-    /** Held while this host begins or ends to lead or to follow. */
+    /** Held while this host starts or stops being a leader or a follower. */
     private final Object roleLock = new Object();
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
@@ -152,7 +152,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         leaderRounds.start();
         followerRounds.start();
         watches = List.of(
-                services.group().watch(this::changed), services.presence().watch(this::heard));
+                services.group().watch(this::changed), services.presence().watch(this::onPresence));
     }
 
     @Deactivate
@@ -169,14 +169,14 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         listeners.wake();
     }
 
-    /** A host said something: pages want to know, and rounds only where they do something about it. */
-    private void heard() {
+    /** Handles a presence update. Always notifies listeners, but wakes a loop only if it may have work to do. */
+    private void onPresence() {
         listeners.wake();
         GroupView view = eligibility.group();
         if (view.voter()) {
-            leaderRounds.wake(); // it writes what hosts say of themselves
+            leaderRounds.wake(); // to commit changed host facts
         } else if (view.feed() != FeedState.CONNECTED) {
-            followerRounds.wake(); // it looks for who leads
+            followerRounds.wake(); // to look for the current leader
         }
     }
 
@@ -184,7 +184,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         return ReconcileLoop.sooner(leaderRole.round(listeners::wake), factsUpdater.round());
     }
 
-    /** One at a time, and not in the way of {@link #leaderRound}: it waits for other hosts. */
+    /** Runs one follower round. It blocks on other hosts, so it uses a different lock from {@link #leaderRound}. */
     Duration followerRound() {
         synchronized (membershipQuery) {
             return ReconcileLoop.sooner(
@@ -207,7 +207,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     @Override
     public TokenView token(String reachedAt) throws RefusedException {
         TokenView token = leaderRole.tokenToPaste(reachedAt);
-        leaderRounds.wake(); // pages hear of a fresh one
+        leaderRounds.wake(); // notifies listeners if the token was renewed
         return token;
     }
 
@@ -251,8 +251,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
             Takeover claim = eligibility
                     .group()
                     .claim()
-                    .orElseThrow(
-                            () -> new RefusedException(Refusal.NOT_CHALLENGED, "Nobody has taken this group over"));
+                    .orElseThrow(() -> new RefusedException(Refusal.NOT_CHALLENGED, "There has been no takeover"));
             takeovers.follow(claim, actor, "by " + actor.name());
         }
         changed();
@@ -274,7 +273,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         return linkClient.view();
     }
 
-    /** The links since the start, the newest first. */
+    /** Returns the link attempts since the agent started, newest first. */
     List<LinkProgress> links() {
         return linkClient.runs();
     }
@@ -282,7 +281,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     @Override
     public LinkPreview preview(String text) throws IOException {
         PairingToken token = leaderRole.read(text);
-        RefusedException.throwIf(linkClient.running().or(() -> linkClient.cannotTake(token)));
+        RefusedException.throwIf(linkClient.running().or(() -> linkClient.cannotUse(token)));
         return linkClient.preview(token);
     }
 
@@ -310,8 +309,8 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     private LinkView.Operation link(PairingToken token, Actor actor) throws RefusedException {
         LinkView.Operation operation;
         synchronized (roleLock) {
-            RefusedException.throwIf(linkClient.running().or(() -> linkClient.cannotTake(token)));
-            factsUpdater.say(); // what it says must not be older than what it links with
+            RefusedException.throwIf(linkClient.running().or(() -> linkClient.cannotUse(token)));
+            factsUpdater.publish(); // presence must not be older than the facts sent in the link
             operation = linkClient.start(token, actor);
         }
         changed();
@@ -354,16 +353,17 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         Member member = services.member(host);
         RefusedException.throwIf(obstacle.apply(member));
         admission.expel(host, member.link(), actor);
-        incoming.gone(host);
+        incoming.removed(host);
     }
 
-    /** Always refused: a linked host's address is fixed, and one on its own has a file for it. */
+    /** Always refuses: a linked host's address is fixed, and a standalone host sets it in its configuration file. */
     @Override
     public void changeAddresses(HostId host, List<String> addresses, Actor actor) throws IOException {
         audited(actor, "host.addresses", host, () -> {
             throw new RefusedException(
                     eligibility.group().alone() ? Refusal.SETTING_IN_FILE : Refusal.ADDRESS_FIXED,
-                    services.member(host).facts().name() + " was to have " + String.join(", ", addresses));
+                    "Cannot change the address of "
+                            + services.member(host).facts().name() + " to " + String.join(", ", addresses));
         });
     }
 

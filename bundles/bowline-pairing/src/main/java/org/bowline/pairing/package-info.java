@@ -1,4 +1,4 @@
-/** Tokens, the exchange by which two hosts link, and the table of linked hosts. */
+/** Pairing tokens, the protocol that links two hosts, and the table of linked hosts. */
 @NullMarked
 package org.bowline.pairing;
 

@@ -52,7 +52,7 @@ class ClusterUseTest {
         for (TestAgent host : List.of(b, worker, free)) {
             host.link(a.token());
         }
-        wanted(Phase.RUNNING, a);
+        commitCluster(Phase.RUNNING, a);
         a.group.wantVoters(Set.of(a.id(), b.id()));
         await().until(() -> b.pairing().leader().token().isPresent());
     }
@@ -62,7 +62,7 @@ class ClusterUseTest {
         lan.close();
     }
 
-    private void wanted(Phase phase, TestAgent by, TestAgent... others) throws IOException {
+    private void commitCluster(Phase phase, TestAgent by, TestAgent... others) throws IOException {
         List<Node> nodes = Stream.concat(Stream.of(a, b, worker), Stream.of(others))
                 .map(host -> new Node(
                         host.id(),
@@ -88,7 +88,7 @@ class ClusterUseTest {
     }
 
     @Test
-    void everyControlPlaneNodeTakesHostsInAndNobodyElseDoes() throws IOException {
+    void onlyControlPlaneNodesAdmitHosts() throws IOException {
         TestAgent late = lan.host("late");
 
         assertThat(late.link(b.token()).status()).isEqualTo(Status.COMPLETED);
@@ -103,7 +103,7 @@ class ClusterUseTest {
     }
 
     @Test
-    void aHostInUseIsUnlinkedFromNeitherSide() throws IOException {
+    void aHostInUseCannotBeUnlinkedFromEitherSide() throws IOException {
         String before = a.state();
 
         inUse(() -> a.pairing().unlink(worker.id(), TestAgent.OPERATOR));
@@ -120,21 +120,21 @@ class ClusterUseTest {
     }
 
     @Test
-    void aHostThatTheClusterStillCountsOnIsNotLinkedAnew() throws IOException {
+    void aHostThatStillHasAClusterRoleCannotLinkAgain() throws IOException {
         TestAgent lost = lan.host("lost");
-        wanted(Phase.RUNNING, a, lost);
+        commitCluster(Phase.RUNNING, a, lost);
         String token = a.token();
 
         assertThat(lost.link(token).reason()).map(Reason::refusal).hasValue(Refusal.IN_USE);
 
-        wanted(Phase.RUNNING, a);
+        commitCluster(Phase.RUNNING, a);
         assertThat(lost.link(token).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
-    void aHostOnWhichAClusterIsMadeWhileItLinksKeepsIt() throws IOException {
+    void aLinkFailsIfAClusterIsCreatedOnTheJoiningHostConcurrently() throws IOException {
         TestAgent late = lan.host("late");
-        late.beforeDialling = () -> wanted(Phase.RUNNING, late, late);
+        late.beforeDialling = () -> commitCluster(Phase.RUNNING, late, late);
 
         assertThat(late.link(a.token()).reason()).map(Reason::refusal).hasValue(Refusal.HAS_WORKLOAD);
 
@@ -143,10 +143,10 @@ class ClusterUseTest {
     }
 
     @Test
-    void whereItIsDeletedIsTheOnlyLeaderAtOnce() throws IOException {
-        String dead = a.token();
+    void theHostThatDeletesTheClusterImmediatelyBecomesTheOnlyLeader() throws IOException {
+        String oldToken = a.token();
 
-        wanted(Phase.DELETING, b);
+        commitCluster(Phase.DELETING, b);
         b.group.commit(Commit.of(
                 TestAgent.OPERATOR,
                 b.group
@@ -159,11 +159,11 @@ class ClusterUseTest {
         assertThat(row(a, "worker").status()).isEqualTo(HostRow.Status.DELETING);
         inUse(() -> b.pairing().unlink(worker.id(), TestAgent.OPERATOR));
         assertThat(row(a, "a").status()).isEqualTo(HostRow.Status.READY);
-        assertThat(lan.host("late").link(dead).status()).isEqualTo(Status.FAILED);
+        assertThat(lan.host("late").link(oldToken).status()).isEqualTo(Status.FAILED);
     }
 
     @Test
-    void aLeaderWithoutItsMajorityOffersNothingThatItCannotDo() throws IOException {
+    void aLeaderWithoutAQuorumOffersNoTokensOrRemovals() throws IOException {
         TestAgent late = lan.host("late");
         String copied = a.token();
 
@@ -175,7 +175,9 @@ class ClusterUseTest {
         assertThat(lost.refusal()).isEqualTo(Refusal.MAJORITY_LOST);
         assertThat(lost.detail()).matches("b has been unreachable since \\d\\d:\\d\\d UTC");
         assertThat(row(a, "free").cannotForget()).isEqualTo(row(a, "free").cannotUnlink());
-        assertThat(row(free, "free").cannotUnlink()).as("it may go by itself").isEmpty();
+        assertThat(row(free, "free").cannotUnlink())
+                .as("a follower can still unlink itself")
+                .isEmpty();
         assertThat(late.link(copied).reason()).map(Reason::refusal).contains(Refusal.MAJORITY_LOST);
         a.group.loseLeader(Optional.empty());
         assertThat(late.link(a.token()).status()).isEqualTo(Status.COMPLETED);

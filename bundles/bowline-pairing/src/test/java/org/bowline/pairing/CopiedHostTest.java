@@ -13,13 +13,13 @@ import org.bowline.pairing.join.LinkClientChannel;
 import org.bowline.pairing.wire.PairingMessages;
 import org.junit.jupiter.api.Test;
 
-/** A machine that has a member's key, as its disk was copied from the member's. */
+/** Tests a machine that has a member's key because its disk was copied from that member. */
 class CopiedHostTest extends TwoHosts {
     @Test
-    void aCopyOfAMemberIsNotLinkedBesideIt() throws IOException {
+    void aCopyOfAMemberCannotLink() throws IOException {
         b.link(a.lead());
-        String heardGroup = "{\"id\":\"" + b.group.view().id() + "\",\"generation\":1,\"revision\":1}";
-        b.presence.say(GroupReport.KEY, heardGroup.getBytes(StandardCharsets.US_ASCII));
+        String reportedGroup = "{\"id\":\"" + b.group.view().id() + "\",\"generation\":1,\"revision\":1}";
+        b.presence.say(GroupReport.KEY, reportedGroup.getBytes(StandardCharsets.US_ASCII));
         String before = a.state();
 
         try (LinkClientChannel copy = LinkClientChannel.dial(b.services(), Joiner.read(a.token()))) {
@@ -32,7 +32,7 @@ class CopiedHostTest extends TwoHosts {
     }
 
     @Test
-    void aCopyOfAMemberDoesNotTakeItOut() throws IOException {
+    void aCopyOfAMemberCannotUnlinkTheOriginal() throws IOException {
         b.link(a.lead());
         String before = a.state() + b.state();
         String ip = b.host.facts().endpoints().get(0).ip();

@@ -9,7 +9,7 @@ import java.io.OutputStream;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.ForwardingChannel;
 
-/** A channel over which nothing arrives any more once a number of messages was sent. */
+/** A channel whose reads fail after a given number of messages has been sent. */
 final class CutChannel extends ForwardingChannel {
     private final int messages;
     private int sent;
@@ -38,7 +38,7 @@ final class CutChannel extends ForwardingChannel {
 
     private int arrived(int read) throws IOException {
         if (sent >= messages) {
-            throw new EOFException("the line was cut");
+            throw new EOFException("the connection was cut");
         }
         return read;
     }

@@ -39,9 +39,9 @@ class EndpointDiallerTest {
     private final List<HostId> dialled = new ArrayList<>();
 
     @Test
-    void addressesThatSwallowPacketsShareTheTimeAndAreNamed() throws IOException {
+    void unresponsiveAddressesShareTheTimeoutAndAreListedInTheError() throws IOException {
         long before = time.nanos();
-        EndpointDialler dialler = new EndpointDialler(services(new Swallowing()), new TestIdentity().id());
+        EndpointDialler dialler = new EndpointDialler(services(new UnresponsivePeers()), new TestIdentity().id());
 
         assertThat(dialler.open(THREE, Duration.ofSeconds(3))).isEmpty();
 
@@ -50,35 +50,36 @@ class EndpointDiallerTest {
         assertThat(dialler.errors())
                 .isEqualTo("tls://192.0.2.1:5082: no answer; tls://192.0.2.2:5082: no answer;"
                         + " tls://192.0.2.3:5082: no answer");
-        assertThat(dialler.metAnotherKey()).isFalse();
+        assertThat(dialler.sawWrongKey()).isFalse();
     }
 
     @Test
-    void aHostThatDialsItselfReportsNoWrongKey() {
+    void aHostThatConnectsToItselfDoesNotReportAWrongKey() {
         HostId self = new TestIdentity().id();
-        HostId wanted = new TestIdentity().id();
+        HostId expected = new TestIdentity().id();
         HostId stranger = new TestIdentity().id();
 
-        assertThat(EndpointDialler.explain(new WrongKeyException(wanted, self), self)
+        assertThat(EndpointDialler.explain(new WrongKeyException(expected, self), self)
                         .refusal())
                 .isEqualTo(Refusal.PEER_UNREACHABLE);
-        assertThat(EndpointDialler.explain(new WrongKeyException(wanted, stranger), self)
+        assertThat(EndpointDialler.explain(new WrongKeyException(expected, stranger), self)
                         .refusal())
                 .isEqualTo(Refusal.WRONG_KEY);
-        assertThat(EndpointDialler.explain(new WrongKeyException(wanted), self).refusal())
+        assertThat(EndpointDialler.explain(new WrongKeyException(expected), self)
+                        .refusal())
                 .isEqualTo(Refusal.WRONG_KEY);
     }
 
     @Test
-    void withoutAnAddressThereIsNothingToDial() throws IOException {
-        EndpointDialler dialler = new EndpointDialler(services(new Swallowing()), new TestIdentity().id());
+    void anEmptyAddressListIsReportedAsAnError() throws IOException {
+        EndpointDialler dialler = new EndpointDialler(services(new UnresponsivePeers()), new TestIdentity().id());
 
         assertThat(dialler.open(List.of(), Duration.ofSeconds(3))).isEmpty();
         assertThat(dialler.errors()).isEqualTo("no address is known");
     }
 
     @Test
-    void theFirstLeadersHaveEverySecondTryOfAGoodbyeAndTheOthersTakeTurns() throws IOException {
+    void leaveNoticeRetriesAlternateBetweenTheFirstTargetsAndTheRest() throws IOException {
         List<HostId> leaders =
                 Stream.generate(() -> new TestIdentity().id()).limit(5).toList();
         PendingLeaveNotices notices = new PendingLeaveNotices(data.resolve("left"));
@@ -88,7 +89,7 @@ class EndpointDiallerTest {
                 leaders.stream()
                         .map(id -> new LeaveNotice.Target(id, THREE.subList(0, 1)))
                         .toList()));
-        GroupLeave leaving = new GroupLeave(services(new Swallowing()), notices);
+        GroupLeave leaving = new GroupLeave(services(new UnresponsivePeers()), notices);
 
         for (int i = 0; i < 4; i++) {
             leaving.round();
@@ -115,11 +116,11 @@ class EndpointDiallerTest {
         }
     }
 
-    /** Every dial takes all the time it is given. */
-    private final class Swallowing implements Peers {
+    /** Peers whose connection attempts always time out. */
+    private final class UnresponsivePeers implements Peers {
         @Override
         public Channel open(HostId member, String protocol) throws IOException {
-            throw new IOException("not asked for");
+            throw new IOException("unexpected call");
         }
 
         @Override

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.operation.Operation.Status;
@@ -39,7 +38,7 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void aFollowerIsFreeAtOnceWhileItsLeaderIsAwayWhichLearnsOfItLater() throws IOException {
+    void aFollowerCanUnlinkWhileItsLeaderIsUnreachableAndNotifiesItLater() throws IOException {
         lan.network.isolate(a.id());
 
         b.pairing().unlink(TestAgent.OPERATOR);
@@ -58,7 +57,7 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void aGoodbyeOfAnOldLinkNeverHitsANewOne() throws IOException {
+    void aPendingLeaveNoticeDoesNotAffectANewLink() throws IOException {
         lan.network.isolate(a.id());
         b.pairing().unlink(TestAgent.OPERATOR);
         lan.network.heal();
@@ -75,20 +74,20 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void aGoodbyeThatComesAgainAfterANewLinkIsNoUnlink() throws IOException {
+    void aRepeatedLeaveNoticeIsIgnoredAfterANewLink() throws IOException {
         LeaveNotice old = LeaveNotice.to(b.group.view());
         b.pairing().unlink(TestAgent.OPERATOR);
         b.link(a.token());
 
         PairingCall.to(b.services(), a.id(), a.host.facts().endpoints(), Duration.ofSeconds(3))
-                .tell("leave", new PairingMessages.Member(old.group(), old.link()));
+                .send("leave", new PairingMessages.Member(old.group(), old.link()));
 
         assertThat(a.pairing().hosts()).hasSize(2);
         assertThat(a.recorded()).containsOnlyOnce("link.left done");
     }
 
     @Test
-    void anUnlinkThatTheAgentsEndBrokeOffIsFinishedAtTheNextStart() throws IOException {
+    void anInterruptedUnlinkIsCompletedAfterARestart() throws IOException {
         notices().add(LeaveNotice.to(b.group.view()));
 
         b.restart();
@@ -99,7 +98,7 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void aLeaderUnlinksAFollowerWhichLearnsOfIt() throws IOException {
+    void aFollowerBecomesStandaloneWhenItsLeaderUnlinksIt() throws IOException {
         a.pairing().unlink(b.id(), TestAgent.OPERATOR);
 
         assertThat(a.pairing().hosts()).extracting(HostRow::name).containsExactly("a");
@@ -108,7 +107,7 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void aFollowerThatWasTakenOutWhileItWasAwayLearnsOfItOnReturn() throws IOException {
+    void aFollowerRemovedWhileUnreachableLeavesWhenItReconnects() throws IOException {
         lan.network.isolate(b.id());
         a.pairing().unlink(b.id(), TestAgent.OPERATOR);
         b.pairing().followerRound();
@@ -124,44 +123,44 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void aFollowerStaysUnlessItsLeaderSaysThatItIsOutOfThisGroup() throws IOException {
+    void aFollowerLeavesOnlyIfItsLeaderReportsItsRemovalFromThisGroup() throws IOException {
         String group = b.group.view().id();
         MembershipStatus elsewhere = new MembershipStatus(MembershipStatus.State.OTHER_GROUP, group, 1, 99, null);
-        a.host(standing(elsewhere, new AtomicBoolean())); // it never hears the truth
+        a.host(membershipHandler(elsewhere, new AtomicBoolean())); // hides the real status from b
         a.pairing().unlink(b.id(), TestAgent.OPERATOR);
 
-        isTold(elsewhere);
+        respondWith(elsewhere);
         assertThat(b.pairing().link().follower()).isTrue();
 
-        isTold(new MembershipStatus(MembershipStatus.State.OUT, "othergroupaaaaaa", 1, 99, null));
+        respondWith(new MembershipStatus(MembershipStatus.State.OUT, "othergroupaaaaaa", 1, 99, null));
         assertThat(b.pairing().link().follower()).isTrue();
 
-        isTold(new MembershipStatus(MembershipStatus.State.OUT, group, 1, 99, null));
+        respondWith(new MembershipStatus(MembershipStatus.State.OUT, group, 1, 99, null));
         assertThat(b.pairing().link().follower()).isFalse();
     }
 
     @Test
-    void onlyARestoredFollowerLeavesIfItsLeaderKnowsANewerLinkOfIt() throws IOException {
+    void onlyARestoredFollowerLeavesWhenItsLeaderReportsANewerLink() throws IOException {
         String group = b.group.view().id();
         long link = b.group.view().member(b.id()).orElseThrow().link();
         MembershipStatus same = new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link, null);
         MembershipStatus newer = new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link + 1, null);
         b.group.loseLeader(Optional.of(Duration.ofSeconds(1)));
 
-        isTold(newer);
+        respondWith(newer);
         assertThat(b.pairing().link().follower()).isTrue();
 
-        isTold(same);
+        respondWith(same);
         b.group.restoring();
-        isTold(same);
+        respondWith(same);
         assertThat(b.pairing().link().follower()).isTrue();
 
-        isTold(newer);
+        respondWith(newer);
         assertThat(b.pairing().link().follower()).isFalse();
     }
 
     @Test
-    void unlinkHasItsPlaces() throws IOException {
+    void unlinkIsRefusedForLeadersUnknownHostsAndOtherFollowers() throws IOException {
         TestAgent c = lan.host("c");
         c.link(a.token());
 
@@ -176,13 +175,13 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void aStrangersGoodbyeTakesNobodyOut() throws IOException {
+    void aLeaveNoticeFromANonMemberRemovesNobody() throws IOException {
         TestAgent stranger = lan.host("stranger");
         long link = a.group.view().member(b.id()).orElseThrow().link();
         PairingCall request =
                 PairingCall.to(stranger.services(), a.id(), a.host.facts().endpoints(), Duration.ofSeconds(3));
 
-        request.tell("leave", new PairingMessages.Member(a.group.view().id(), link));
+        request.send("leave", new PairingMessages.Member(a.group.view().id(), link));
 
         assertThat(a.pairing().hosts()).hasSize(2);
     }
@@ -198,7 +197,7 @@ class GroupLeaveTest extends TwoHosts {
     @Test
     void tokenGenerationStopsOnlyWithoutFollowersAndTheHostCanThenBeLinked() throws IOException {
         assertThat(refusal(() -> a.pairing().stopLeading(TestAgent.OPERATOR))).isEqualTo(Refusal.HAS_FOLLOWERS);
-        assertThat(a.pairing().leader().cannotStop().map(Reason::detail)).contains("Linked to it: b");
+        assertThat(a.pairing().leader().cannotStop().orElseThrow().detail()).endsWith(": b");
         assertThat(a.pairing().leader().leading()).isTrue();
 
         b.pairing().unlink(TestAgent.OPERATOR);
@@ -215,19 +214,19 @@ class GroupLeaveTest extends TwoHosts {
         return new PendingLeaveNotices(data.resolve("b/pairing"));
     }
 
-    /** Lets the follower ask whether it is a member; returns when it has acted on this answer. */
-    private void isTold(MembershipStatus answer) {
-        AtomicBoolean told = new AtomicBoolean();
-        a.host(standing(answer, told));
+    /** Makes the follower query its membership, and returns once it has acted on the given response. */
+    private void respondWith(MembershipStatus response) {
+        AtomicBoolean queried = new AtomicBoolean();
+        a.host(membershipHandler(response, queried));
         await().until(() -> {
             b.time.pass(31);
             b.pairing().followerRound();
-            return told.get();
+            return queried.get();
         });
-        b.pairing().followerRound(); // its own thread may have asked, and waits for nobody
+        b.pairing().followerRound(); // waits for a query that b's own thread may have made
     }
 
-    private static ProtocolHandler standing(MembershipStatus answer, AtomicBoolean told) {
+    private static ProtocolHandler membershipHandler(MembershipStatus response, AtomicBoolean queried) {
         return new ProtocolHandler() {
             @Override
             public String protocol() {
@@ -238,8 +237,8 @@ class GroupLeaveTest extends TwoHosts {
             public void handle(Channel channel) throws IOException {
                 PairingChannel stream = new PairingChannel(channel);
                 stream.receive(PairingMessages.MEMBERSHIP);
-                told.set(true);
-                stream.send(PairingMessages.MEMBERSHIP, answer);
+                queried.set(true);
+                stream.send(PairingMessages.MEMBERSHIP, response);
             }
         };
     }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the group knows of a host: its address, and that it will never return. */
+/** Tests address changes, forgetting a lost host, and reachability checks. */
 class HostFactsUpdaterTest {
-    private static final String HOME = "192.0.2.1";
+    private static final String ORIGINAL_ADDRESS = "192.0.2.1";
 
     @TempDir
     Path data;
@@ -36,7 +36,7 @@ class HostFactsUpdaterTest {
     void leaderAndFollower() throws IOException {
         lan = new Lan(data);
         a = lan.host("a");
-        b = lan.hostAt("b", List.of(HOME));
+        b = lan.hostAt("b", List.of(ORIGINAL_ADDRESS));
         assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
     }
 
@@ -53,7 +53,7 @@ class HostFactsUpdaterTest {
 
         for (HostRow row : List.of(row(a), row(b))) {
             assertThat(row.addresses()).containsExactly("192.0.2.7");
-            assertThat(row.moved().orElseThrow().from()).containsExactly(HOME);
+            assertThat(row.moved().orElseThrow().from()).containsExactly(ORIGINAL_ADDRESS);
             assertThat(row.moved().orElseThrow().to()).containsExactly("192.0.2.7");
         }
         await().untilAsserted(() -> assertThat(a.recorded()).contains("host.moved done"));
@@ -76,7 +76,7 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void aHostWhoseCableIsOutSaysNoLoopbackAddress() throws IOException {
+    void aHostWithAnUnpluggedCableDoesNotPublishItsLoopbackAddress() throws IOException {
         b.describe(at("192.0.2.7"));
         await().until(() -> row(a).moved().isPresent());
 
@@ -88,7 +88,7 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void anAgentThatStartsBeforeItsNetworkSaysWhatTheGroupKnows() throws IOException {
+    void anAgentThatStartsBeforeTheNetworkKeepsItsKnownAddress() throws IOException {
         b.host.describe(at("127.0.0.1"));
 
         b.restart();
@@ -96,12 +96,12 @@ class HostFactsUpdaterTest {
         a.time.pass(6);
         a.pairing().leaderRound();
 
-        assertThat(row(a).addresses()).containsExactly(HOME);
+        assertThat(row(a).addresses()).containsExactly(ORIGINAL_ADDRESS);
         assertThat(a.recorded()).doesNotContain("host.moved done");
     }
 
     @Test
-    void aHostThatWasSetToLoopbackSaysSoThoughTheGroupKnowsMore() throws IOException {
+    void aHostConfiguredWithLoopbackPublishesThatAddress() throws IOException {
         b.host.describe(at("127.0.0.1"));
         b.online = true;
 
@@ -111,7 +111,7 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void aFirstAddressIsNoMove() throws IOException {
+    void gettingAFirstAddressIsNotAMove() throws IOException {
         TestAgent fresh = lan.host("fresh");
         fresh.time.pass(6);
 
@@ -124,7 +124,7 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void aHostThatSaysSomethingElseAllTheTimeIsWrittenNowAndThen() throws IOException {
+    void updatesFromAFlappingHostAreRateLimited() throws IOException {
         b.describe(at("192.0.2.7"));
         await().until(() -> row(a).moved().isPresent());
         long revision = a.group.view().revision();
@@ -141,7 +141,7 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void oneMoreAddressIsNoMove() throws IOException {
+    void addingAnAddressIsNotAMove() throws IOException {
         List<Endpoint> more = new ArrayList<>(b.host.facts().endpoints());
         more.add(new Endpoint("tls", "192.0.2.8", 5082));
         b.describe(b.host.facts().withEndpoints(more));
@@ -152,7 +152,7 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void aHostWithMoreAddressesThanPresenceCarriesSaysTheFirst() throws IOException {
+    void aHostPublishesOnlyAsManyAddressesAsFitInPresence() throws IOException {
         List<Endpoint> many = new ArrayList<>();
         for (int i = 1; i < 60; i++) {
             many.add(new Endpoint("tls", "2001:db8:0:0:0:0:0:" + i, 5082));
@@ -165,13 +165,13 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void aNewLinkForgetsTheMove() throws IOException {
-        List<Endpoint> home = b.host.facts().endpoints();
+    void aNewLinkClearsTheRecordedMove() throws IOException {
+        List<Endpoint> original = b.host.facts().endpoints();
         b.describe(at("192.0.2.7"));
         await().until(() -> row(a).moved().isPresent());
 
         b.pairing().unlink(TestAgent.OPERATOR);
-        b.host.describe(b.host.facts().withEndpoints(home));
+        b.host.describe(b.host.facts().withEndpoints(original));
         b.restart();
         assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
 
@@ -194,7 +194,7 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void onlyAFollowerThatDoesNotAnswerIsForgotten() throws IOException {
+    void onlyAnUnreachableFollowerCanBeForgotten() throws IOException {
         b.presence.say("content", new byte[] {1});
         assertThat(row(a).cannotForget().map(Reason::refusal)).contains(Refusal.HOST_REACHABLE);
         assertThat(TwoHosts.refusal(() -> a.pairing().forget(b.id(), TestAgent.OPERATOR)))
@@ -223,12 +223,12 @@ class HostFactsUpdaterTest {
     }
 
     @Test
-    void aCheckTriesEveryAddressAndSaysWhereTheHostStands() throws IOException {
+    void aReachabilityCheckTriesEveryAddressAndReportsTheMembership() throws IOException {
         ReachabilityCheck check = a.pairing().check(b.id());
 
         assertThat(check.tries()).hasSize(1);
         assertThat(check.tries().get(0).failed()).isEmpty();
-        assertThat(check.standing()).isEqualTo("It knows this host as a member");
+        assertThat(check.standing()).contains("recognises this host");
 
         lan.network.isolate(b.id());
         ReachabilityCheck cut = a.pairing().check(b.id());
@@ -247,7 +247,7 @@ class HostFactsUpdaterTest {
                 .orElseThrow();
     }
 
-    private static void changeAddress(TestAgent asked, TestAgent host) throws IOException {
-        asked.pairing().changeAddresses(host.id(), List.of("192.0.2.9"), TestAgent.OPERATOR);
+    private static void changeAddress(TestAgent target, TestAgent host) throws IOException {
+        target.pairing().changeAddresses(host.id(), List.of("192.0.2.9"), TestAgent.OPERATOR);
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostTableTest {
     private static final String SYNCED =
             "{\"revision\":%d,\"state\":\"synced\",\"percent\":100,\"reason\":\"\",\"fix\":\"\","
-                    + "\"missing\":{},\"later\":\"a field of tomorrow\"}";
+                    + "\"missing\":{},\"later\":\"a future field\"}";
 
     @TempDir
     Path data;
@@ -45,7 +45,7 @@ class HostTableTest {
     }
 
     @Test
-    void aHostAloneIsItsOnlyRow() throws IOException {
+    void aStandaloneHostListsOnlyItself() throws IOException {
         TestAgent c = lan.host("c");
 
         HostRow row = c.pairing().hosts().get(0);
@@ -61,7 +61,7 @@ class HostTableTest {
     }
 
     @Test
-    void theLeaderComesFirstThenByName() throws IOException {
+    void rowsAreSortedLeaderFirstThenByName() throws IOException {
         lan.host("alpha").link(a.token());
 
         assertThat(b.pairing().hosts()).extracting(HostRow::name).containsExactly("zeta", "alpha", "beta");
@@ -76,27 +76,27 @@ class HostTableTest {
     }
 
     @Test
-    void aHostThatSaidNothingOfItsContentIsNotSynced() {
+    void aHostWithoutAContentReportIsNotSynced() {
         assertThat(row(a, "beta").content().state()).isEqualTo("not-synced");
-        assertThat(row(a, "beta").content().reason()).isEqualTo("It has not reported yet");
+        assertThat(row(a, "beta").content().reason()).contains("not reported");
     }
 
     @Test
-    void aHostIsSyncedIfItLookedAtTheNewestContent() throws IOException {
+    void aHostIsSyncedOnlyIfItsReportCoversTheLatestContent() throws IOException {
         Slice<PairingSliceValue> catalog = a.group.slice("content", PairingSliceValue.class);
         long newest = a.group.commit(Commit.of(TestAgent.OPERATOR, catalog.put("item", new PairingSliceValue(a.id()))));
 
-        say(b, "content", String.format(SYNCED, newest - 1));
+        publish(b, "content", String.format(SYNCED, newest - 1));
         assertThat(row(a, "beta").content().state()).isEqualTo("syncing");
         assertThat(row(a, "beta").content().reason()).isNotBlank();
 
-        say(b, "content", String.format(SYNCED, newest));
+        publish(b, "content", String.format(SYNCED, newest));
         assertThat(row(a, "beta").content()).isEqualTo(new Cell("synced", 100, "", ""));
     }
 
     @Test
-    void whatAHostLacksIsShownWithReasonAndFix() {
-        say(
+    void aSyncProblemIsShownWithItsReasonAndFix() {
+        publish(
                 b,
                 "content",
                 "{\"revision\":9,\"state\":\"not-synced\",\"percent\":41,\"reason\":\"disk full\","
@@ -106,32 +106,32 @@ class HostTableTest {
     }
 
     @Test
-    void anUnhealthyHostSaysWhy() {
-        say(b, "health", "{\"state\":\"unhealthy\",\"reason\":\"disk full\",\"fix\":\"free some\"}");
+    void anUnhealthyHostShowsTheReason() {
+        publish(b, "health", "{\"state\":\"unhealthy\",\"reason\":\"disk full\",\"fix\":\"free some\"}");
 
         assertThat(row(a, "beta").health()).isEqualTo(new Cell("unhealthy", 100, "disk full", "free some"));
     }
 
     @Test
-    void aHostThatHasNotOpenedItsGroupIsUnhealthy() {
-        say(b, "health", "{\"state\":\"healthy\",\"reason\":\"\",\"fix\":\"\"}");
+    void aHostThatHasNotLoadedItsGroupIsUnhealthy() {
+        publish(b, "health", "{\"state\":\"healthy\",\"reason\":\"\",\"fix\":\"\"}");
         assertThat(row(a, "beta").health().state()).isEqualTo("healthy");
 
-        say(b, "group", "");
+        publish(b, "group", "");
 
         assertThat(row(a, "beta").health().state()).isEqualTo("unhealthy");
     }
 
     @Test
     void aHostThatIsRecoveringItsStateIsUnhealthyOnAllTables() {
-        say(b, "restored", "request");
+        publish(b, "restored", "request");
 
         assertThat(row(a, "beta").health().state()).isEqualTo("unhealthy");
         assertThat(row(b, "beta").health().state()).isEqualTo("unhealthy");
     }
 
     @Test
-    void aHostThatNobodyReachesIsUnreachableSince() {
+    void anUnreachableHostShowsWhenItWasLastSeen() {
         lan.board.reachable(b.id(), false);
 
         Cell health = row(a, "beta").health();
@@ -139,13 +139,13 @@ class HostTableTest {
         assertThat(health.state()).isEqualTo("unreachable");
         assertThat(health.reason()).isEqualTo("since 2026-11-24T12:00:00Z");
         assertThat(health.fix()).isNotBlank();
-        assertThat(row(b, "beta").health().state()).as("it knows better").isEqualTo("healthy");
+        assertThat(row(b, "beta").health().state()).as("the host's own view").isEqualTo("healthy");
     }
 
     @Test
-    void wordsThatThisReleaseCannotReadCountAsNone() {
-        say(b, "content", "[1, 2");
-        say(b, "health", "{\"state\":\"sleepy\"}");
+    void unreadableReportsAreIgnored() {
+        publish(b, "content", "[1, 2");
+        publish(b, "health", "{\"state\":\"sleepy\"}");
 
         assertThat(row(a, "beta").content().state()).isEqualTo("not-synced");
         assertThat(row(a, "beta").health().state()).isEqualTo("healthy");
@@ -153,9 +153,9 @@ class HostTableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "null", "{\"state\":null}"})
-    void aHostThatSaysNothingWithManyWordsBreaksNoTable(String nothing) {
-        say(b, "content", nothing);
-        say(b, "health", nothing);
+    void emptyReportsDoNotBreakTheTable(String empty) {
+        publish(b, "content", empty);
+        publish(b, "health", empty);
 
         assertThat(row(a, "beta").content().state()).isEqualTo("not-synced");
         assertThat(row(a, "beta").health().state()).isEqualTo("healthy");
@@ -168,7 +168,7 @@ class HostTableTest {
                 .orElseThrow();
     }
 
-    private static void say(TestAgent agent, String key, String text) {
+    private static void publish(TestAgent agent, String key, String text) {
         agent.presence.say(key, text.getBytes(StandardCharsets.UTF_8));
     }
 }

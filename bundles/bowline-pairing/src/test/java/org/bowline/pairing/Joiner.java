@@ -6,11 +6,11 @@ import org.bowline.pairing.join.LinkClientChannel;
 import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.token.TokenCodec;
 
-/** Speaks the joining side by hand, so that a test can stop half-way or lie. */
+/** Drives the joining side of the protocol manually, so that a test can stop halfway or send invalid data. */
 final class Joiner {
     private Joiner() {}
 
-    /** Is admitted with that token, and never confirms. */
+    /** Gets the host admitted with the token, but never confirms the link. */
     static void admittedOnly(TestAgent agent, String token) throws IOException {
         try (LinkClientChannel exchange = LinkClientChannel.dial(agent.services(), read(token))) {
             exchange.hello(false);
@@ -18,8 +18,8 @@ final class Joiner {
         }
     }
 
-    /** Says hello with that token; throws what it is refused with. */
-    static void look(TestAgent agent, PairingToken token) throws IOException {
+    /** Previews a link with the token, and throws if the leader refuses. */
+    static void preview(TestAgent agent, PairingToken token) throws IOException {
         try (LinkClientChannel exchange = LinkClientChannel.dial(agent.services(), token)) {
             exchange.hello(true);
         }
@@ -29,7 +29,7 @@ final class Joiner {
         return new TokenCodec().read(token);
     }
 
-    /** The same token with one bit of its one-time password flipped. */
+    /** Returns the token with one bit of its one-time password flipped. */
     static PairingToken flipped(String text) throws RefusedException {
         PairingToken token = read(text);
         byte[] otp = token.otp().clone();

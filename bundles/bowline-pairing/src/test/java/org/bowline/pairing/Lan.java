@@ -15,7 +15,7 @@ import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
 
-/** A site with hosts, whose clocks stand still until a test moves them. */
+/** A simulated network of hosts whose clocks advance only when a test moves them. */
 public final class Lan implements Closeable {
     final LoopbackNetwork network = new LoopbackNetwork();
     final MemoryGroup.World world = new MemoryGroup.World();
@@ -27,13 +27,13 @@ public final class Lan implements Closeable {
         this.data = data;
     }
 
-    /** A fresh host of that name. */
+    /** Creates a standalone host with the given name. */
     TestAgent host(String name) throws IOException {
         Endpoint at = network.reserve();
         return add(new TestAgent(this, name, data.resolve(name), at, List.of(at)));
     }
 
-    /** A fresh host that can be dialled at each of those addresses. */
+    /** Creates a host that advertises the given addresses. */
     TestAgent hostAt(String name, List<String> addresses) throws IOException {
         Endpoint at = network.reserve();
         List<Endpoint> all = addresses.stream()
@@ -42,8 +42,8 @@ public final class Lan implements Closeable {
         return add(new TestAgent(this, name, data.resolve(name), at, all));
     }
 
-    /** A fresh host that tells others to dial it where it cannot be dialled. */
-    TestAgent hostBehindAWall(String name) throws IOException {
+    /** Creates a host that is unreachable at the addresses that it advertises. */
+    TestAgent hostBehindFirewall(String name) throws IOException {
         return add(new TestAgent(
                 this, name, data.resolve(name), network.reserve(), List.of(network.reserve(), network.reserve())));
     }
@@ -60,12 +60,12 @@ public final class Lan implements Closeable {
         }
     }
 
-    /** A wall clock and a monotonic clock that a test moves. */
+    /** A wall clock and a monotonic clock that the test controls. */
     public static final class Time extends Clock {
         private final AtomicLong nanos = new AtomicLong(1_000_000_000_000L);
         private volatile Instant wall = Instant.parse("2026-11-24T12:00:00Z");
 
-        /** Time goes by. */
+        /** Advances both clocks. */
         public void pass(long seconds) {
             passNanos(seconds * 1_000_000_000L);
         }
@@ -75,7 +75,7 @@ public final class Lan implements Closeable {
             wall = wall.plusNanos(passed);
         }
 
-        /** Somebody sets the clock. */
+        /** Shifts only the wall clock. */
         void setWall(long secondsForward) {
             wall = wall.plusSeconds(secondsForward);
         }

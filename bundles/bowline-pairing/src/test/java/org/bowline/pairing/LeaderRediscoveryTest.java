@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** B is linked to A. */
+/** In all tests, b is a follower of a. */
 class LeaderRediscoveryTest {
     private static final Optional<Duration> LOST = Optional.of(Duration.ofSeconds(3));
 
@@ -40,13 +40,13 @@ class LeaderRediscoveryTest {
     }
 
     @Test
-    void aTokenOfTheLostLeaderTellsWhereItIsAndChangesNothingElse() throws IOException {
+    void aTokenFromTheLostLeaderOnlyUpdatesItsAddress() throws IOException {
         String token = a.lead();
         b.group.loseLeader(LOST);
         String before = a.state() + b.state();
 
         LinkPreview preview = b.pairing().preview(token);
-        b.group.loseLeader(Optional.empty()); // found meanwhile, because it was looked at
+        b.group.loseLeader(Optional.empty()); // the preview has reconnected b to its leader
         Operation found = b.link(token);
 
         assertThat(preview.leaderName()).isEqualTo("a");
@@ -60,7 +60,7 @@ class LeaderRediscoveryTest {
     }
 
     @Test
-    void aTokenOfAnotherLeaderIsRefusedAllTheSame() throws IOException {
+    void aTokenFromAnotherLeaderIsStillRefused() throws IOException {
         String other = lan.host("c").lead();
         b.group.loseLeader(LOST);
 
@@ -68,19 +68,19 @@ class LeaderRediscoveryTest {
     }
 
     @Test
-    void aLeaderThatAnswersIsNotLookedFor() throws IOException {
+    void aTokenFromAReachableLeaderIsRefused() throws IOException {
         assertThat(refusal(a.lead())).isEqualTo(Refusal.ALREADY_FOLLOWER);
     }
 
     @Test
-    void aLeaderThatIsNotThereEitherIsNamed() throws IOException {
+    void rediscoveryFailsIfTheLeaderIsStillUnreachable() throws IOException {
         String token = a.lead();
         b.group.loseLeader(LOST);
         lan.network.isolate(a.id());
 
-        Operation sought = b.link(token);
+        Operation rediscovery = b.link(token);
 
-        assertThat(sought.reason().orElseThrow().refusal()).isEqualTo(Refusal.LEADER_UNREACHABLE);
+        assertThat(rediscovery.reason().orElseThrow().refusal()).isEqualTo(Refusal.LEADER_UNREACHABLE);
     }
 
     private RefusalType refusal(String token) {

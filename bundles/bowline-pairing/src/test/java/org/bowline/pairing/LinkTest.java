@@ -44,7 +44,7 @@ class LinkTest extends TwoHosts {
     }
 
     @Test
-    void aLookShowsTheGroupAndChangesNothing() throws IOException {
+    void aPreviewShowsTheGroupAndChangesNothing() throws IOException {
         String token = a.lead();
         String before = a.state() + b.state();
 
@@ -64,7 +64,7 @@ class LinkTest extends TwoHosts {
     }
 
     @Test
-    void ofManyAddressesTheOneThatAHostCameFromGetsMostOfTheTime() throws IOException {
+    void theSourceAddressGetsMostOfTheConnectBackTimeout() throws IOException {
         TestAgent many = lan.hostAt("many", List.of("192.0.2.1", "192.0.2.2", "192.0.2.3", "127.0.0.1"));
 
         assertThat(many.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
@@ -74,46 +74,46 @@ class LinkTest extends TwoHosts {
     }
 
     @Test
-    void theOnlyAddressOfAHostGetsAllOfTheTime() throws IOException {
+    void aSingleAddressGetsTheWholeConnectBackTimeout() throws IOException {
         assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
 
-        assertThat(a.limits.values()).containsExactly(LinkServer.REACH);
+        assertThat(a.limits.values()).containsExactly(LinkServer.CONNECT_BACK_TIMEOUT);
     }
 
     @Test
-    void aLinkIsAnOperationThatEndsByItself() throws IOException {
+    void aLinkIsReportedAsAnOperationThatCannotBeCancelled() throws IOException {
         Operation link = b.link(a.lead());
 
         LinkOperations operations = new LinkOperations(b.pairing());
 
-        var told = operations.operations().get(0);
-        assertThat(told.id()).isEqualTo(link.id());
-        assertThat(told.title()).isEqualTo("Link to a");
-        assertThat(told.status()).isEqualTo(Status.COMPLETED);
-        assertThat(told.ended()).hasValueSatisfying(at -> assertThat(at).isAfterOrEqualTo(told.since()));
-        assertThat(told.steps()).hasSameSizeAs(link.steps());
-        assertThat(told.cancelling()).isEmpty();
-        assertThatThrownBy(() -> operations.cancel(told.id(), Actor.SYSTEM))
+        var operation = operations.operations().get(0);
+        assertThat(operation.id()).isEqualTo(link.id());
+        assertThat(operation.title()).isEqualTo("Link to a");
+        assertThat(operation.status()).isEqualTo(Status.COMPLETED);
+        assertThat(operation.ended()).hasValueSatisfying(at -> assertThat(at).isAfterOrEqualTo(operation.since()));
+        assertThat(operation.steps()).hasSameSizeAs(link.steps());
+        assertThat(operation.cancelling()).isEmpty();
+        assertThatThrownBy(() -> operations.cancel(operation.id(), Actor.SYSTEM))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
                         refused -> assertThat(refused.refusal()).isEqualTo(Refusal.NOT_FOUND));
     }
 
     @Test
-    void anOperationsBeginningStaysWhenItsFirstStepIsDone() throws IOException {
+    void theStartTimeOfAnOperationDoesNotChangeAsStepsComplete() throws IOException {
         String token = a.lead();
         Instant began = b.time.instant();
         b.beforeDialling = () -> b.time.pass(7);
 
         b.link(token);
 
-        var told = new LinkOperations(b.pairing()).operations().get(0);
-        assertThat(told.since()).isEqualTo(began);
-        assertThat(told.ended()).hasValue(b.time.instant());
+        var operation = new LinkOperations(b.pairing()).operations().get(0);
+        assertThat(operation.since()).isEqualTo(began);
+        assertThat(operation.ended()).hasValue(b.time.instant());
     }
 
     @Test
-    void aLinkForWhichThereIsNoThreadFailsAndKeepsNothingWaiting() throws IOException {
+    void aLinkFailsCleanlyIfItsThreadCannotBeStarted() throws IOException {
         String token = a.lead();
         LinkClient joining = new LinkClient(
                 b.services(), new GroupLeave(b.services(), new PendingLeaveNotices(data)), List::of, () -> {}, work -> {
@@ -123,13 +123,13 @@ class LinkTest extends TwoHosts {
         Operation link = joining.start(Joiner.read(token), TestAgent.OPERATOR);
 
         assertThat(link.status()).isEqualTo(Status.FAILED);
-        assertThat(link.reason().orElseThrow().detail()).contains("No thread", "native thread");
+        assertThat(link.reason().orElseThrow().detail()).contains("Cannot start a thread", "native thread");
         assertThat(joining.isRunning()).isFalse();
         assertThat(b.recorded()).containsExactly("link.join refused internal");
     }
 
     @Test
-    void aLinkThatBreaksHalfWayFailsAndTheNextOneMayBegin() throws IOException {
+    void anUnexpectedErrorFailsTheLinkAndAllowsAnotherAttempt() throws IOException {
         String token = a.lead();
         b.beforeDialling = () -> {
             throw new NoClassDefFoundError("org/bowline/Gone");

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever is pasted that is no token is refused by name, and not a single packet is sent for it. */
+/** Every malformed token is refused with a specific code, without any network traffic. */
 class MalformedTokenTest {
     private static final String GOOD =
             "{\"v\":1,\"ip\":[\"192.0.2.10\"],\"port\":{\"tls\":5082},\"group\":\"abcdefghijklmnop\","
@@ -50,10 +50,13 @@ class MalformedTokenTest {
                 pasted("of 2 MB", "A".repeat(2 << 20), Refusal.TOKEN_TOO_LONG),
                 pasted("of 401 characters", "A".repeat(401), Refusal.TOKEN_TOO_LONG),
                 pasted("not base64", "this is not a token!", Refusal.TOKEN_NOT_BASE64),
-                pasted("cut", base64(GOOD).substring(0, 101), Refusal.TOKEN_NOT_BASE64),
-                pasted("cut at a word", base64(GOOD).substring(0, 100), Refusal.TOKEN_NOT_JSON),
-                pasted("cut, and more text", base64(GOOD).substring(0, 101) + " ok?", Refusal.TOKEN_NOT_JSON),
-                pasted("a beginning", "token: eyJ2Ijo", Refusal.TOKEN_NOT_JSON),
+                pasted("truncated", base64(GOOD).substring(0, 101), Refusal.TOKEN_NOT_BASE64),
+                pasted("truncated at a base64 boundary", base64(GOOD).substring(0, 100), Refusal.TOKEN_NOT_JSON),
+                pasted(
+                        "truncated and followed by text",
+                        base64(GOOD).substring(0, 101) + " ok?",
+                        Refusal.TOKEN_NOT_JSON),
+                pasted("only the prefix", "token: eyJ2Ijo", Refusal.TOKEN_NOT_JSON),
                 pasted("a URL", "https://192.0.2.10/", Refusal.TOKEN_NOT_BASE64),
                 inside("not JSON", good -> "hello", Refusal.TOKEN_NOT_JSON),
                 inside("nothing", good -> " ", Refusal.TOKEN_NOT_JSON),
@@ -97,22 +100,22 @@ class MalformedTokenTest {
                 field("a transport with a path", swap("\"tls\"", "\"../tls\"")),
                 field("a short group", swap("abcdefghijklmnop\"", "abcdefghijklmno\"")),
                 field("a long group", swap("abcdefghijklmnop\"", "abcdefghijklmnopq\"")),
-                field("a group with other letters", swap("abcdefghijklmnop\"", "ABCDEFGHIJKLMNOP\"")),
+                field("a group with invalid characters", swap("abcdefghijklmnop\"", "ABCDEFGHIJKLMNOP\"")),
                 field("no token id", swap("\"id\":\"qrstuvwx\",", "")),
                 field("a long token id", swap("qrstuvwx", "qrstuvwxyz")),
                 field("a short key", swap("abcdefghijklmnopqrstuvwxyz", "abcdefghijklmnopq")),
                 field(
-                        "a key with other letters",
+                        "a key with invalid characters",
                         swap("\"abcdefghijklmnopqrstuvwxyz\"", "\"abcdefghijklmnopqrstuvwxy1\"")),
                 field("a short password", swap("AAECAwQFBgcICQoLDA0ODw", "AAECAwQFBgcICQoLDA0O")),
                 field("a long password", swap("AAECAwQFBgcICQoLDA0ODw", "AAECAwQFBgcICQoLDA0ODxAR")),
-                field("a password that is no base64", swap("AAECAwQ", "AAEC+wQ")),
+                field("a password that is not base64", swap("AAECAwQ", "AAEC+wQ")),
                 field("a null password", swap("\"AAECAwQFBgcICQoLDA0ODw\"", "null")));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("malformed")
-    void isRefusedByNameWithoutAPacket(String what, String text, Refusal expected) {
+    void isRefusedWithoutConnecting(String description, String text, Refusal expected) {
         RefusedException link = refused(() -> host.pairing().link(text, TestAgent.OPERATOR));
         RefusedException preview = refused(() -> host.pairing().preview(text));
 
@@ -131,16 +134,16 @@ class MalformedTokenTest {
         return catchThrowableOfType(RefusedException.class, action::run);
     }
 
-    private static Arguments pasted(String what, String text, Refusal refusal) {
-        return Arguments.of(what, text, refusal);
+    private static Arguments pasted(String description, String text, Refusal refusal) {
+        return Arguments.of(description, text, refusal);
     }
 
-    private static Arguments inside(String what, UnaryOperator<String> change, Refusal refusal) {
-        return Arguments.of(what, base64(change.apply(GOOD)), refusal);
+    private static Arguments inside(String description, UnaryOperator<String> change, Refusal refusal) {
+        return Arguments.of(description, base64(change.apply(GOOD)), refusal);
     }
 
-    private static Arguments field(String what, UnaryOperator<String> change) {
-        return inside(what, change, Refusal.TOKEN_FIELD_INVALID);
+    private static Arguments field(String description, UnaryOperator<String> change) {
+        return inside(description, change, Refusal.TOKEN_FIELD_INVALID);
     }
 
     private static UnaryOperator<String> swap(String old, String fresh) {

@@ -25,27 +25,27 @@ import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.wire.PairingChannel;
 import org.junit.jupiter.api.Test;
 
-/** What the leader does with those who come. */
+/** Tests how the leader admits joining hosts. */
 class MemberAdmissionTest extends TwoHosts {
     @Test
-    void ofAHundredHostsWithOneTokenExactlyOneGetsIn() throws IOException {
+    void exactlyOneOfAHundredHostsWithTheSameTokenIsAdmitted() throws IOException {
         String token = a.lead();
         List<TestAgent> crowd = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             crowd.add(lan.host("host-" + i));
         }
 
-        List<Operation> ends = new ArrayList<>();
-        for (int first = 0; first < 100; first += 25) { // a leader has 32 places
+        List<Operation> results = new ArrayList<>();
+        for (int first = 0; first < 100; first += 25) { // a leader allows 32 concurrent exchanges
             List<TestAgent> wave = crowd.subList(first, first + 25);
             for (TestAgent agent : wave) {
                 agent.pairing().link(token, TestAgent.OPERATOR);
             }
-            wave.forEach(agent -> ends.add(agent.ended()));
+            wave.forEach(agent -> results.add(agent.ended()));
         }
 
-        assertThat(ends).filteredOn(end -> end.status() == Status.COMPLETED).hasSize(1);
-        assertThat(ends)
+        assertThat(results).filteredOn(end -> end.status() == Status.COMPLETED).hasSize(1);
+        assertThat(results)
                 .filteredOn(end -> end.status() == Status.FAILED)
                 .extracting(end -> end.reason().map(Reason::refusal).orElseThrow())
                 .hasSize(99)
@@ -55,7 +55,7 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
-    void aHostThatNeverConfirmsIsTakenOutAfterAMinute() throws IOException {
+    void aHostThatNeverConfirmsIsRemovedAfterAMinute() throws IOException {
         Joiner.admittedOnly(b, a.lead());
         assertThat(a.pairing().hosts()).hasSize(2);
         a.pairing().leaderRound();
@@ -84,20 +84,20 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
-    void anAnswerThatWasLostIsAskedForAgainByTheSameKey() throws IOException {
+    void theSameHostCanRetryAfterALostResponse() throws IOException {
         String token = a.lead();
         AtomicInteger calls = new AtomicInteger();
-        b.onTheLine = channel -> calls.incrementAndGet() == 1 ? new CutChannel(channel, 2) : channel;
+        b.channelWrapper = channel -> calls.incrementAndGet() == 1 ? new CutChannel(channel, 2) : channel;
 
         Operation operation = b.link(token);
 
         assertThat(operation.status()).isEqualTo(Status.COMPLETED);
-        assertThat(calls).hasValue(3); // lost, asked again, confirmed
+        assertThat(calls).hasValue(3); // the lost attempt, the retry and the confirmation
         assertThat(a.pairing().hosts()).hasSize(2);
     }
 
     @Test
-    void aLostAnswerIsGivenToNobodyElse() throws IOException {
+    void onlyTheSameHostCanRetryAndOnlyForAMinute() throws IOException {
         String token = a.lead();
         Joiner.admittedOnly(b, token);
         TestAgent c = lan.host("c");
@@ -110,7 +110,7 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
-    void aHostWhoseAgentEndedBeforeItConfirmedDoesSoAtTheNextStart() throws IOException {
+    void aHostThatStoppedBeforeConfirmingConfirmsAfterItsRestart() throws IOException {
         String token = a.lead();
         try (LinkClientChannel exchange = LinkClientChannel.dial(b.services(), Joiner.read(token))) {
             exchange.hello(false);
@@ -129,10 +129,10 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
-    void aLinkThatBreaksOffBeforeTheProofChangesNothing() throws IOException {
+    void aLinkInterruptedBeforeTheProofChangesNothing() throws IOException {
         String token = a.lead();
         String before = a.state() + b.state();
-        b.onTheLine = channel -> new CutChannel(channel, 1);
+        b.channelWrapper = channel -> new CutChannel(channel, 1);
 
         Operation operation = b.link(token);
 
@@ -142,26 +142,26 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
-    void badProofsAreThrottledAndNeitherBurnTheTokenNorLockAnHonestHostOut() throws IOException {
+    void invalidProofsAreThrottledWithoutConsumingTheTokenOrBlockingOtherHosts() throws IOException {
         String token = a.lead();
         PairingToken flipped = Joiner.flipped(token);
-        TestAgent liar = lan.host("liar");
+        TestAgent attacker = lan.host("liar");
 
         for (int i = 0; i < 5; i++) {
-            assertThat(refusal(() -> Joiner.look(liar, flipped))).isEqualTo(Refusal.TOKEN_REFUSED);
+            assertThat(refusal(() -> Joiner.preview(attacker, flipped))).isEqualTo(Refusal.TOKEN_REFUSED);
         }
         for (int i = 0; i < 195; i++) {
-            assertThat(refusal(() -> Joiner.look(liar, flipped))).isEqualTo(Refusal.PAIRING_THROTTLED);
+            assertThat(refusal(() -> Joiner.preview(attacker, flipped))).isEqualTo(Refusal.PAIRING_THROTTLED);
         }
 
         assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
         a.time.pass(61);
         PairingToken next = Joiner.flipped(a.token());
-        assertThat(refusal(() -> Joiner.look(liar, next))).isEqualTo(Refusal.TOKEN_REFUSED);
+        assertThat(refusal(() -> Joiner.preview(attacker, next))).isEqualTo(Refusal.TOKEN_REFUSED);
     }
 
     @Test
-    void hostsThatSayNothingOrTooMuchKeepNobodyOut() throws IOException {
+    void idleConnectionsAndOversizedMessagesDoNotBlockOtherHosts() throws IOException {
         String token = a.lead();
         TestAgent quiet = lan.host("quiet");
         for (int i = 0; i < 100; i++) {
@@ -179,7 +179,7 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
-    void aLookUsesNothingUp() throws IOException {
+    void aPreviewDoesNotConsumeTheToken() throws IOException {
         String token = a.lead();
 
         for (int i = 0; i < 10; i++) {
@@ -193,7 +193,7 @@ class MemberAdmissionTest extends TwoHosts {
     void theJoiningHostLearnsWhatTheLeaderHasBeforeItMakesItsOffer() throws IOException {
         FakeParticipant leaders = new FakeParticipant(false);
         FakeParticipant own = new FakeParticipant(false);
-        leaders.inventory = "x".repeat(1 << 20); // the largest that is allowed
+        leaders.inventory = "x".repeat(1 << 20); // the maximum allowed size
         a.pairing().participants = List.of(leaders);
         b.pairing().participants = List.of(own);
 
@@ -203,32 +203,32 @@ class MemberAdmissionTest extends TwoHosts {
     }
 
     @Test
-    void theLeaderTakesInWhatTheHostBrings() throws IOException {
+    void theLeaderImportsWhatTheJoiningHostOffers() throws IOException {
         FakeParticipant leaders = new FakeParticipant(false);
         a.pairing().participants = List.of(leaders);
         b.pairing().participants = List.of(new FakeParticipant(false));
 
-        assertThat(b.pairing().preview(a.lead()).brings()).containsExactly("one bundle");
+        assertThat(b.pairing().preview(a.lead()).brings()).containsExactly("one file");
         b.link(a.token());
 
-        assertThat(leaders.taken).containsExactly(b.id() + " brings a bundle");
+        assertThat(leaders.imported).containsExactly(b.id() + " brings a file");
     }
 
     @Test
-    void whatComesToAHostWhileItDialsIsBroughtToo() throws IOException {
+    void contentAddedWhileTheHostIsConnectingIsIncludedInItsOffer() throws IOException {
         FakeParticipant leaders = new FakeParticipant(false);
         FakeParticipant own = new FakeParticipant(false);
         a.pairing().participants = List.of(leaders);
         b.pairing().participants = List.of(own);
-        b.beforeDialling = () -> own.goods = "two bundles";
+        b.beforeDialling = () -> own.offered = "two files";
 
         b.link(a.lead());
 
-        assertThat(leaders.taken).containsExactly(b.id() + " brings two bundles");
+        assertThat(leaders.imported).containsExactly(b.id() + " brings two files");
     }
 
     @Test
-    void aHostDoesNotJoinWhileNobodyTakesItsGoods() throws IOException {
+    void aLinkFailsIfNoModuleOnTheLeaderAcceptsTheOffer() throws IOException {
         FakeParticipant own = new FakeParticipant(false);
         b.pairing().participants = List.of(own);
 
@@ -236,38 +236,38 @@ class MemberAdmissionTest extends TwoHosts {
 
         assertThat(operation.reason().map(Reason::refusal)).contains(Refusal.PAIRING_INTERRUPTED);
         assertThat(a.pairing().hosts()).hasSize(1);
-        own.goods = "";
+        own.offered = "";
         assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
-    void aHostWhoseGoodsCannotBeTakenInIsTakenOutAgain() throws IOException {
+    void aHostIsRemovedAgainIfItsOfferCannotBeImported() throws IOException {
         a.pairing().participants = List.of(new FakeParticipant(true));
         b.pairing().participants = List.of(new FakeParticipant(true));
 
         Operation operation = b.link(a.lead());
 
         assertThat(operation.status()).isEqualTo(Status.FAILED);
-        assertThat(operation.reason().orElseThrow().detail()).contains("the shelf is full");
+        assertThat(operation.reason().orElseThrow().detail()).contains("the store is full");
         assertThat(a.pairing().hosts()).hasSize(1);
         assertThat(b.pairing().link().follower()).isFalse();
     }
 
     @Test
-    void aModuleThatFailsOnWhatAHostBringsLeavesNoMemberBehind() throws IOException {
+    void anUnexpectedImportErrorLeavesNoMemberBehind() throws IOException {
         FakeParticipant broken = new FakeParticipant(false);
-        broken.fault = Optional.of(new IllegalStateException("no shelf at all"));
+        broken.fault = Optional.of(new IllegalStateException("the store is closed"));
         a.pairing().participants = List.of(broken);
         b.pairing().participants = List.of(new FakeParticipant(false));
 
         Operation operation = b.link(a.lead());
 
-        assertThat(operation.reason().orElseThrow().detail()).contains("no shelf at all");
+        assertThat(operation.reason().orElseThrow().detail()).contains("the store is closed");
         assertThat(a.pairing().hosts()).hasSize(1);
     }
 
     @Test
-    void pagesAreWokenWhenAnotherTokenStandsThere() throws IOException {
+    void listenersAreNotifiedWhenTheTokenIsRenewed() throws IOException {
         a.lead();
         a.pairing().leaderRound();
         AtomicInteger woken = new AtomicInteger();
@@ -286,8 +286,8 @@ class MemberAdmissionTest extends TwoHosts {
         private final boolean full;
         private volatile String inventory = "";
         private volatile String received = "";
-        private volatile String goods = "a bundle";
-        private final List<String> taken = new ArrayList<>();
+        private volatile String offered = "a file";
+        private final List<String> imported = new ArrayList<>();
         private Optional<RuntimeException> fault = Optional.empty();
 
         FakeParticipant(boolean full) {
@@ -307,12 +307,12 @@ class MemberAdmissionTest extends TwoHosts {
         @Override
         public byte[] offer(byte[] leaders) {
             received = new String(leaders, StandardCharsets.UTF_8);
-            return goods.getBytes(StandardCharsets.UTF_8);
+            return offered.getBytes(StandardCharsets.UTF_8);
         }
 
         @Override
         public List<String> brings() {
-            return List.of("one bundle");
+            return List.of("one file");
         }
 
         @Override
@@ -321,9 +321,9 @@ class MemberAdmissionTest extends TwoHosts {
                 throw cause;
             });
             if (full) {
-                throw new IOException("the shelf is full");
+                throw new IOException("the store is full");
             }
-            taken.add(host + " brings " + new String(offer, StandardCharsets.UTF_8));
+            imported.add(host + " brings " + new String(offer, StandardCharsets.UTF_8));
         }
     }
 }

@@ -15,7 +15,7 @@ import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever a stranger says over {@code pair/1}. */
+/** Fuzzes the messages that an untrusted host can send over {@code pair/1}. */
 class PairFuzzTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -35,22 +35,22 @@ class PairFuzzTest {
         return String.format(json, values).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Bytes of a body that may be broken, in an envelope that is whole. */
+    /** Wraps a possibly malformed body in a valid envelope. */
     private static byte[] framed(String kind, byte[] body) throws IOException {
         String text = new String(body, StandardCharsets.UTF_8);
         return Fuzz.framed(JSON.writeValueAsBytes(new PairingMessages.Envelope(kind, text, new byte[32])));
     }
 
     @Test
-    void anyFirstMessage(@TempDir Path data) throws IOException {
+    void survivesAnyFirstMessage(@TempDir Path data) throws IOException {
         try (Lan lan = new Lan(data)) {
             TestAgent leader = lan.host("leader");
             leader.lead();
             String group = leader.group.view().id();
             Fuzz.Reader reader = frames -> {
-                ByteArrayOutputStream answer = new ByteArrayOutputStream();
-                leader.pairing().handle(new ScriptedChannel(stranger, new ByteArrayInputStream(frames), answer));
-                return answer.toString(StandardCharsets.UTF_8);
+                ByteArrayOutputStream response = new ByteArrayOutputStream();
+                leader.pairing().handle(new ScriptedChannel(stranger, new ByteArrayInputStream(frames), response));
+                return response.toString(StandardCharsets.UTF_8);
             };
             String facts = JSON.writeValueAsString(TestHost.linkableFacts("stranger"));
             byte[] hello = body(HELLO, group, facts);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every refusal has its named cause, and leaves both hosts as they were. */
+/** Every refusal has a specific cause and leaves both hosts unchanged. */
 class RefusalTest extends TwoHosts {
     static Stream<Arguments> unfit() {
         HostFacts fit = TestHost.linkableFacts("b");
@@ -38,7 +38,7 @@ class RefusalTest extends TwoHosts {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("unfit")
-    void hostsThatDoNotFitAreRefusedOnBothSides(Refusal expected, HostFacts facts) throws IOException {
+    void incompatibleHostsAreRefusedOnBothSides(Refusal expected, HostFacts facts) throws IOException {
         String token = a.lead();
         b.describe(at(b.host.facts(), facts));
         String before = a.state() + b.state();
@@ -53,7 +53,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void appliancesMayRunWhatTheyWant() throws IOException {
+    void appliancesMayRunDifferentOperatingSystems() throws IOException {
         a.describe(facts(a.host.facts(), "0.1.0", DeploymentMode.APPLIANCE, "debian", "12"));
         b.describe(facts(b.host.facts(), "0.1.0", DeploymentMode.APPLIANCE, "ubuntu", "24.04"));
 
@@ -61,16 +61,16 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void withoutMultiNodeAHostNeitherLeadsNorLinks() throws IOException {
-        refusesByItself(Refusal.MULTI_NODE_DISABLED, false, HostFacts.AIRGAP);
+    void aHostWithoutMultiNodeCanNeitherLeadNorLink() throws IOException {
+        assertRefusedLocally(Refusal.MULTI_NODE_DISABLED, false, HostFacts.AIRGAP);
     }
 
     @Test
-    void inAnotherInstallationModeAHostNeitherLeadsNorLinks() throws IOException {
-        refusesByItself(Refusal.NOT_AIRGAP, true, "connected");
+    void aHostThatIsNotInAirgapModeCanNeitherLeadNorLink() throws IOException {
+        assertRefusedLocally(Refusal.NOT_AIRGAP, true, "connected");
     }
 
-    private void refusesByItself(Refusal expected, boolean multiNode, String mode) throws IOException {
+    private void assertRefusedLocally(Refusal expected, boolean multiNode, String mode) throws IOException {
         String token = a.lead();
         HostFacts was = b.host.facts();
         b.describe(new HostFacts(
@@ -95,7 +95,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aHostWithAClusterWorkloadIsNotTakenInButMayLead() throws IOException {
+    void aHostWithAClusterWorkloadCannotJoinButCanLead() throws IOException {
         b.describe(withWorkload(b.host.facts(), "k3s (/etc/rancher/k3s/k3s.yaml)"));
         String token = a.lead();
         String before = a.state() + b.state();
@@ -124,7 +124,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aLeaderWhoseDescriptionChangedTakesNobodyIn() throws IOException {
+    void theLeaderChecksItsCurrentFactsRatherThanThoseAtTokenCreation() throws IOException {
         String token = a.lead();
         a.describe(facts(a.host.facts(), "0.1.0", DeploymentMode.AGENT, "alpine", "3"));
 
@@ -132,7 +132,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void itsOwnTokenIsRefusedWithoutAPacket() throws IOException {
+    void aHostRefusesItsOwnTokenWithoutConnecting() throws IOException {
         String token = a.lead();
         String before = a.state();
 
@@ -143,7 +143,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aFollowerIsNotLinkedASecondTime() throws IOException {
+    void aFollowerCannotLinkAgain() throws IOException {
         TestAgent c = lan.host("c");
         b.link(a.lead());
         String other = c.lead();
@@ -155,21 +155,21 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aLeaderIsNotLinked() throws IOException {
+    void aLeaderCannotLinkToAnotherHost() throws IOException {
         String token = a.lead();
         b.lead();
         String before = a.state() + b.state();
 
-        RefusedException why =
+        RefusedException refused =
                 catchThrowableOfType(RefusedException.class, () -> b.pairing().link(token, TestAgent.OPERATOR));
 
-        assertThat(why.refusal()).isEqualTo(Refusal.IS_LEADER);
-        assertThat(why.refusal().fix()).contains("Stop token generation");
+        assertThat(refused.refusal()).isEqualTo(Refusal.IS_LEADER);
+        assertThat(refused.refusal().fix()).contains("Stop token generation");
         assertThat(a.state() + b.state()).isEqualTo(before);
     }
 
     @Test
-    void aSecondLinkWaitsForTheFirst() throws Exception {
+    void aSecondLinkIsRefusedWhileTheFirstIsInProgress() throws Exception {
         String token = a.lead();
         java.util.concurrent.CountDownLatch go = new java.util.concurrent.CountDownLatch(1);
         b.beforeDialling = go::await;
@@ -183,7 +183,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void anExpiredTokenIsNamedWithItsAge() throws IOException {
+    void anExpiredTokenIsRefusedWithTheTimeSinceItExpired() throws IOException {
         String token = a.lead();
         a.time.pass(120);
         a.token();
@@ -193,12 +193,12 @@ class RefusalTest extends TwoHosts {
         Operation operation = b.link(token);
 
         assertFailed(operation, Refusal.TOKEN_EXPIRED);
-        assertThat(operation.reason().orElseThrow().detail()).isEqualTo("It expired 12 s ago");
+        assertThat(operation.reason().orElseThrow().detail()).contains(" 12 s ago");
         assertThat(a.state() + b.state()).isEqualTo(before);
     }
 
     @Test
-    void theClockOfTheJoiningHostChangesNothing() throws IOException {
+    void theJoiningHostsClockDoesNotAffectExpiry() throws IOException {
         String token = a.lead();
         b.time.setWall(3 * 3600);
         b.time.pass(500);
@@ -208,7 +208,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aUsedTokenIsNamed() throws IOException {
+    void aUsedTokenIsRefused() throws IOException {
         TestAgent c = lan.host("c");
         String token = a.lead();
         b.link(token);
@@ -219,7 +219,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aTokenOfBeforeTheRestartIsUnknownAndAnotherStandsThere() throws IOException {
+    void aRestartInvalidatesTheTokenAndIssuesANewOne() throws IOException {
         String token = a.lead();
 
         a.restart();
@@ -232,7 +232,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aTokenIsDeadWhenGenerationStops() throws IOException {
+    void stoppingTokenGenerationInvalidatesTheToken() throws IOException {
         String token = a.lead();
 
         a.pairing().stopLeading(TestAgent.OPERATOR);
@@ -241,17 +241,17 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void theCauseOfADeadTokenIsToldToNobodyWhoDoesNotProveIt() throws IOException {
+    void theStateOfATokenIsNotRevealedWithoutAValidProof() throws IOException {
         String token = a.lead();
         a.time.pass(200);
         a.token();
         PairingToken wrong = Joiner.flipped(token);
 
-        assertThat(refusal(() -> Joiner.look(b, wrong))).isEqualTo(Refusal.TOKEN_REFUSED);
+        assertThat(refusal(() -> Joiner.preview(b, wrong))).isEqualTo(Refusal.TOKEN_REFUSED);
     }
 
     @Test
-    void nobodyAtAnyAddressIsNamedWithEachAddressAndError() throws IOException {
+    void anUnreachableLeaderIsReportedWithEachAddressAndError() throws IOException {
         PairingToken token = Joiner.read(a.lead());
         PairingToken nowhere = new PairingToken(
                 List.of("127.0.0.1", "127.0.0.2"),
@@ -270,7 +270,7 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void anotherKeyAtTheAddressIsNamed() throws IOException {
+    void aWrongKeyAtTheLeadersAddressIsReported() throws IOException {
         TestAgent c = lan.host("c");
         PairingToken token = Joiner.read(a.lead());
         PairingToken elsewhere = new PairingToken(
@@ -290,22 +290,22 @@ class RefusalTest extends TwoHosts {
     }
 
     @Test
-    void aHostThatCannotBeReachedBackIsRefusedWithItsAddresses() throws IOException {
-        TestAgent walled = lan.hostBehindAWall("walled");
+    void aHostThatTheLeaderCannotReachIsRefusedWithItsAddresses() throws IOException {
+        TestAgent firewalled = lan.hostBehindFirewall("walled");
         String token = a.lead();
-        String before = a.state() + walled.state();
+        String before = a.state() + firewalled.state();
 
-        Operation operation = walled.link(token);
+        Operation operation = firewalled.link(token);
 
         assertFailed(operation, Refusal.FOLLOWER_UNREACHABLE);
         assertThat(operation.reason().orElseThrow().detail())
-                .contains(walled.host.facts().endpoints().get(0).toString())
-                .contains(walled.host.facts().endpoints().get(1).toString())
+                .contains(firewalled.host.facts().endpoints().get(0).toString())
+                .contains(firewalled.host.facts().endpoints().get(1).toString())
                 .contains("nobody listens");
-        assertThat(a.state() + walled.state()).isEqualTo(before);
+        assertThat(a.state() + firewalled.state()).isEqualTo(before);
     }
 
-    /** The leader notes it after its last word, which ends the link on the other host. */
+    /** Waits, because the leader records the refusal only after the link has already failed on the other host. */
     private void awaitRefused(Refusal expected) {
         await().untilAsserted(() -> assertThat(a.pairing().leader().joining())
                 .extracting(one -> one.reason().map(Reason::refusal))

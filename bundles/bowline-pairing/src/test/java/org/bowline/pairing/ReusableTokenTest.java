@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class ReusableTokenTest extends TwoHosts {
     private static final byte[] SECRET = "secret".getBytes(StandardCharsets.US_ASCII);
 
-    /** Each token has one use. */
+    /** An authority whose tokens can each be used once. */
     private final class SingleUseTokens implements TokenAuthority {
         final Set<String> names = ConcurrentHashMap.newKeySet();
         final Slice<Boolean> used = a.group.slice("used", Boolean.class);
@@ -67,7 +67,7 @@ class ReusableTokenTest extends TwoHosts {
     }
 
     @Test
-    void aLinkThatBrokeOffCostsNoSecondUse() throws IOException {
+    void retryingAnInterruptedLinkDoesNotCountAsASecondUse() throws IOException {
         admitWithoutConfirmation();
 
         assertThat(link(b, "rack").status()).isEqualTo(Status.COMPLETED);
@@ -78,9 +78,9 @@ class ReusableTokenTest extends TwoHosts {
     }
 
     @Test
-    void aHostThatNeverConfirmsStaysOutOnceItIsUnlinked() throws IOException {
+    void anUnconfirmedHostCannotRetryAfterItIsUnlinked() throws IOException {
         admitWithoutConfirmation();
-        a.pairing().authority = null; // as while its module is being replaced
+        a.pairing().authority = null; // simulates an update of its module
 
         a.pairing().unlink(b.id(), TestAgent.OPERATOR);
 

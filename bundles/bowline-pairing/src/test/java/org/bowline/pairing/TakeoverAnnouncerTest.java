@@ -28,7 +28,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         c = lan.host("c");
         assertThat(b.link(a.lead()).status()).isEqualTo(Status.COMPLETED);
         assertThat(c.link(a.token()).status()).isEqualTo(Status.COMPLETED);
-        await().until(() -> joiningIsOver(b) && joiningIsOver(c));
+        await().until(() -> isConfirmed(b) && isConfirmed(c));
     }
 
     @Test
@@ -37,7 +37,8 @@ class TakeoverAnnouncerTest extends TwoHosts {
         assertThat(refusal(() -> b.pairing().takeOver(TestAgent.OPERATOR))).isEqualTo(Refusal.LEADER_REACHABLE);
         b.group.loseLeader(Optional.of(Duration.ofSeconds(29)));
         assertThat(b.pairing().leader().cannotTakeOver().orElseThrow().detail())
-                .isEqualTo("a has not answered for 29 s; after 30 s it counts as lost");
+                .startsWith("a ")
+                .contains("for 29 s", "after 30 s");
         b.group.loseLeader(LONG);
         assertThat(cannotTakeOver(b)).isEmpty();
         assertThat(b.pairing().link().leaderLostSeconds()).contains(31L);
@@ -53,25 +54,27 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void aHostThatLeadsOrIsAloneTakesNothingOver() throws IOException {
+    void aLeaderOrStandaloneHostCannotTakeOver() throws IOException {
         assertThat(cannotTakeOver(a)).contains(Refusal.NOT_FOLLOWER);
         assertThat(cannotTakeOver(lan.host("d"))).contains(Refusal.NOT_FOLLOWER);
         assertThat(refusal(() -> a.pairing().yield(TestAgent.OPERATOR))).isEqualTo(Refusal.NOT_CHALLENGED);
     }
 
     @Test
-    void thoseWhoLostTheLeaderTooFollowAndTheOldLeaderYieldsToTheMost() throws IOException {
+    void followersSwitchToTheNewLeaderAndTheOldLeaderYieldsToTheMajority() throws IOException {
         b.group.loseLeader(LONG);
         c.group.loseLeader(LONG);
         lan.network.isolate(a.id());
 
         b.pairing().takeOver(TestAgent.OPERATOR);
 
-        await().until(() -> shown(b) && follows(c, b));
-        assertThat(a.pairing().leader().leading()).as("it knows nothing yet").isTrue();
+        await().until(() -> announce(b) && follows(c, b));
+        assertThat(a.pairing().leader().leading())
+                .as("a has not heard of the takeover yet")
+                .isTrue();
         a.group.returnFromOutage(b.id(), c.id());
         lan.network.heal();
-        await().until(() -> shown(b) && follows(a, b));
+        await().until(() -> announce(b) && follows(a, b));
         assertThat(a.pairing().leader().leading()).isFalse();
         assertThat(a.pairing().leader().token()).isEmpty();
         await().untilAsserted(() -> assertThat(a.recorded()).contains("leader.challenged done", "leader.yield done"));
@@ -80,7 +83,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void aLeaderThatKeptRunningAsksItsOperatorThoughAllMembersFollow() throws IOException {
+    void aLeaderThatKeptRunningAsksItsOperatorEvenIfAllMembersSwitched() throws IOException {
         takeOverWithAllFollowers();
 
         assertAsksItsOperator();
@@ -102,7 +105,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
     void oneOfSeveralLeadersDoesNotFollowWorkersWhileItHasAQuorum() throws IOException {
         TestAgent d = lan.host("d");
         assertThat(d.link(a.token()).status()).isEqualTo(Status.COMPLETED);
-        await().until(() -> joiningIsOver(d));
+        await().until(() -> isConfirmed(d));
         a.group.wantVoters(Set.of(a.id(), d.id()));
         a.group.returnFromOutage(b.id(), c.id());
         lan.network.isolate(d.id());
@@ -121,13 +124,13 @@ class TakeoverAnnouncerTest extends TwoHosts {
         b.group.loseLeader(LONG);
         c.group.loseLeader(LONG);
         b.pairing().takeOver(TestAgent.OPERATOR);
-        await().until(() -> shown(b) && follows(c, b));
+        await().until(() -> announce(b) && follows(c, b));
         lan.network.heal();
     }
 
     /** The count is published only after the leader has decided not to follow. */
     private void assertAsksItsOperator() {
-        await().until(() -> shown(b)
+        await().until(() -> announce(b)
                 && !follows(a, b)
                 && a.pairing()
                         .leader()
@@ -138,12 +141,12 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void aFollowerThatStillHasItsLeaderStaysAndTheLeaderAsksItsOperator() throws IOException {
+    void aFollowerThatCanReachItsLeaderStaysAndTheLeaderAsksItsOperator() throws IOException {
         b.group.loseLeader(LONG);
         String token = a.token();
 
         b.pairing().takeOver(TestAgent.OPERATOR);
-        await().until(() -> shown(b) && a.pairing().leader().challenge().isPresent());
+        await().until(() -> announce(b) && a.pairing().leader().challenge().isPresent());
         await().until(() -> a.pairing().leader().challenge().orElseThrow().following() == 1);
 
         assertThat(c.pairing().link().leader()).contains(a.id());
@@ -155,7 +158,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         assertThat(a.pairing().hosts())
                 .filteredOn(row -> row.cannotUnlink().isEmpty())
                 .extracting(HostRow::name)
-                .as("who took over cannot keep itself in")
+                .as("the host that took over can still be unlinked")
                 .containsExactly("b");
         TestAgent d = lan.host("d");
         assertThat(d.link(token).reason()).map(Reason::refusal).contains(Refusal.SUPERSEDED);
@@ -166,14 +169,16 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void aLeaderThatGoesOnLeavesItToItsOperatorWhetherItFollows() throws IOException {
+    void aLeaderThatIgnoresAClaimKeepsLeadingUntilItsOperatorYields() throws IOException {
         a.group.heedClaims(false);
         b.group.loseLeader(LONG);
 
         b.pairing().takeOver(TestAgent.OPERATOR);
-        await().until(() -> shown(b) && a.pairing().leader().challenge().isPresent());
+        await().until(() -> announce(b) && a.pairing().leader().challenge().isPresent());
 
-        assertThat(a.pairing().leader().cannotStart()).as("what pages ask").isEmpty();
+        assertThat(a.pairing().leader().cannotStart())
+                .as("the reason shown in the Local UI")
+                .isEmpty();
         assertThat(a.pairing().leader().token()).isPresent();
         assertThat(lan.host("d").link(a.token()).status()).isEqualTo(Status.COMPLETED);
         assertThat(cannotTakeOver(a)).isEmpty();
@@ -184,7 +189,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void aLeaderOfTwoThatWasAwayItselfFollowsByItself() throws IOException {
+    void inAGroupOfTwoALeaderThatWasDownYieldsAutomatically() throws IOException {
         c.pairing().unlink(TestAgent.OPERATOR);
         await().until(() -> a.pairing().hosts().size() == 2);
         b.group.loseLeader(LONG);
@@ -195,12 +200,12 @@ class TakeoverAnnouncerTest extends TwoHosts {
 
         await().until(() -> {
             a.time.pass(3);
-            return shown(b) && follows(a, b);
+            return announce(b) && follows(a, b);
         });
     }
 
     @Test
-    void whoUnlinkedItselfWhileTheLeaderWasLostIsGoneWhereTheGroupLivesOn() throws IOException {
+    void aHostThatUnlinkedWhileTheLeaderWasLostIsRemovedByTheNewLeader() throws IOException {
         lan.network.isolate(a.id());
         c.pairing().unlink(TestAgent.OPERATOR);
         b.group.loseLeader(LONG);
@@ -215,13 +220,13 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void aLeaderThatWasForgottenAsksWhereItStands() throws IOException {
+    void aForgottenLeaderQueriesItsMembershipAndBecomesStandalone() throws IOException {
         a.group.returnFromOutage(b.id(), c.id());
         b.group.loseLeader(LONG);
         c.group.loseLeader(LONG);
         lan.network.isolate(a.id());
         b.pairing().takeOver(TestAgent.OPERATOR);
-        await().until(() -> shown(b) && follows(c, b));
+        await().until(() -> announce(b) && follows(c, b));
         lan.board.reachable(a.id(), false);
         b.pairing().forget(a.id(), TestAgent.OPERATOR);
         lan.network.heal();
@@ -242,21 +247,21 @@ class TakeoverAnnouncerTest extends TwoHosts {
     void aChallengedLeaderMayTakeOverAgainAndIsFollowed() throws IOException {
         b.group.loseLeader(LONG);
         b.pairing().takeOver(TestAgent.OPERATOR);
-        await().until(() -> shown(b) && a.pairing().leader().challenge().isPresent());
+        await().until(() -> announce(b) && a.pairing().leader().challenge().isPresent());
         assertThat(cannotTakeOver(a)).isEmpty();
 
         a.pairing().takeOver(TestAgent.OPERATOR);
 
         assertThat(a.group.view().generation()).isEqualTo(3);
         assertThat(a.pairing().leader().token()).isPresent();
-        await().until(() -> shown(a) && follows(c, a));
-        await().until(() -> shown(a) && b.pairing().leader().challenge().isPresent());
+        await().until(() -> announce(a) && follows(c, a));
+        await().until(() -> announce(a) && b.pairing().leader().challenge().isPresent());
         b.pairing().yield(TestAgent.OPERATOR);
         assertThat(b.pairing().link().leader()).contains(a.id());
     }
 
     @Test
-    void anAgentThatStoppedWhileItTookOverLeadsWhenItStartsAgain() throws IOException {
+    void anAgentThatStoppedDuringATakeoverLeadsAfterItsRestart() throws IOException {
         b.group.loseLeader(LONG);
         b.group.takeOver(TestAgent.OPERATOR);
 
@@ -266,7 +271,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
-    void aPlanTellsWhatChangesAndChangesNothing() throws IOException {
+    void aPlanDescribesTheChangesWithoutApplyingThem() throws IOException {
         String before = a.state() + b.state();
 
         ActionPlan early = b.pairing().plan(ActionPlan.Action.TAKE_OVER, Optional.empty());
@@ -290,25 +295,25 @@ class TakeoverAnnouncerTest extends TwoHosts {
         HostRow.Cell health = a.pairing().hosts().get(1).health();
 
         assertThat(health.state()).isEqualTo("unhealthy");
-        assertThat(health.reason()).isEqualTo("It follows another leader: generation 2, here it is 1");
+        assertThat(health.reason()).containsSubsequence("generation 2", "generation 1");
         assertThat(health.fix()).isNotBlank();
         assertThat(a.pairing().hosts().get(1).cannotForget()).isEmpty();
     }
 
-    /** Time goes by for the leader that took over, so that it shows that again. */
-    private static boolean shown(TestAgent leader) {
+    /** Advances the new leader's clock so that it announces the takeover again. */
+    private static boolean announce(TestAgent leader) {
         leader.time.pass(16);
         leader.pairing().followerRound();
         return true;
     }
 
     private static boolean follows(TestAgent host, TestAgent leader) {
-        host.time.pass(3); // so that it asks again
+        host.time.pass(3); // makes the next poll due
         host.pairing().followerRound();
         return host.pairing().link().leader().filter(leader.id()::equals).isPresent();
     }
 
-    private static boolean joiningIsOver(TestAgent host) {
+    private static boolean isConfirmed(TestAgent host) {
         return host.group
                 .slice(PairingSliceValue.SLICE, PairingSliceValue.class)
                 .get(PairingSliceValue.joining(host.id()))

@@ -33,7 +33,7 @@ import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** One whole host of a {@link Lan}: everything that pairing stands on, and pairing. */
+/** A host on a {@link Lan}, with the pairing module and fakes for its dependencies. */
 final class TestAgent implements Closeable {
     static final Actor OPERATOR = new Actor("operator", "rest");
 
@@ -45,15 +45,15 @@ final class TestAgent implements Closeable {
     final MemoryPresence presence;
     final MemoryAudit audit;
     final AtomicInteger dialled = new AtomicInteger();
-    final Map<Endpoint, Duration> limits = new ConcurrentHashMap<>(); // of the last dials
+    final Map<Endpoint, Duration> limits = new ConcurrentHashMap<>(); // the latest connect timeouts
 
-    /** Done before each dial, and with each channel that was opened. */
+    /** Runs before each connection attempt. */
     volatile Pause beforeDialling = () -> {};
 
-    /** Whether its machine has another address than loopback. */
+    /** Whether the machine has a non-loopback address. */
     volatile boolean online;
 
-    volatile UnaryOperator<Channel> onTheLine = UnaryOperator.identity();
+    volatile UnaryOperator<Channel> channelWrapper = UnaryOperator.identity();
     private final LoopbackPeers peers;
     private final PairingServices services;
     private TokenPairing pairing;
@@ -66,7 +66,7 @@ final class TestAgent implements Closeable {
                 lan.world, new Member(identity.id(), identity.key(), host.facts(), 0), trust, identity::sign);
         audit = new MemoryAudit(identity.id());
         presence = new MemoryPresence(lan.board, identity.id(), host.bootId());
-        presence.say(GroupReport.KEY, new byte[] {'{', '}'}); // its group is open; tests name it where it matters
+        presence.say(GroupReport.KEY, new byte[] {'{', '}'}); // marks the group as loaded; tests set an id if needed
         peers = new LoopbackPeers(lan.network.join(at, identity, trust), trust);
         services = new PairingServices(
                 identity, host, group, new CountingPeers(), presence, audit, time, time::nanos, () -> online);
@@ -80,13 +80,13 @@ final class TestAgent implements Closeable {
         return next;
     }
 
-    /** Pairing ends and starts again, with an empty memory. */
+    /** Restarts the pairing module, discarding its in-memory state. */
     void restart() {
         pairing.stop();
         pairing = started();
     }
 
-    /** From now on it answers another way. */
+    /** Replaces the host's protocol handler. */
     void host(ProtocolHandler handler) {
         peers.host(handler);
     }
@@ -103,7 +103,7 @@ final class TestAgent implements Closeable {
         return services;
     }
 
-    /** Lets it lead, and answers its token. */
+    /** Makes this host a leader and returns its token. */
     String lead() throws IOException {
         return pairing.startLeading(OPERATOR).token().orElseThrow().text();
     }
@@ -112,7 +112,7 @@ final class TestAgent implements Closeable {
         return pairing.leader().token().orElseThrow().text();
     }
 
-    /** Links it, and waits for the end. */
+    /** Links this host and waits for the result. */
     Operation link(String token) throws IOException {
         pairing.link(token, OPERATOR);
         return ended();
@@ -129,7 +129,7 @@ final class TestAgent implements Closeable {
         return operation.status() == Status.COMPLETED || operation.status() == Status.FAILED;
     }
 
-    /** What was asked of it and how that ended, as {@code act outcome cause}. */
+    /** Returns the audit events, each formatted as {@code action outcome cause}. */
     List<String> recorded() {
         return audit.acts().stream()
                 .map(act -> (act.action() + " " + act.outcome() + " " + act.cause())
@@ -138,13 +138,13 @@ final class TestAgent implements Closeable {
                 .toList();
     }
 
-    /** From now on it is that; who leads itself has written it when this returns. */
+    /** Changes the host's facts. On a leader, they are committed before this method returns. */
     void describe(HostFacts facts) {
         host.describe(facts);
         pairing.leaderRound();
     }
 
-    /** What would have to be equal before and after a refusal: group, members and log, as seen here. */
+    /** Returns this host's view of the group, for asserting that a refusal changed nothing. */
     String state() {
         return group.view()
                 + " "
@@ -159,7 +159,7 @@ final class TestAgent implements Closeable {
         peers.close();
     }
 
-    /** Something to wait for. */
+    /** A hook that may block. */
     interface Pause {
         void run() throws InterruptedException, IOException;
     }
@@ -168,14 +168,14 @@ final class TestAgent implements Closeable {
         @Override
         public Channel open(HostId member, String protocol) throws IOException {
             count();
-            return onTheLine.apply(peers.open(member, protocol));
+            return channelWrapper.apply(peers.open(member, protocol));
         }
 
         @Override
         public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException {
             limits.put(endpoint, timeout);
             count();
-            return onTheLine.apply(peers.open(endpoint, expected, protocol, timeout));
+            return channelWrapper.apply(peers.open(endpoint, expected, protocol, timeout));
         }
 
         private void count() throws IOException {

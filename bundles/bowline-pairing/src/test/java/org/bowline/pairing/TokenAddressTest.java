@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The token names that address first at which the operator reached the leader. */
+/** A token lists first the address at which the operator reached the leader. */
 class TokenAddressTest {
     private static final List<String> ADDRESSES =
             List.of("127.0.0.1", "192.0.2.1", "2001:db8::1", "192.0.2.3", "192.0.2.4", "192.0.2.5");
@@ -40,7 +40,7 @@ class TokenAddressTest {
     }
 
     @Test
-    void namesTheAddressFirstAtWhichItWasReached() {
+    void listsTheAddressThatTheOperatorUsedFirst() {
         assertThat(shown("192.0.2.1").addresses())
                 .containsExactly("192.0.2.1", "127.0.0.1", "2001:db8::1", "192.0.2.3");
         assertThat(shown("2001:DB8:0::1").addresses())
@@ -49,7 +49,7 @@ class TokenAddressTest {
     }
 
     @Test
-    void namesAlsoOneFirstThatItHadToLeaveOut() throws RefusedException {
+    void listsThatAddressFirstEvenIfItWouldNormallyBeOmitted() throws RefusedException {
         TokenView shown = shown("192.0.2.5");
 
         assertThat(shown.addresses()).containsExactly("192.0.2.5", "127.0.0.1", "192.0.2.1", "2001:db8::1");
@@ -58,7 +58,7 @@ class TokenAddressTest {
     }
 
     @Test
-    void namesNoAddressThatIsNotItsOwn() {
+    void ignoresAnAddressThatDoesNotBelongToTheLeader() {
         TokenView usual = leader.pairing().leader().token().orElseThrow();
 
         for (String other : List.of("192.0.2.99", "a", "localhost", "", "::1", "evil\"]")) {
@@ -67,7 +67,7 @@ class TokenAddressTest {
     }
 
     @Test
-    void isTheSameTokenWhicheverAddressItNamesFirst() throws IOException {
+    void theAddressOrderDoesNotChangeTheTokensIdentity() throws IOException {
         TokenView shown = shown("192.0.2.5");
         PairingToken usual = read(leader.pairing().leader().token().orElseThrow());
 
@@ -79,11 +79,11 @@ class TokenAddressTest {
     }
 
     @Test
-    void ofAnotherHostWithTheSameKeyIsNotCalledItsOwn() throws RefusedException {
+    void aTokenFromAnotherHostWithTheSameKeyIsReportedAsACopy() throws RefusedException {
         PairingToken own = read(leader.pairing().leader().token().orElseThrow());
-        PairingToken copys =
+        PairingToken fromCopy =
                 new PairingToken(List.of("192.0.2.99"), own.ports(), own.group(), "abcdefgh", own.issuer(), own.otp());
-        String text = new TokenCodec().write(copys);
+        String text = new TokenCodec().write(fromCopy);
 
         assertThatThrownBy(() -> leader.pairing().link(text, TestAgent.OPERATOR))
                 .isInstanceOfSatisfying(
@@ -92,14 +92,14 @@ class TokenAddressTest {
     }
 
     @Test
-    void isItsOwnThoughItsAddressHasChangedSince() throws RefusedException {
+    void aHostRecognisesItsOwnTokenAfterAnAddressChange() throws RefusedException {
         PairingToken old = read(leader.pairing().leader().token().orElseThrow()).with(List.of("192.0.2.99"));
         String text = new TokenCodec().write(old);
 
         assertThatThrownBy(() -> leader.pairing().link(text, TestAgent.OPERATOR))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
-                        refused -> assertThat(refused.detail()).endsWith("made this token itself"));
+                        refused -> assertThat(refused.detail()).endsWith("generated this token itself"));
     }
 
     private TokenView shown(String reachedAt) {

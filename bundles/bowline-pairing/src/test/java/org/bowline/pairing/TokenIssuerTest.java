@@ -25,7 +25,7 @@ class TokenIssuerTest {
     private final TokenIssuer tokens = new TokenIssuer(new TokenCodec(), time, time::nanos);
 
     @Test
-    void aTokenLivesForTwoMinutesToTheNanosecond() {
+    void aTokenIsValidForExactlyTwoMinutes() {
         IssuedToken issued = current();
 
         time.passNanos(LIFE_NANOS - 1);
@@ -38,7 +38,7 @@ class TokenIssuerTest {
     }
 
     @Test
-    void anotherTokenStandsThereAtOnceAfterUseAndAfterExpiry() {
+    void aNewTokenIsIssuedImmediatelyAfterUseOrExpiry() {
         String first = current().text();
         tokens.use(current().token().id(), OTHER);
         String second = current().text();
@@ -50,7 +50,7 @@ class TokenIssuerTest {
     }
 
     @Test
-    void aWallClockThatJumpsForwardEndsATokenEarly() {
+    void aWallClockThatJumpsForwardExpiresATokenEarly() {
         IssuedToken issued = current();
 
         time.setWall(119);
@@ -73,7 +73,7 @@ class TokenIssuerTest {
     }
 
     @Test
-    void whoCarriesATokenAwayHasTimeToPasteItAndTheOneBeforeLivesItsTwoMinutes() {
+    void aNearlyExpiredTokenIsRenewedForPastingButStaysValid() {
         IssuedToken first = current();
         time.pass(90);
         assertThat(toPaste().text()).isEqualTo(first.text());
@@ -90,7 +90,7 @@ class TokenIssuerTest {
     }
 
     @Test
-    void neverMoreThanTwoTokensAreLiveAndAllOfThemDieAtAStop() {
+    void atMostTwoTokensAreValidAndStoppingInvalidatesBoth() {
         Set<String> ids = new HashSet<>();
         for (int second = 0; second < 600; second++) {
             ids.add(toPaste().token().id());
@@ -133,7 +133,7 @@ class TokenIssuerTest {
     }
 
     @Test
-    void theCauseOfADeadTokenIsRememberedForFifteenMinutes() {
+    void anInvalidTokenIsRememberedForFifteenMinutes() {
         String id = current().token().id();
         tokens.use(id, OTHER);
 
@@ -145,7 +145,7 @@ class TokenIssuerTest {
     }
 
     @Test
-    void stoppingKillsTheLiveTokenAtOnce() {
+    void stoppingInvalidatesTheCurrentTokenImmediately() {
         String id = current().token().id();
 
         tokens.stop();
@@ -155,14 +155,14 @@ class TokenIssuerTest {
     }
 
     @Test
-    void whatIsMintedNeverShowsItself() {
+    void toStringDoesNotRevealTheToken() {
         IssuedToken issued = current();
 
         assertThat(issued.toString()).doesNotContain(issued.text());
     }
 
     @Test
-    void aTokenThatLeadsToAnAddressOfYesterdayIsReplaced() {
+    void aTokenWithAnOutdatedAddressOrGroupIsReplaced() {
         IssuedToken old = current();
 
         IssuedToken next = current("192.0.2.11", "abcdefghijklmnop");

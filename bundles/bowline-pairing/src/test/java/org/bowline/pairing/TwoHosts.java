@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two fresh hosts on one network. */
+/** Two standalone hosts on one network. */
 abstract class TwoHosts {
     @TempDir
     Path data;
@@ -32,7 +32,7 @@ abstract class TwoHosts {
         lan.close();
     }
 
-    /** What that is refused for. */
+    /** Returns the refusal that the action throws. */
     static RefusalType refusal(ThrowingCallable action) {
         return catchThrowableOfType(RefusedException.class, action).refusal();
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A host whose description forbids links makes no token that every other host would refuse. */
+/** A host whose configuration does not allow linking generates no tokens, because other hosts would refuse them. */
 class UnlinkableTest {
     @TempDir
     Path data;
@@ -75,17 +75,17 @@ class UnlinkableTest {
         a.pairing().leaderRound();
     }
 
-    private void assertNoToken(Refusal why) {
+    private void assertNoToken(Refusal expected) {
         LeaderView leader = a.pairing().leader();
         assertThat(leader.token()).isEmpty();
-        assertThat(leader.cannotStart().map(Reason::refusal)).contains(why);
+        assertThat(leader.cannotStart().map(Reason::refusal)).contains(expected);
         RefusedException refused =
                 catchThrowableOfType(RefusedException.class, () -> a.pairing().startLeading(TestAgent.OPERATOR));
-        assertThat(refused.refusal()).isEqualTo(why);
+        assertThat(refused.refusal()).isEqualTo(expected);
     }
 
     @Test
-    void aClusterOfItsOwnMakesNoTokensUntilMultiNodeIsOn() throws IOException {
+    void aSingleNodeClusterGeneratesNoTokensUntilMultiNodeIsEnabled() throws IOException {
         a.describe(described(false, HostFacts.AIRGAP));
 
         cluster();
@@ -97,7 +97,7 @@ class UnlinkableTest {
     }
 
     @Test
-    void norDoesOneInAnotherInstallationMode() throws IOException {
+    void aSingleNodeClusterGeneratesNoTokensOutsideAirgapMode() throws IOException {
         a.describe(described(true, "connected"));
 
         cluster();
@@ -106,7 +106,7 @@ class UnlinkableTest {
     }
 
     @Test
-    void aLeaderWhoseMultiNodeWasSwitchedOffStillLeadsAndItsTokenIsDead() throws IOException {
+    void disablingMultiNodeInvalidatesTheTokenButKeepsTheLeader() throws IOException {
         TestAgent b = lan.host("b");
         b.link(a.lead());
         String token = a.token();

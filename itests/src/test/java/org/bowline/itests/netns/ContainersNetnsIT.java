@@ -238,7 +238,7 @@ class ContainersNetnsIT {
                 .isZero();
         addManifest("bad.yaml", 2, text -> text.replace("trap exit TERM", "echo out of order; exit 3"));
 
-        assertThat(run(5, "cluster:upgrade hello-2.tar -y")).contains("is not for the driver containers");
+        assertThat(run(5, "cluster:upgrade hello-2.tar -y")).contains("by the containers driver");
         assertThat(run(9, "cluster:upgrade bad.yaml" + WAIT))
                 .contains("hello/web ended with exit code 3: out of order");
         assertThat(run(5, "content:remove one.yaml -y")).contains("cluster site");
@@ -258,7 +258,7 @@ class ContainersNetnsIT {
         addManifest("two.yaml", 2, text -> text);
         String unchanged = id(beta, "db");
 
-        assertThat(run(0, "cluster:upgrade two.yaml -y --workers-first")).contains("when it returns");
+        assertThat(run(0, "cluster:upgrade two.yaml -y --workers-first")).contains("when it reconnects");
         beta.kill();
         gamma.start();
         beta.start().awaitReady();

@@ -8,15 +8,16 @@ import org.bowline.base.json.Json;
 import org.bowline.cluster.state.ClusterSlices;
 
 /**
- * What this host was last told to run, kept on its disk: so that it is ended some day, whatever happens in between.
+ * The role that was last assigned to this host. It is stored on disk so that the role can still be cleaned up after a
+ * crash or a restart.
  *
- * @param cluster id of the cluster
- * @param driver name of what runs it
- * @param group id of the group that wanted it
- * @param revision of that group at which it was wanted
- * @param version the {@link RoleReport#version} that it was told last
- * @param nodes a hash of the nodes that the cluster had then
- * @param restarts how many of the restarts that were asked for it has carried out
+ * @param cluster the cluster id
+ * @param driver the name of the driver that runs the role
+ * @param group the id of the group that assigned the role
+ * @param revision the group's revision at the time of the assignment
+ * @param version the last assigned {@link RoleReport#version}
+ * @param nodes a hash of the cluster's nodes at the time of the assignment
+ * @param restarts the number of requested restarts that this host has performed
  */
 record AssignedRole(String cluster, String driver, String group, long revision, int version, int nodes, int restarts) {
 
@@ -28,7 +29,7 @@ record AssignedRole(String cluster, String driver, String group, long revision, 
         file.write(Json.MAPPER.writeValueAsBytes(this));
     }
 
-    /** What the log wants of this host now. */
+    /** Returns the role that the replicated log currently assigns to this host. */
     static AssignedRole of(ClusterSlices.Snapshot snapshot, Cluster.Node node) {
         Cluster cluster = snapshot.cluster().orElseThrow();
         return new AssignedRole(
@@ -41,16 +42,13 @@ record AssignedRole(String cluster, String driver, String group, long revision, 
                 node.restarts());
     }
 
-    /** Whether both say the same, at whatever revision. */
+    /** Whether the two assignments are equal apart from their revisions. */
     boolean isLike(AssignedRole other) {
         return equals(new AssignedRole(
                 other.cluster, other.driver, other.group, revision, other.version, other.nodes, other.restarts));
     }
 
-    /**
-     * Whether what this host sees of its group may be older than the assignment: after a start the log is read from its
-     * beginning.
-     */
+    /** Whether this assignment is newer than the snapshot. This can happen while the log is replayed at startup. */
     boolean isNewerThan(ClusterSlices.Snapshot snapshot) {
         return snapshot.view().id().equals(group) && snapshot.view().revision() < revision;
     }

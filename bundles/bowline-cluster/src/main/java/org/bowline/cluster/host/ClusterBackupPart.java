@@ -7,10 +7,10 @@ import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.osgi.service.component.annotations.Component;
 
-/** The state of this host in a backup, without its role: a restored host runs nothing yet. */
+/** Backs up this host's cluster state. The role is excluded, because nothing is running on a restored host yet. */
 @Component
 public final class ClusterBackupPart implements BackupPart {
-    /** Tells {@link RoleReconciler} that the data of the role is gone. */
+    /** A marker file that signals to {@link RoleReconciler} that the role's data was lost in a restore. */
     static final String RESTORED = "restored";
 
     @Override
@@ -26,7 +26,7 @@ public final class ClusterBackupPart implements BackupPart {
     @Override
     public void write(Path directory, Archive archive) throws IOException {
         archive.copy("");
-        archive.add(RESTORED, new byte[0]); // for a backup that is unpacked by hand
+        archive.add(RESTORED, new byte[0]); // in case the backup is unpacked manually
     }
 
     @Override

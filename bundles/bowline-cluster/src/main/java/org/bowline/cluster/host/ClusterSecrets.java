@@ -21,39 +21,39 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.cluster.state.ClusterSlices;
 
 /**
- * The secret of a cluster: made where it is created, handed by its nodes to its nodes alone, over {@code cluster/1}.
- * The log knows its hash only. The asker sends the cluster's id, the answer is the secret or nothing, both as
- * {@link Frames}. Who is no node is not listened to.
+ * Manages the cluster secret. It is generated on the host that creates the cluster and shared only between nodes, over
+ * {@code cluster/1}. The replicated log contains only its hash. The client sends the cluster id, and the server
+ * responds with the secret or closes the channel. Both use {@link Frames}. Hosts that are not nodes are rejected.
  *
- * @param folder of this module, which is there
+ * @param folder this module's data directory, which must exist
  */
 public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
     /** The protocol's name. */
     public static final String PROTOCOL = "cluster/1";
 
-    private static final String KIND = ".secret";
+    private static final String SUFFIX = ".secret";
     private static final int BYTES = 32;
-    private static final int LONGEST = 2 * BYTES; // letters of a secret; an id has fewer
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final int MAX_LENGTH = 2 * BYTES; // characters in a secret; a cluster id is shorter
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Makes the secret of a new cluster, which is on the disk then; answers its hash. */
+    /** Generates the secret for a new cluster, writes it to disk and returns its hash. */
     public String create(String cluster) throws IOException {
         byte[] random = new byte[BYTES];
         new SecureRandom().nextBytes(random);
         String secret = HexFormat.of().formatHex(random);
-        keep(cluster, secret);
+        save(cluster, secret);
         return hash(secret);
     }
 
     /**
-     * The secret of that cluster, from this disk or from another node.
+     * Returns the cluster's secret, fetching it from another node if it is not stored locally.
      *
-     * @throws IOException if nobody who has it answers
+     * @throws IOException if no node that has the secret is reachable
      */
     String get(Cluster cluster) throws IOException {
-        Optional<String> kept = kept(cluster.id());
-        if (kept.isPresent()) {
-            return kept.get();
+        Optional<String> local = load(cluster.id());
+        if (local.isPresent()) {
+            return local.get();
         }
         HostId self = slices.snapshot().view().self();
         List<HostId> others = cluster.nodes().stream()
@@ -61,71 +61,71 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
                 .filter(host -> !host.equals(self))
                 .toList();
         for (HostId host : others) {
-            Optional<String> told = ask(host, cluster);
-            if (told.isPresent()) {
-                keep(cluster.id(), told.get());
-                return told.get();
+            Optional<String> received = fetch(host, cluster);
+            if (received.isPresent()) {
+                save(cluster.id(), received.get());
+                return received.get();
             }
         }
-        throw new IOException("no other node gives the cluster's secret yet");
+        throw new IOException("the cluster secret is not available from any other node yet");
     }
 
-    /** What that host answers, if it is the secret. */
-    Optional<String> ask(HostId host, Cluster cluster) {
+    /** Requests the secret from a host. Returns empty if the request fails or the response does not match the hash. */
+    Optional<String> fetch(HostId host, Cluster cluster) {
         try (Channel channel = peers.open(host, PROTOCOL)) {
             Frames.send(channel, cluster.id().getBytes(StandardCharsets.US_ASCII));
             String secret = read(channel);
-            return Optional.of(secret).filter(told -> hash(told).equals(cluster.secretHash()));
+            return Optional.of(secret).filter(received -> hash(received).equals(cluster.secretHash()));
         } catch (IOException e) {
-            return Optional.empty(); // away, or without it: the next one is asked
+            return Optional.empty(); // the caller tries the next node
         }
     }
 
-    /** Answers a node that asks. */
+    /** Serves another node's request for the secret. */
     public void serve(Channel channel) throws IOException {
         Cluster cluster = slices.snapshot()
                 .cluster()
                 .filter(now -> now.node(channel.peer()).isPresent())
-                .orElseThrow(() -> new IOException(channel.peer() + " is no node"));
-        Optional<String> secret = read(channel).equals(cluster.id()) ? kept(cluster.id()) : Optional.empty();
+                .orElseThrow(() -> new IOException(channel.peer() + " is not a cluster node"));
+        Optional<String> secret = read(channel).equals(cluster.id()) ? load(cluster.id()) : Optional.empty();
         if (secret.isEmpty()) {
             return;
         }
         Frames.send(channel, secret.get().getBytes(StandardCharsets.US_ASCII));
-        new DeadlineInput(channel, PATIENCE).read(); // until the asker has read it
+        new DeadlineInput(channel, TIMEOUT).read(); // wait until the client has read the response
     }
 
     private static String read(Channel channel) throws IOException {
-        return new String(Frames.receive(channel, LONGEST, PATIENCE), StandardCharsets.US_ASCII);
+        return new String(Frames.receive(channel, MAX_LENGTH, TIMEOUT), StandardCharsets.US_ASCII);
     }
 
-    private Optional<String> kept(String cluster) throws IOException {
+    private Optional<String> load(String cluster) throws IOException {
         return file(cluster).readOrDrop(ClusterSecrets::secret);
     }
 
     private static String secret(byte[] stored) throws IOException {
         String secret = new String(stored, StandardCharsets.US_ASCII);
         if (HexFormat.of().parseHex(secret).length != BYTES) {
-            throw new IOException("a secret of " + secret.length() + " characters");
+            throw new IOException("invalid cluster secret length: " + secret.length());
         }
         return secret;
     }
 
-    private void keep(String cluster, String secret) throws IOException {
+    private void save(String cluster, String secret) throws IOException {
         file(cluster).write(secret.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** This host has no part in that cluster any more. */
+    /** Deletes the secret of a cluster that this host has left. */
     public void forget(String cluster) throws IOException {
         file(cluster).delete();
     }
 
-    /** What is left of other clusters goes. */
+    /** Deletes the secrets of all other clusters. */
     void keepOnly(String cluster) throws IOException {
-        Path kept = folder.resolve(cluster + KIND);
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, "*" + KIND)) {
+        Path retained = folder.resolve(cluster + SUFFIX);
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
             for (Path each : all) {
-                if (!each.equals(kept)) {
+                if (!each.equals(retained)) {
                     new StateFile(each).delete();
                 }
             }
@@ -134,9 +134,9 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
 
     private StateFile file(String cluster) {
         if (!cluster.matches("[a-z0-9]{1,32}")) {
-            throw new IllegalArgumentException("cluster id " + cluster);
+            throw new IllegalArgumentException("invalid cluster id: " + cluster);
         }
-        return new StateFile(folder.resolve(cluster + KIND));
+        return new StateFile(folder.resolve(cluster + SUFFIX));
     }
 
     private static String hash(String secret) {

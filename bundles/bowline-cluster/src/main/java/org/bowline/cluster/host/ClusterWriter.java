@@ -19,28 +19,28 @@ import org.bowline.api.identity.HostId;
 import org.bowline.cluster.state.ClusterSlices;
 
 /**
- * Writes the cluster into the log as it is wanted. The secret of a new one is on this disk before anybody can ask for
- * it. Safe for use by any thread.
+ * Commits the desired state of the cluster to the replicated log. The secret of a new cluster is written to disk first,
+ * so it exists before any node can request it. Thread-safe.
  */
 public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets secrets) {
     /**
-     * One entry, or none. Waits as {@link Group#commit} does, and fails like it.
+     * Commits the change atomically. Blocks and fails in the same way as {@link Group#commit}.
      *
-     * @param leaving hosts whose role ends with this entry
-     * @return the cluster as it is in the log
+     * @param leaving the hosts whose roles this change removes
+     * @return the committed cluster
      */
     public Cluster commit(
-            Cluster wanted, List<PendingRoleRemoval> leaving, List<Precondition> preconditions, Actor actor)
+            Cluster desired, List<PendingRoleRemoval> leaving, List<Precondition> preconditions, Actor actor)
             throws IOException {
-        boolean isNew = wanted.secretHash().isEmpty();
-        Cluster next = isNew ? wanted.withSecret(secrets.create(wanted.id())) : wanted;
+        boolean isNew = desired.secretHash().isEmpty();
+        Cluster next = isNew ? desired.withSecret(secrets.create(desired.id())) : desired;
         List<Change> changes = new ArrayList<>();
         changes.add(slices.put(next));
         leaving.forEach(removal -> changes.add(slices.put(removal)));
         try {
             group.commit(new Commit(changes, preconditions, actor));
         } catch (RefusedException e) {
-            if (isNew && e.refusal() != Refusal.NO_QUORUM) { // which may come true
+            if (isNew && e.refusal() != Refusal.NO_QUORUM) { // without a quorum, the entry may still be committed
                 secrets.forget(next.id());
             }
             throw e;
@@ -48,15 +48,15 @@ public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets se
         return next;
     }
 
-    /** Nodes before anything has begun: that host begins the cluster, and the others join it. */
-    public static List<Node> begunBy(HostId first, List<Node> nodes) {
+    /** Resets the nodes to their initial stages: the given host bootstraps the cluster and the others wait to join. */
+    public static List<Node> bootstrappedBy(HostId first, List<Node> nodes) {
         return nodes.stream()
-                .map(node -> begun(node, node.host().equals(first)))
+                .map(node -> initialNode(node, node.host().equals(first)))
                 .sorted(Comparator.comparing(node -> !node.first()))
                 .toList();
     }
 
-    private static Node begun(Node node, boolean first) {
+    private static Node initialNode(Node node, boolean first) {
         Stage stage = first ? Stage.JOINING : Stage.WAITING;
         return new Node(node.host(), node.link(), node.role(), first, stage, "", node.restarts());
     }

@@ -7,15 +7,16 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.RoleDriver;
 
-/** What is there to run roles; it comes and goes. */
+/** The role drivers that are currently available. Drivers can be added and removed at any time. */
 public record RoleDrivers(Supplier<List<RoleDriver>> all) {
     public Optional<RoleDriver> find(String name) {
         return all.get().stream().filter(driver -> driver.name().equals(name)).findFirst();
     }
 
-    /** The driver of that name. */
+    /** Returns the driver with the given name, or throws {@code PROVIDER_UNKNOWN}. */
     public RoleDriver get(String name) throws RefusedException {
         return find(name)
-                .orElseThrow(() -> new RefusedException(Refusal.PROVIDER_UNKNOWN, "No driver " + name + " is here"));
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.PROVIDER_UNKNOWN, "The " + name + " driver is not available on this host"));
     }
 }

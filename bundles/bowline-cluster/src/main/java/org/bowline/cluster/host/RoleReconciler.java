@@ -28,23 +28,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings what runs on this host to what the log says: a role, or none. Only the thread of the rounds uses it, but for
+ * Starts, updates or stops this host's role to match the replicated log. Confined to the reconcile thread, except for
  * {@link #assignment}, {@link #running} and {@link #state}.
  */
 public final class RoleReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(RoleReconciler.class);
 
-    /** Between two looks at what runs, and two tries of what does not. */
+    /** The interval between checks of a running role, and between retries of a failed one. */
     private static final Duration WHILE_RUNNING = Duration.ofSeconds(2);
 
-    /** Somebody waits for what starts. */
+    /** A shorter interval while the role is starting, because a user is waiting for it. */
     private static final Duration WHILE_STARTING = Duration.ofMillis(500);
 
-    /** Drivers come and go, and nobody tells. */
+    /** The polling interval without a role. There is no notification when a driver is added or removed. */
     private static final Duration IDLE = Duration.ofSeconds(15);
 
-    /** A driver that is being updated is back within this time. */
-    private static final Duration REPLACING = Duration.ofSeconds(30);
+    /** How long a driver may be unavailable during an update before the role is reported as failed. */
+    private static final Duration DRIVER_GRACE_PERIOD = Duration.ofSeconds(30);
 
     private final ClusterSlices slices;
     private final Presence presence;
@@ -52,16 +52,16 @@ public final class RoleReconciler {
     private final RoleDrivers drivers;
     private final ClusterSecrets secrets;
     private final StateFile roleFile;
-    private final StateFile restored; // is there from a restore until this host begins a role
+    private final StateFile restored; // exists from a restore until this host starts a new role
     private final LongSupplier nanos;
-    private @Nullable Long driverMissingSince; // by nanos
-    private String lastProblem = ""; // as it was logged; empty if the last round went well
+    private @Nullable Long driverMissingSince; // monotonic time
+    private String lastProblem = ""; // the last logged error; empty if the last round succeeded
     private volatile Optional<Assignment> assignment = Optional.empty();
     private volatile Optional<RoleState> state = Optional.empty();
 
     /**
-     * @param folder of this module, which is there
-     * @param nanos a clock that only goes forward
+     * @param folder this module's data directory, which must exist
+     * @param nanos a monotonic clock
      */
     public RoleReconciler(
             ClusterSlices slices,
@@ -81,25 +81,25 @@ public final class RoleReconciler {
         this.restored = new StateFile(folder.resolve(ClusterBackupPart.RESTORED));
     }
 
-    /** What this host is to run; empty if that is nothing, or was not looked at yet. */
+    /** Returns this host's assignment, or empty if it has none or has not been reconciled yet. */
     public Optional<Assignment> assignment() {
         return assignment;
     }
 
-    /** The same, if it runs. */
+    /** Returns this host's assignment if its role is running. */
     public Optional<Assignment> running() {
         return assignment.filter(
                 now -> state.filter(s -> s.state() == RoleState.State.RUNNING).isPresent());
     }
 
-    /** How this host's role is; empty if it has none. */
+    /** Returns the state of this host's role, or empty if it has no role. */
     public Optional<RoleState> state() {
         return state;
     }
 
-    /** One round; answers the time until the next is due. */
+    /** Reconciles once and returns the delay until the next round. */
     public Duration round() {
-        boolean outdated = slices.isRestoring(); // asked first: the snapshot is no older
+        boolean outdated = slices.isRestoring(); // check first, so that the snapshot is at least as recent
         Snapshot snapshot = slices.snapshot();
         if (outdated || !snapshot.view().known()) {
             return WHILE_RUNNING;
@@ -114,14 +114,14 @@ public final class RoleReconciler {
         }
     }
 
-    /** Once for each cause: it may need an operator, and be tried for days. */
+    /** Warns only once per cause, because the retries may continue for days until an operator steps in. */
     private void logOnce(IOException cause) {
         if (cause.toString().equals(lastProblem)) {
-            LOG.debug("What this host runs still cannot be changed: {}", lastProblem);
+            LOG.debug("Still cannot reconcile this host's cluster role: {}", lastProblem);
             return;
         }
         lastProblem = cause.toString();
-        LOG.warn("What this host runs cannot be changed now; tried again until it can", cause);
+        LOG.warn("Cannot reconcile this host's cluster role; retrying", cause);
     }
 
     private Duration reconcile(Snapshot snapshot) throws IOException {
@@ -137,22 +137,22 @@ public final class RoleReconciler {
             return starts ? WHILE_STARTING : WHILE_RUNNING;
         }
         if (role.isPresent()) {
-            end(role.get(), isAgreed(snapshot, role.get()));
+            end(role.get(), isRemovedByGroup(snapshot, role.get()));
         }
         idle(snapshot);
         return IDLE;
     }
 
     /**
-     * Whether the group knows that this role is over. One that was taken over by a host that had never heard of the
-     * cluster does not: then data stays, for the operator.
+     * Whether the group deliberately removed this role. That is not the case after a takeover by a host that never knew
+     * about the cluster, so the role's data is then left for the operator.
      */
-    private static boolean isAgreed(Snapshot snapshot, AssignedRole role) {
+    private static boolean isRemovedByGroup(Snapshot snapshot, AssignedRole role) {
         return role.group().equals(snapshot.view().id())
                 || snapshot.leaving().containsKey(snapshot.view().self());
     }
 
-    /** This host's node, if it is to run by now. */
+    /** Returns this host's node if it should be running now. */
     private static Optional<Node> activeNode(Snapshot snapshot, Cluster cluster) {
         HostId self = snapshot.view().self();
         long link = snapshot.view().member(self).map(Member::link).orElse(0L);
@@ -168,43 +168,43 @@ public final class RoleReconciler {
         if (before.filter(role -> !role.cluster().equals(cluster.id())).isPresent()) {
             end(before.get(), true);
         }
-        Optional<RoleDriver> there = drivers.find(cluster.provider().driver());
-        if (there.isEmpty()) {
+        Optional<RoleDriver> found = drivers.find(cluster.provider().driver());
+        if (found.isEmpty()) {
             report(now, withoutDriver(cluster.provider().driver()));
             return;
         }
         driverMissingSince = null;
-        RoleDriver driver = there.get();
+        RoleDriver driver = found.get();
         if (isCutOff(snapshot, cluster)) {
             driver.stop(false);
-            report(now, RoleState.starting("It waits for the other control-plane nodes"));
+            report(now, RoleState.starting("Waiting for the other control-plane nodes"));
             return;
         }
         if (driver.joinsInOrder() && !(driver instanceof RolesOnlyDriver) && hasLostData(snapshot, cluster)) {
-            String why = "This host was restored without the data of its role";
-            report(now, RoleState.failed(why, "Remove it from the cluster, and add it again."));
+            String reason = "This host was restored without the data of its role";
+            report(now, RoleState.failed(reason, "Remove it from the cluster, and add it again."));
             return;
         }
         RoleState next;
         try {
-            Assignment wanted = assignment(snapshot, cluster, secrets.get(cluster));
+            Assignment desired = assignment(snapshot, cluster, secrets.get(cluster));
             if (before.filter(role -> role.cluster().equals(cluster.id())).isEmpty()) {
-                begin(now, cluster, wanted);
+                begin(now, cluster, desired);
             } else if (!before.get().isLike(now)) {
                 change(driver, before.get(), now);
             }
-            assignment = Optional.of(wanted);
-            next = withHealth(driver, driver.reconcile(wanted));
+            assignment = Optional.of(desired);
+            next = withHealth(driver, driver.reconcile(desired));
         } catch (IOException | RuntimeException e) {
-            LOG.debug("The role does not run yet", e);
-            next = RoleState.failed(String.valueOf(e.getMessage()), "It is tried again.");
+            LOG.debug("The cluster role is not running yet", e);
+            next = RoleState.failed(String.valueOf(e.getMessage()), "The agent will retry automatically.");
         }
         report(now, next);
     }
 
     /**
-     * Whether this host is to begin the cluster but may be too late: without it the others begin anew after
-     * {@link org.bowline.api.group.Group#LOST}, and all that it holds then is erased.
+     * Whether this host should bootstrap the cluster but has lost contact with the quorum. The other nodes bootstrap a
+     * new cluster without it after {@link org.bowline.api.group.Group#LOST}, and its data is then erased.
      */
     private static boolean isCutOff(Snapshot snapshot, Cluster cluster) {
         return snapshot.view().majorityLost().isPresent()
@@ -214,8 +214,8 @@ public final class RoleReconciler {
     }
 
     /**
-     * Whether other nodes know this one with data that it has lost. They have to admit it anew: else it could begin a
-     * second cluster, or vote in theirs as if it remembered.
+     * Whether this node has lost data that the other nodes expect it to have. It must then be admitted again, or it
+     * could bootstrap a second cluster, or vote in the existing one without its history.
      */
     private boolean hasLostData(Snapshot snapshot, Cluster cluster) {
         HostId self = snapshot.view().self();
@@ -228,46 +228,45 @@ public final class RoleReconciler {
                                 && !node.host().equals(self));
     }
 
-    /** A driver is away for a moment while it is updated; else this host never had it. */
+    /** Reports a missing driver as starting at first, because it may be updating, and later as failed. */
     private RoleState withoutDriver(String driver) {
         long now = nanos.getAsLong();
         long since = driverMissingSince == null ? now : driverMissingSince;
         driverMissingSince = since;
-        String why = "No driver " + driver + " is here";
-        return now - since < REPLACING.toNanos()
-                ? RoleState.starting(why)
-                : RoleState.failed(why, "Install it on this host, or choose another host.");
+        String reason = "The " + driver + " driver is not available on this host";
+        return now - since < DRIVER_GRACE_PERIOD.toNanos()
+                ? RoleState.starting(reason)
+                : RoleState.failed(reason, "Install the driver on this host, or choose another host.");
     }
 
-    /** What runs though something is wrong with it runs all the same. */
-    private static RoleState withHealth(RoleDriver driver, RoleState said) {
-        return said.state() != RoleState.State.RUNNING
-                ? said
+    /** Adds the driver's health problem, if any, to a running state. An unhealthy role still counts as running. */
+    private static RoleState withHealth(RoleDriver driver, RoleState reported) {
+        return reported.state() != RoleState.State.RUNNING
+                ? reported
                 : driver.health()
-                        .map(wrong -> said.with(wrong.reason(), wrong.fix()))
-                        .orElse(said);
+                        .map(problem -> reported.with(problem.reason(), problem.fix()))
+                        .orElse(reported);
     }
 
-    private void begin(AssignedRole now, Cluster cluster, Assignment wanted) throws IOException {
-        String word = wanted.self().role().word();
+    private void begin(AssignedRole now, Cluster cluster, Assignment desired) throws IOException {
+        String word = desired.self().role().word();
         restored.delete();
         now.write(roleFile);
         secrets.keepOnly(cluster.id());
-        report(now, RoleState.starting("")); // what comes now may take a while
+        report(now, RoleState.starting("")); // the next steps may be slow
         String detail = word + " of " + cluster.name() + ", running "
                 + cluster.provider().title();
-        LOG.info("This host is {}", detail);
+        LOG.info("This host is now a {}", detail);
         audit.record(AuditEvent.done(Actor.SYSTEM, "cluster.join", cluster.id(), detail));
     }
 
     /**
-     * The role has another version or other nodes, is to restart, or its group was taken over. This is on the disk
-     * before the driver hears of it: an agent that starts reads the log from its beginning, and must not go back to an
-     * older state.
+     * Handles a new version, a changed node list, a restart request or a takeover. The assignment is saved before it is
+     * passed to the driver, because a restarted agent replays the log and must not return to an older state.
      */
     private void change(RoleDriver driver, AssignedRole before, AssignedRole now) throws IOException {
         if (now.restarts() > before.restarts()) {
-            report(now, RoleState.starting("It restarts"));
+            report(now, RoleState.starting("Restarting"));
             driver.stop(false);
         }
         now.write(roleFile);
@@ -275,21 +274,21 @@ public final class RoleReconciler {
 
     private void report(AssignedRole role, RoleState next) {
         presence.say(RoleReport.KEY, new RoleReport(role.cluster(), 0, next, role.version(), role.restarts()).bytes());
-        boolean news = !state.map(RoleState::state).equals(Optional.of(next.state()));
+        boolean changed = !state.map(RoleState::state).equals(Optional.of(next.state()));
         state = Optional.of(next);
-        if (news && next.state() == RoleState.State.FAILED) {
-            LOG.warn("The role of this host does not run: {}. {}", next.reason(), next.fix());
-        } else if (news) {
-            LOG.info("The role of this host is {}", next.state().name().toLowerCase());
+        if (changed && next.state() == RoleState.State.FAILED) {
+            LOG.warn("This host's cluster role has failed: {}. {}", next.reason(), next.fix());
+        } else if (changed) {
+            LOG.info("This host's cluster role is {}", next.state().name().toLowerCase());
         }
     }
 
-    /** @param erase whether its data goes too */
+    /** @param erase whether to delete the role's data as well */
     private void end(AssignedRole role, boolean erase) throws IOException {
         try {
             Optional<RoleDriver> driver = drivers.find(role.driver());
             if (driver.isEmpty()) {
-                throw new IOException("The driver " + role.driver() + " is away");
+                throw new IOException("The driver " + role.driver() + " is unavailable");
             }
             driver.get().stop(erase);
             assignment = Optional.empty();
@@ -297,13 +296,13 @@ public final class RoleReconciler {
                 secrets.forget(role.cluster());
             }
         } catch (IOException e) {
-            String why = "What it ran for a cluster cannot be ended: " + e.getMessage();
-            report(role, RoleState.failed(why, "It is tried again; see the agent's log."));
+            String reason = "Cannot stop the cluster workload: " + e.getMessage();
+            report(role, RoleState.failed(reason, "The agent will retry automatically. See its log for details."));
             throw e;
         }
         roleFile.delete();
-        LOG.info("What this host ran for cluster {} has ended", role.cluster());
-        String detail = erase ? "It is Ready again" : "It is Ready again; the data of its role stays";
+        LOG.info("Stopped the workload of cluster {} on this host", role.cluster());
+        String detail = erase ? "The host is Ready again" : "The host is Ready again; its cluster data was kept";
         audit.record(AuditEvent.done(Actor.SYSTEM, "cluster.leave", role.cluster(), detail));
     }
 

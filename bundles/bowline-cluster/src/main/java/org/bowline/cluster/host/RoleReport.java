@@ -13,74 +13,75 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a host says of its role, in presence under {@link #KEY}.
+ * The role status that a host publishes in presence under {@link #KEY}.
  *
- * @param cluster id of the cluster whose role runs here; empty if none does
- * @param left revision of the {@link org.bowline.api.cluster.PendingRoleRemoval} that this host has finished; 0 if none
- * @param role how the role is; null if none runs
- * @param version a hash of the version that it describes; 0 from a release that knows no upgrades
- * @param restarts how many of the restarts that were asked for it has begun
+ * @param cluster the id of the cluster in which the host has a role; empty if it has none
+ * @param left the revision of the {@link org.bowline.api.cluster.PendingRoleRemoval} that the host has completed; 0 if
+ *     none
+ * @param role the state of the role; null if the host has no role
+ * @param version a hash of the provider version that the report refers to; 0 from releases without upgrade support
+ * @param restarts the number of requested restarts that the host has started
  */
 public record RoleReport(
         String cluster, long left, @Nullable RoleState role, int version, int restarts) {
-    /** The key in presence. */
+    /** The presence key. */
     public static final String KEY = "cluster";
 
-    private static final int LONGEST_TEXT = 200; // characters; all of it has to fit presence
+    private static final int MAX_TEXT_LENGTH = 200; // characters; the report must fit in a presence value
 
-    /** Nothing runs here. */
+    /** Returns the report of a host without a role. */
     public static RoleReport idle(long left) {
         return new RoleReport("", left, null, 0, 0);
     }
 
-    /** Whether the role in the cluster with that id is in that state. */
+    /** Whether the report is for the given cluster and the role is in the given state. */
     public boolean is(String id, RoleState.State state) {
         return cluster.equals(id) && role != null && role.state() == state;
     }
 
-    /** Whether it is about what that node is to run now, and not about the time before an upgrade or a restart. */
-    public boolean isCurrent(Cluster wanted, Cluster.Node node) {
-        return cluster.equals(wanted.id())
+    /** Whether the report refers to the node's current assignment rather than one from before an upgrade or restart. */
+    public boolean isCurrent(Cluster desired, Cluster.Node node) {
+        return cluster.equals(desired.id())
                 && restarts == node.restarts()
-                && (version == 0 || version == version(wanted.providerOf(node.host())));
+                && (version == 0 || version == version(desired.providerOf(node.host())));
     }
 
-    /** Short enough for presence, and the same on every host. */
+    /** Returns a hash of the provider version that is compact enough for presence and identical on every host. */
     static int version(Cluster.Provider provider) {
         return (provider.content() + " " + new TreeMap<>(provider.images())).hashCode();
     }
 
-    /** As it is said. The last facts are left out if not all fit, and a fact says so. */
+    /** Serialises the report. If it is too large, trailing facts are replaced with a count of those omitted. */
     public byte[] bytes() {
         if (role == null) {
             return write(null);
         }
-        TreeMap<String, String> kept = new TreeMap<>(role.facts());
-        byte[] said = write(cut(role, kept));
-        while (said.length > Presence.MAX_VALUE && kept.pollLastEntry() != null) {
-            Map<String, String> shown = new TreeMap<>(kept);
-            shown.put("…", role.facts().size() - kept.size() + " more");
-            said = write(cut(role, shown));
+        TreeMap<String, String> included = new TreeMap<>(role.facts());
+        byte[] encoded = write(truncate(role, included));
+        while (encoded.length > Presence.MAX_VALUE && included.pollLastEntry() != null) {
+            Map<String, String> shown = new TreeMap<>(included);
+            shown.put("…", role.facts().size() - included.size() + " more");
+            encoded = write(truncate(role, shown));
         }
-        return said.length <= Presence.MAX_VALUE ? said : write(new RoleState(role.state(), "", "", Map.of()));
+        return encoded.length <= Presence.MAX_VALUE ? encoded : write(new RoleState(role.state(), "", "", Map.of()));
     }
 
-    private static RoleState cut(RoleState role, Map<String, String> facts) {
-        return new RoleState(role.state(), cut(role.reason()), cut(role.fix()), facts);
+    private static RoleState truncate(RoleState role, Map<String, String> facts) {
+        return new RoleState(role.state(), truncate(role.reason()), truncate(role.fix()), facts);
     }
 
-    private static String cut(String text) {
-        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT - 1) + "…";
+    private static String truncate(String text) {
+        return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH - 1) + "…";
     }
 
     private byte[] write(@Nullable RoleState shown) {
         return Json.bytes(new RoleReport(cluster, left, shown, version, restarts));
     }
 
-    /** What that host says; empty if it says nothing that this release understands. */
-    public static Optional<RoleReport> of(@Nullable PresenceReport said) {
-        return Optional.ofNullable(said)
-                .map(heard -> heard.values().get(KEY))
+    /** Parses a host's report. Returns empty if there is none or this release cannot read it. */
+    public static Optional<RoleReport> of(@Nullable PresenceReport presence) {
+        return Optional.ofNullable(presence)
+                .map(report -> report.values().get(KEY))
                 .flatMap(value -> Json.parse(new String(value, StandardCharsets.UTF_8), RoleReport.class))
                 .filter(report -> report.cluster() != null && UntrustedText.isWellFormed(report.cluster()));
     }

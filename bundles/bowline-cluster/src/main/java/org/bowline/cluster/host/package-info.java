@@ -1,4 +1,4 @@
-/** This host's own part in the cluster. */
+/** Manages this host's own role in the cluster. */
 @NullMarked
 package org.bowline.cluster.host;
 

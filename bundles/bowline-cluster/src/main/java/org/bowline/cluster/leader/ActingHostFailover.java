@@ -18,9 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Goes on in the place of the one host on which all depends, if that does not return: the one that deletes the cluster,
- * or the one that is to begin it. The Raft leader does so, after {@link Group#LOST}. Only the thread of the rounds uses
- * it.
+ * Replaces the host that is bootstrapping or deleting the cluster if that host is lost. The Raft leader takes its place
+ * after {@link Group#LOST}. Confined to the reconcile thread.
  */
 public final class ActingHostFailover {
     private static final Logger LOG = LoggerFactory.getLogger(ActingHostFailover.class);
@@ -28,12 +27,12 @@ public final class ActingHostFailover {
     private final ClusterWriter writer;
     private final Supplier<String> ids;
     private final LongSupplier nanos;
-    private Optional<HostId> missed = Optional.empty();
-    private long since; // when this host missed it first, by nanos
+    private Optional<HostId> missingHost = Optional.empty();
+    private long since; // monotonic time at which the host was first found missing
 
     /**
-     * @param ids names a new cluster
-     * @param nanos a clock that only goes forward
+     * @param ids generates ids for new clusters
+     * @param nanos a monotonic clock
      */
     public ActingHostFailover(ClusterWriter writer, Supplier<String> ids, LongSupplier nanos) {
         this.writer = writer;
@@ -41,52 +40,53 @@ public final class ActingHostFailover {
         this.nanos = nanos;
     }
 
-    /** Whether all waits for a host that is away. */
+    /** Whether the cluster is blocked by an unreachable host. */
     boolean waits() {
-        return missed.isPresent();
+        return missingHost.isPresent();
     }
 
-    /** This host cannot tell any more who is away. */
+    /** Resets the timer. Called when this host can no longer determine which hosts are unreachable. */
     void forget() {
-        missed = Optional.empty();
+        missingHost = Optional.empty();
     }
 
-    /** Takes the place of who has been away for long enough; whether this host did. */
+    /** Replaces the acting host if it has been unreachable for long enough. Returns whether it was replaced. */
     boolean step(Snapshot snapshot, ClusterHosts hosts) throws IOException {
-        Optional<HostId> away =
-                snapshot.cluster().flatMap(ActingHostFailover::awaited).filter(host -> !isThere(snapshot, hosts, host));
-        if (!away.equals(missed)) {
-            missed = away;
+        Optional<HostId> lostHost = snapshot.cluster()
+                .flatMap(ActingHostFailover::awaited)
+                .filter(host -> !isAvailable(snapshot, hosts, host));
+        if (!lostHost.equals(missingHost)) {
+            missingHost = lostHost;
             since = nanos.getAsLong();
         }
-        boolean isOurs =
+        boolean isRaftLeader =
                 snapshot.view().leader().equals(Optional.of(snapshot.view().self()));
-        return isOurs
-                && away.isPresent()
+        return isRaftLeader
+                && lostHost.isPresent()
                 && nanos.getAsLong() - since >= Group.LOST.toNanos()
-                && takeOver(snapshot, away.get());
+                && takeOver(snapshot, lostHost.get());
     }
 
-    private boolean takeOver(Snapshot snapshot, HostId away) throws IOException {
+    private boolean takeOver(Snapshot snapshot, HostId lostHost) throws IOException {
         HostId self = snapshot.view().self();
         Cluster cluster = snapshot.cluster().orElseThrow();
         boolean deletes = cluster.phase() == Phase.DELETING;
         if (!deletes && cluster.node(self).filter(Node::leads).isEmpty()) {
-            return false; // a control-plane node is to lead the group soon, and does it
+            return false; // a control-plane node will soon lead the group and take over instead
         }
-        Cluster next = deletes ? cluster.deletedBy(self) : begunBy(self, cluster);
+        Cluster next = deletes ? cluster.deletedBy(self) : bootstrappedBy(self, cluster);
         writer.commit(next, List.of(), List.of(snapshot.unchanged()), Actor.SYSTEM);
         LOG.warn(
-                "{} does not return: this host {} cluster {} in its place",
-                snapshot.view().name(away),
-                deletes ? "deletes" : "begins",
+                "{} is still unreachable, so this host is {} cluster {} instead",
+                snapshot.view().name(lostHost),
+                deletes ? "deleting" : "bootstrapping",
                 cluster.name());
         return true;
     }
 
     /**
-     * The host on which all depends now; empty if others can go on without any one. Once a node has joined there is
-     * something to lose: then an operator decides.
+     * Returns the host that the cluster is waiting for, or empty if it does not depend on a single host. Once a node
+     * has joined, failover could lose data, so the decision is left to an operator.
      */
     private static Optional<HostId> awaited(Cluster cluster) {
         if (cluster.phase() == Phase.DELETING) {
@@ -100,16 +100,16 @@ public final class ActingHostFailover {
                 .findFirst();
     }
 
-    /** It has to decide, too: after a takeover it may follow. */
-    private static boolean isThere(Snapshot snapshot, ClusterHosts hosts, HostId host) {
+    /** Whether the host is reachable and still a voter. A takeover may have made it a follower. */
+    private static boolean isAvailable(Snapshot snapshot, ClusterHosts hosts, HostId host) {
         return hosts.reachable(host) && snapshot.view().voters().contains(host);
     }
 
     /**
-     * The same cluster, begun anew with another id and another secret: whatever the first host has begun is of another
-     * cluster, so it ends that when it returns, and joins this one.
+     * Returns the cluster with a new first node, id and secret. When the original first node reconnects, it sees that
+     * its role belongs to a different cluster, removes that role and joins this cluster.
      */
-    private Cluster begunBy(HostId successor, Cluster cluster) {
+    private Cluster bootstrappedBy(HostId successor, Cluster cluster) {
         return new Cluster(
                 ids.get(),
                 cluster.name(),
@@ -118,7 +118,7 @@ public final class ActingHostFailover {
                 cluster.phase(),
                 "",
                 cluster.since(),
-                ClusterWriter.begunBy(successor, cluster.nodes()),
+                ClusterWriter.bootstrappedBy(successor, cluster.nodes()),
                 cluster.upgrade());
     }
 }

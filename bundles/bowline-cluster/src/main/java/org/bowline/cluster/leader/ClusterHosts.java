@@ -8,18 +8,18 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.cluster.host.RoleReport;
 
-/** What the hosts say of themselves, as of one moment. */
-public record ClusterHosts(HostId self, Map<HostId, PresenceReport> heard) {
+/** A snapshot of the status that each host reports. */
+public record ClusterHosts(HostId self, Map<HostId, PresenceReport> reports) {
     public boolean reachable(HostId host) {
-        PresenceReport said = heard.get(host);
-        return host.equals(self) || said != null && said.reachable();
+        PresenceReport report = reports.get(host);
+        return host.equals(self) || report != null && report.reachable();
     }
 
     public Optional<RoleReport> report(HostId host) {
-        return RoleReport.of(heard.get(host));
+        return RoleReport.of(reports.get(host));
     }
 
-    /** Whether that host can be reached, and says that its role in that cluster still starts. */
+    /** Whether the host is reachable and reports that its role in the given cluster is still starting. */
     public boolean starts(HostId host, String cluster) {
         return reachable(host)
                 && report(host)
@@ -27,21 +27,21 @@ public record ClusterHosts(HostId self, Map<HostId, PresenceReport> heard) {
                         .isPresent();
     }
 
-    /** How that node is with what it is to run now; empty if it has not said so yet. */
+    /** Returns the state of the node's current assignment, or empty if the node has not reported it yet. */
     public Optional<RoleState> role(Cluster cluster, Cluster.Node node) {
         return report(node.host())
                 .filter(report -> report.isCurrent(cluster, node))
                 .map(RoleReport::role);
     }
 
-    /** Whether that node says that it runs what it is to run now. */
-    public boolean runsAsWanted(Cluster cluster, Cluster.Node node) {
+    /** Whether the node reports that its current assignment is running. */
+    public boolean isUpToDate(Cluster cluster, Cluster.Node node) {
         return role(cluster, node)
                 .filter(role -> role.state() == RoleState.State.RUNNING)
                 .isPresent();
     }
 
-    /** Whether that host says that its role in that cluster runs. */
+    /** Whether the host reports that its role in the given cluster is running. */
     public boolean runs(HostId host, String cluster) {
         return report(host)
                 .filter(report -> report.is(cluster, RoleState.State.RUNNING))

@@ -33,17 +33,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the cluster towards what is wanted, as long as this is the host that does so. Each step is one entry that holds
- * only if nobody was faster, so whoever leads next goes on where this one stopped. Only the thread of the rounds uses
- * it.
+ * Moves the cluster towards its desired state while this host is the acting host. Each step is one log entry that is
+ * committed only if the cluster has not changed in the meantime, so the next acting host can resume where this one
+ * stopped. Confined to the reconcile thread.
  */
 public final class ClusterReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterReconciler.class);
 
-    /** What the hosts say is waited for by wake-ups; this is for what nobody tells. */
-    private static final Duration SOON = Duration.ofSeconds(1);
+    /** The polling interval for changes that trigger no notification. Presence updates wake the loop immediately. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private static final Duration AGAIN = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private final Group group;
     private final ClusterSlices slices;
@@ -54,15 +54,15 @@ public final class ClusterReconciler {
     private final Duration joinTimeout;
     private final LongSupplier nanos;
 
-    /** Since when this host sees a node on its way, or when one that failed is tried again. */
+    /** The monotonic time at which this host first saw each node joining. */
     private final Map<HostId, Long> since = new HashMap<>();
 
     private final Map<HostId, Long> notBefore = new HashMap<>();
 
     /**
-     * @param hostRole this host's part
-     * @param joinTimeout for which a node may take to come up
-     * @param nanos a clock that only goes forward
+     * @param hostRole the reconciler of this host's own role
+     * @param joinTimeout how long a node may take to start
+     * @param nanos a monotonic clock
      */
     public ClusterReconciler(
             Group group,
@@ -83,10 +83,10 @@ public final class ClusterReconciler {
         this.nanos = nanos;
     }
 
-    /** One round; answers the time until the next is due. */
+    /** Reconciles once and returns the delay until the next round. */
     public Duration round() {
         Snapshot snapshot = slices.snapshot();
-        if (!snapshot.view().known() || !snapshot.decides()) {
+        if (!snapshot.view().known() || !snapshot.canCommit()) {
             since.clear();
             failover.forget();
             return ReconcileLoop.IDLE;
@@ -96,43 +96,45 @@ public final class ClusterReconciler {
             if (failover.step(snapshot, hosts)) {
                 return Duration.ZERO;
             }
-            boolean open = settle(snapshot, hosts);
-            return snapshot.cluster().isPresent() ? move(snapshot, hosts) : open ? SOON : ReconcileLoop.IDLE;
+            boolean open = pruneRemovals(snapshot, hosts);
+            return snapshot.cluster().isPresent()
+                    ? advance(snapshot, hosts)
+                    : open ? POLL_INTERVAL : ReconcileLoop.IDLE;
         } catch (RefusedException e) {
-            LOG.debug("Another host was faster, or too few answer: {}", e.getMessage());
-            return e.refusal() == Refusal.STALE_REVISION ? Duration.ZERO : SOON;
+            LOG.debug("The cluster update was refused because of a conflict or a missing quorum: {}", e.getMessage());
+            return e.refusal() == Refusal.STALE_REVISION ? Duration.ZERO : POLL_INTERVAL;
         } catch (IOException e) {
-            LOG.warn("The cluster cannot be moved on now; trying again", e);
-            return SOON;
+            LOG.warn("Cannot reconcile the cluster; retrying", e);
+            return POLL_INTERVAL;
         }
     }
 
-    /** Deletes the removals of roles that have ended; whether there are others. */
-    private boolean settle(Snapshot snapshot, ClusterHosts hosts) throws IOException {
-        List<Change> over = new ArrayList<>();
+    /** Deletes the records of completed role removals. Returns whether any removals are still pending. */
+    private boolean pruneRemovals(Snapshot snapshot, ClusterHosts hosts) throws IOException {
+        List<Change> completed = new ArrayList<>();
         snapshot.leaving().forEach((host, entry) -> {
             boolean done = hosts.reachable(host)
                     && hosts.report(host)
                             .filter(r -> r.left() == entry.revision())
                             .isPresent();
             if (done || snapshot.view().member(host).isEmpty()) {
-                over.add(slices.removed(host));
+                completed.add(slices.removed(host));
             }
         });
-        boolean isOurs =
+        boolean isRaftLeader =
                 snapshot.view().leader().equals(Optional.of(snapshot.view().self()));
-        if (!over.isEmpty() && isOurs) {
-            group.commit(new Commit(over, List.of(), Actor.SYSTEM));
+        if (!completed.isEmpty() && isRaftLeader) {
+            group.commit(new Commit(completed, List.of(), Actor.SYSTEM));
         }
-        return over.size() < snapshot.leaving().size();
+        return completed.size() < snapshot.leaving().size();
     }
 
-    private Duration move(Snapshot snapshot, ClusterHosts hosts) throws IOException {
+    private Duration advance(Snapshot snapshot, ClusterHosts hosts) throws IOException {
         Cluster cluster = snapshot.cluster().orElseThrow();
         ClusterTransitions transitions = new ClusterTransitions(cluster, snapshot.view(), hosts);
         if (!transitions.acting().equals(Optional.of(snapshot.view().self()))) {
             since.clear();
-            return failover.waits() ? SOON : AGAIN;
+            return failover.waits() ? POLL_INTERVAL : RETRY_DELAY;
         }
         Set<HostId> before = group.wantedVoters();
         Set<HostId> voters = transitions.voters(before);
@@ -149,51 +151,55 @@ public final class ClusterReconciler {
             commit(snapshot, slices.put(next));
             return Duration.ZERO;
         }
-        boolean moved = driver.filter(RoleDriver::joinsInOrder).isPresent() && giveUp(snapshot, transitions, hosts)
-                || leave(snapshot, transitions.leaving(atOnce), hosts)
-                || join(snapshot, transitions);
-        boolean atRest = cluster.nodes().stream().allMatch(node -> node.stage() == Stage.JOINED);
-        return moved ? Duration.ZERO : atRest ? AGAIN : SOON;
+        boolean moved =
+                driver.filter(RoleDriver::joinsInOrder).isPresent() && requeueTimedOutNode(snapshot, transitions, hosts)
+                        || leave(snapshot, transitions.leaving(atOnce), hosts)
+                        || join(snapshot, transitions);
+        boolean stable = cluster.nodes().stream().allMatch(node -> node.stage() == Stage.JOINED);
+        return moved ? Duration.ZERO : stable ? RETRY_DELAY : POLL_INTERVAL;
     }
 
-    /** Once this host alone decides, nothing of the cluster is left in the log. */
+    /** Removes the cluster from the replicated state once this host is the only voter. */
     private Duration delete(Snapshot snapshot, Cluster cluster) throws IOException {
         if (!snapshot.view().voters().equals(Set.of(cluster.by()))) {
-            return SOON;
+            return POLL_INTERVAL;
         }
         commit(snapshot, slices.delete());
-        LOG.info("Cluster {} is deleted; this host leads the group", cluster.name());
+        LOG.info("Deleted cluster {}; this host is now the only leader", cluster.name());
         return Duration.ZERO;
     }
 
     /**
-     * Takes back the turn of a node that does not come up, so that others may go on. One that says that it still
-     * starts, keeps it: it would begin anew.
+     * Puts a node back in the queue if it has not started in time, so that other nodes can join. A node that reports
+     * that it is still starting keeps its turn, because it would otherwise have to start over.
      */
-    private boolean giveUp(Snapshot snapshot, ClusterTransitions transitions, ClusterHosts hosts) throws IOException {
+    private boolean requeueTimedOutNode(Snapshot snapshot, ClusterTransitions transitions, ClusterHosts hosts)
+            throws IOException {
         String cluster = snapshot.cluster().orElseThrow().id();
-        List<Node> coming = transitions
+        List<Node> stalled = transitions
                 .stage(Stage.JOINING)
                 .filter(node -> !node.first())
                 .filter(node -> !hosts.starts(node.host(), cluster))
                 .toList();
-        since.keySet().retainAll(coming.stream().map(Node::host).toList());
-        for (Node node : coming) {
+        since.keySet().retainAll(stalled.stream().map(Node::host).toList());
+        for (Node node : stalled) {
             long began = since.computeIfAbsent(node.host(), host -> nanos.getAsLong());
             boolean late = nanos.getAsLong() - began >= joinTimeout.toNanos();
-            if (late && attempt(snapshot, node, () -> takeBack(snapshot, node))) {
+            if (late && attempt(snapshot, node, () -> requeue(snapshot, node))) {
                 return true;
             }
         }
         return false;
     }
 
-    private void takeBack(Snapshot snapshot, Node node) throws IOException {
+    private void requeue(Snapshot snapshot, Node node) throws IOException {
         expel(snapshot, node, hostRole.running());
-        notBefore.put(node.host(), nanos.getAsLong() + AGAIN.toNanos());
-        String why = "It did not come up within " + joinTimeout.toSeconds() + " s";
-        replace(snapshot, node, node.to(Stage.WAITING, why));
-        LOG.warn("{} did not come up; its turn comes again", snapshot.view().name(node.host()));
+        notBefore.put(node.host(), nanos.getAsLong() + RETRY_DELAY.toNanos());
+        String reason = "The node did not start within " + joinTimeout.toSeconds() + " s";
+        replace(snapshot, node, node.to(Stage.WAITING, reason));
+        LOG.warn(
+                "Node {} did not start in time; it will be retried later",
+                snapshot.view().name(node.host()));
     }
 
     private boolean join(Snapshot snapshot, ClusterTransitions transitions) throws IOException {
@@ -206,8 +212,8 @@ public final class ClusterReconciler {
         return false;
     }
 
-    private void admit(Snapshot snapshot, Node node, Assignment here) throws IOException {
-        driver(snapshot).admit(here, snapshot.peer(node));
+    private void admit(Snapshot snapshot, Node node, Assignment local) throws IOException {
+        driver(snapshot).admit(local, snapshot.peer(node));
         replace(snapshot, node, node.to(Stage.JOINING, ""));
     }
 
@@ -221,7 +227,7 @@ public final class ClusterReconciler {
     }
 
     private void finishLeaving(Snapshot snapshot, Node node, ClusterHosts hosts) throws IOException {
-        expel(snapshot, node, hostRole.assignment()); // whether it has to run, the driver knows
+        expel(snapshot, node, hostRole.assignment()); // the driver decides whether the local role must be running
         Cluster cluster = snapshot.cluster().orElseThrow();
         List<Change> changes = new ArrayList<>();
         changes.add(slices.put(cluster.with(
@@ -234,23 +240,23 @@ public final class ClusterReconciler {
         LOG.info("{} has left cluster {}", snapshot.view().name(node.host()), cluster.name());
     }
 
-    /** Has what runs here expel that node. */
-    private void expel(Snapshot snapshot, Node node, Optional<Assignment> here) throws IOException {
-        if (here.isEmpty()) {
+    /** Removes the node from the workload, using this host's driver. */
+    private void expel(Snapshot snapshot, Node node, Optional<Assignment> local) throws IOException {
+        if (local.isEmpty()) {
             String self = snapshot.view().name(snapshot.view().self());
-            throw new IOException("what " + self + " runs itself is not up, and has to be");
+            throw new IOException("the cluster role on " + self + " must be running first");
         }
-        driver(snapshot).expel(here.get(), snapshot.peer(node));
+        driver(snapshot).expel(local.get(), snapshot.peer(node));
     }
 
-    /** What is done about one node, with the entry that says so. */
+    /** An action on one node, including the commit that records it. */
     private interface Step {
         void take() throws IOException;
     }
 
     /**
-     * Takes that step if it is due. Answers whether there is a new entry, so that the snapshot is old; if not, it is
-     * the turn of others.
+     * Runs the step if it is due. Returns true if an entry was committed, which makes the snapshot stale, or false if
+     * the caller can continue with the next node.
      */
     private boolean attempt(Snapshot snapshot, Node node, Step step) throws IOException {
         if (!isDue(node.host())) {
@@ -262,7 +268,7 @@ public final class ClusterReconciler {
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
-            return later(snapshot, node, e);
+            return scheduleRetry(snapshot, node, e);
         }
     }
 
@@ -275,15 +281,15 @@ public final class ClusterReconciler {
         return begins == null || nanos.getAsLong() - begins >= 0;
     }
 
-    /** Lets others go first. Answers whether why it did not work is news, and was noted. */
-    private boolean later(Snapshot snapshot, Node node, IOException cause) throws IOException {
-        notBefore.put(node.host(), nanos.getAsLong() + AGAIN.toNanos());
-        String why = String.valueOf(cause.getMessage());
-        LOG.warn("{} is tried again: {}", snapshot.view().name(node.host()), why);
-        if (node.why().equals(why)) {
+    /** Schedules a retry so that other nodes can go first. Returns whether a new failure reason was committed. */
+    private boolean scheduleRetry(Snapshot snapshot, Node node, IOException cause) throws IOException {
+        notBefore.put(node.host(), nanos.getAsLong() + RETRY_DELAY.toNanos());
+        String reason = String.valueOf(cause.getMessage());
+        LOG.warn("Cannot add or remove node {}; will retry: {}", snapshot.view().name(node.host()), reason);
+        if (node.why().equals(reason)) {
             return false;
         }
-        replace(snapshot, node, node.to(node.stage(), why));
+        replace(snapshot, node, node.to(node.stage(), reason));
         return true;
     }
 

@@ -18,15 +18,16 @@ import org.bowline.api.identity.HostId;
 import org.bowline.cluster.state.RollingUpgrade;
 
 /**
- * What comes next for a cluster: the rules alone, without a clock or a thread.
+ * Computes the next state of a cluster. Pure logic, with no clock or threads.
  *
- * @param view of the group
- * @param hosts what they say
+ * @param view the current view of the group
+ * @param hosts the status that the hosts report
  */
 record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
     /**
-     * The one host that moves the cluster on: the first control-plane node that runs and decides. Two hosts that see
-     * others as reachable may both think that they are it; each step can be taken twice, and each entry holds once.
+     * Returns the host that reconciles the cluster: the first control-plane node that is running and is a voter. Two
+     * hosts that disagree about reachability may both act. That is safe, because steps are idempotent and only one of
+     * two conflicting commits succeeds.
      */
     Optional<HostId> acting() {
         if (cluster.phase() == Phase.DELETING) {
@@ -44,33 +45,33 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
     }
 
     /**
-     * Who is to decide in the group. Nobody is waited for who cannot be reached, unless it was wanted already: this
-     * host may have started a moment ago, and heard of nobody yet. Who leaves decides until it has left: it may be the
-     * last that runs.
+     * Returns the desired voters. An unreachable host is included only if it was already a current or desired voter,
+     * because this host may have just started and not received any heartbeats yet. A leaving node remains a voter until
+     * it has left, because it may be the last one running.
      */
     Set<HostId> voters(Set<HostId> before) {
         Set<HostId> voters = new TreeSet<>();
-        Stream<HostId> wanted = cluster.phase() == Phase.DELETING
+        Stream<HostId> desired = cluster.phase() == Phase.DELETING
                 ? Stream.of(cluster.by())
                 : cluster.nodes().stream()
                         .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                         .filter(node -> node.leads() || hosts.reachable(node.host()))
                         .map(Node::host);
-        wanted.filter(host -> view.member(host).isPresent())
+        desired.filter(host -> view.member(host).isPresent())
                 .filter(host -> view.voters().contains(host) || hosts.reachable(host) || before.contains(host))
                 .forEach(voters::add);
         return voters;
     }
 
     /**
-     * The cluster with all that the hosts have come to by themselves.
+     * Returns the cluster updated with the progress that the hosts have reported.
      *
      * @param atOnce whether nodes start without being admitted
      */
     Cluster caughtUp(boolean atOnce) {
         List<Node> nodes = new ArrayList<>();
         for (Node node : cluster.nodes()) {
-            boolean up = node.stage() == Stage.JOINING && hosts.runsAsWanted(cluster, node);
+            boolean up = node.stage() == Stage.JOINING && hosts.isUpToDate(cluster, node);
             boolean starts = atOnce && node.stage() == Stage.WAITING && hosts.reachable(node.host());
             nodes.add(up ? node.to(Stage.JOINED, "") : starts ? node.to(Stage.JOINING, "") : node);
         }
@@ -81,8 +82,8 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
     }
 
     /**
-     * Who may join now, the first of them first. Control-plane nodes come one by one, before the workers; one that
-     * failed before goes last, so that it holds up nobody.
+     * Returns the nodes that may join now, in order. Control-plane nodes join one at a time, ahead of workers. Nodes
+     * that have already failed go last so that they do not block the others.
      */
     List<Node> joining() {
         boolean busy = stage(Stage.JOINING).anyMatch(node -> node.role() == NodeRole.CONTROL_PLANE);
@@ -95,12 +96,12 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
     }
 
     /**
-     * Who may leave now, the first of them first: any worker; a control-plane node as soon as nobody is about to take
-     * its place, or at once if it cannot be reached, and never the last that came up: what it holds would be gone. One
-     * that failed before goes last.
+     * Returns the nodes that may leave now, in order. A worker can always leave. A control-plane node leaves once no
+     * replacement is still joining, or immediately if it is unreachable. The last joined control-plane node never
+     * leaves, because its data would be lost. Nodes that have already failed go last.
      *
-     * @param atOnce whether nodes start without being admitted. Then it is enough that another control-plane node
-     *     decides and has begun its role: its pods may wait for those of the node that leaves
+     * @param atOnce whether nodes start without being admitted. If so, another control-plane node only needs to be a
+     *     voter and to have started its role, because its pods may be waiting for those of the leaving node
      */
     List<Node> leaving(boolean atOnce) {
         List<Node> leaders = cluster.nodes().stream()
@@ -111,12 +112,12 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
                 .map(Node::host)
                 .toList();
         boolean othersRun = up.stream().anyMatch(host -> hosts.reachable(host) && hosts.runs(host, cluster.id()));
-        boolean othersDecide = leaders.stream()
+        boolean othersVote = leaders.stream()
                 .filter(node -> node.leads() && view.voters().contains(node.host()))
                 .anyMatch(node -> hosts.reachable(node.host())
                         && hosts.role(cluster, node).isPresent());
         boolean replaceable =
-                atOnce ? othersDecide : othersRun && leaders.stream().noneMatch(this::isComing);
+                atOnce ? othersVote : othersRun && leaders.stream().noneMatch(this::isAboutToJoin);
         return stage(Stage.LEAVING)
                 .filter(node ->
                         node.role() == NodeRole.WORKER || (hosts.reachable(node.host()) ? replaceable : !up.isEmpty()))
@@ -125,13 +126,16 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
                 .toList();
     }
 
-    /** Who failed before is not waited for. Who has its turn keeps it while it is unheard, until it is taken back. */
-    private boolean isComing(Node node) {
+    /**
+     * Whether the node is about to join. A node that has already failed does not count. A joining node counts until it
+     * times out, even if it is unreachable.
+     */
+    private boolean isAboutToJoin(Node node) {
         return node.stage() == Stage.JOINING
                 || node.stage() == Stage.WAITING && node.why().isEmpty() && hosts.reachable(node.host());
     }
 
-    /** Those that are at that stage. */
+    /** Returns the nodes at the given stage. */
     Stream<Node> stage(Stage stage) {
         return cluster.nodes().stream().filter(node -> node.stage() == stage);
     }

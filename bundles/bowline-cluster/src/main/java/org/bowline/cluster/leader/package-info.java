@@ -1,4 +1,4 @@
-/** What a control-plane node does for the others: lets them join and leave, one after the other. */
+/** The control-plane logic that adds nodes to the cluster and removes them, one at a time. */
 @NullMarked
 package org.bowline.cluster.leader;
 

@@ -17,7 +17,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
-/** Why the cluster cannot be changed in some way, as of one moment. No call waits. */
+/** Checks against one snapshot whether a cluster change is allowed. Never blocks. */
 public final class ClusterChangeChecks {
     private final Snapshot snapshot;
     private final GroupView view;
@@ -30,29 +30,29 @@ public final class ClusterChangeChecks {
         this.rows = rows.stream().collect(Collectors.toMap(HostRow::id, Function.identity()));
     }
 
-    /** Why no cluster can be created on this host. */
+    /** Returns the reason why this host cannot create a cluster, if any. */
     public Optional<Reason> toCreate() {
-        Optional<Cluster> there = snapshot.cluster();
-        if (there.isPresent()) {
-            return there.get().phase() == Cluster.Phase.DELETING
+        Optional<Cluster> existing = snapshot.cluster();
+        if (existing.isPresent()) {
+            return existing.get().phase() == Cluster.Phase.DELETING
                     ? reason(
                             Refusal.CLUSTER_DELETING,
-                            there.get().name() + " is being deleted on "
-                                    + view.name(there.get().by()))
+                            existing.get().name() + " is being deleted on "
+                                    + view.name(existing.get().by()))
                     : reason(
                             Refusal.CLUSTER_EXISTS,
-                            "It is called " + there.get().name());
+                            "The existing cluster is " + existing.get().name());
         }
         return view.cannotChange(Instant.now());
     }
 
-    /** Why no host can be added or removed on this host. */
+    /** Returns the reason why this host cannot add or remove nodes, if any. */
     public Optional<Reason> toChange() {
-        Optional<Cluster> there = snapshot.cluster();
-        if (there.isEmpty()) {
-            return reason(Refusal.NO_CLUSTER, "All linked hosts are free");
+        Optional<Cluster> existing = snapshot.cluster();
+        if (existing.isEmpty()) {
+            return reason(Refusal.NO_CLUSTER, "All linked hosts are Ready");
         }
-        Cluster cluster = there.get();
+        Cluster cluster = existing.get();
         if (cluster.phase() == Cluster.Phase.DELETING) {
             return reason(Refusal.CLUSTER_DELETING, cluster.name() + " is being deleted");
         }
@@ -60,11 +60,12 @@ public final class ClusterChangeChecks {
         return view.voter() && needed.stream().noneMatch(this::reachable)
                 ? reason(
                         Refusal.CONTROL_PLANE_LOST,
-                        names(needed) + " cannot be reached: delete the cluster if none of these returns")
+                        names(needed)
+                                + " cannot be reached. Delete the cluster if no control-plane node can be recovered")
                 : toLead(cluster);
     }
 
-    /** Those who could let others in and out: the control-plane nodes that came up, if any did. */
+    /** Returns the nodes that can admit and remove others: the joined control-plane nodes, or else all leaders. */
     private static Set<HostId> needed(Cluster cluster) {
         Set<HostId> up = cluster.nodes().stream()
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
@@ -74,21 +75,21 @@ public final class ClusterChangeChecks {
         return up.isEmpty() ? cluster.leaders() : up;
     }
 
-    /** Why the cluster cannot be deleted on this host. */
+    /** Returns the reason why this host cannot delete the cluster, if any. */
     public Optional<Reason> toDelete() {
         Optional<Cluster> found = snapshot.cluster();
         if (found.isEmpty()) {
-            return reason(Refusal.NO_CLUSTER, "All linked hosts are free");
+            return reason(Refusal.NO_CLUSTER, "All linked hosts are Ready");
         }
         Cluster cluster = found.get();
         if (cluster.phase() != Cluster.Phase.DELETING) {
             return toLead(cluster);
         }
-        // Somebody else may end what a host began that does not return, or that follows since.
-        boolean there = cluster.by().equals(view.self()) || reachable(cluster.by());
-        boolean underWay = there && view.voters().contains(cluster.by());
-        return underWay
-                ? reason(Refusal.CLUSTER_DELETING, view.name(cluster.by()) + " deletes it")
+        // Another host may finish the deletion if the host that started it is unreachable or no longer a voter.
+        boolean available = cluster.by().equals(view.self()) || reachable(cluster.by());
+        boolean inProgress = available && view.voters().contains(cluster.by());
+        return inProgress
+                ? reason(Refusal.CLUSTER_DELETING, view.name(cluster.by()) + " is already deleting the cluster")
                 : view.cannotChange(Instant.now());
     }
 
@@ -96,17 +97,17 @@ public final class ClusterChangeChecks {
         Set<HostId> leaders = cluster.leaders(view.voters());
         return leaders.contains(view.self())
                 ? view.cannotChange(Instant.now())
-                : reason(Refusal.USE_THE_LEADER, "Do it on a control-plane node: " + names(leaders));
+                : reason(Refusal.USE_THE_LEADER, "Make this change on a control-plane node: " + names(leaders));
     }
 
-    /** Why that host can get no role now. */
-    public Optional<Reason> toTake(HostId host) {
+    /** Returns the reason why the host cannot join the cluster now, if any. */
+    public Optional<Reason> toAdd(HostId host) {
         HostRow row = rows.get(host);
         if (row == null) {
             return reason(Refusal.HOST_UNKNOWN, host + " is not linked");
         }
         if (snapshot.node(host).isPresent()) {
-            return reason(Refusal.IN_USE, row.name() + " is in the cluster already");
+            return reason(Refusal.IN_USE, row.name() + " is already in the cluster");
         }
         if (!reachable(host)) {
             return reason(
@@ -114,54 +115,61 @@ public final class ClusterChangeChecks {
                     row.name() + " is unreachable " + row.health().reason());
         }
         if (snapshot.leaving().containsKey(host)) {
-            return reason(Refusal.IN_USE, row.name() + " still ends its part of a cluster before");
+            return reason(Refusal.IN_USE, row.name() + " is still leaving a previous cluster");
         }
         return row.content().state().equals("synced")
                 ? Optional.empty()
-                : reason(
-                        Refusal.HOST_NOT_SYNCED,
-                        row.name() + ": " + row.content().reason());
+                : reason(Refusal.HOST_NOT_SYNCED, syncStatus(row));
     }
 
-    /** Why no other host can take that node's place now. */
+    /** Describes why a host is not synced. A host that is syncing normally reports no reason. */
+    private static String syncStatus(HostRow row) {
+        HostRow.Cell content = row.content();
+        String status = row.name()
+                + (content.state().equals("syncing")
+                        ? " is still syncing (" + content.percent() + " %)"
+                        : " is not synced");
+        return content.reason().isBlank() ? status : status + ": " + content.reason();
+    }
+
+    /** Returns the reason why the node cannot be replaced now, if any. */
     public Optional<Reason> toReplace(Node node) {
         return node.first() && node.stage() == Cluster.Stage.JOINING
                 ? reason(
                         Refusal.CONTROL_PLANE_LAST,
-                        view.name(node.host()) + " begins the cluster, and no other node is up yet")
+                        view.name(node.host()) + " is bootstrapping the cluster, and no other node is running yet")
                 : Optional.empty();
     }
 
-    /** Why that node cannot be scaled down now. */
-    public Optional<Reason> toRelease(HostId host) {
-        Optional<Node> there = snapshot.node(host);
-        if (there.isEmpty()) {
+    /** Returns the reason why the node cannot be removed now, if any. */
+    public Optional<Reason> toRemove(HostId host) {
+        Optional<Node> existing = snapshot.node(host);
+        if (existing.isEmpty()) {
             return reason(Refusal.HOST_UNKNOWN, view.name(host) + " is not in the cluster");
         }
-        if (there.get().role() == NodeRole.WORKER) {
+        if (existing.get().role() == NodeRole.WORKER) {
             return Optional.empty();
         }
-        boolean began = there.get().stage() != Cluster.Stage.WAITING; // else it holds nothing
-        List<Node> left = snapshot.cluster().orElseThrow().nodes().stream()
+        boolean began = existing.get().stage() != Cluster.Stage.WAITING; // a waiting node has no data yet
+        List<Node> remaining = snapshot.cluster().orElseThrow().nodes().stream()
                 .filter(Node::leads)
                 .filter(node -> !began || node.stage() == Cluster.Stage.JOINED)
                 .filter(node -> !node.host().equals(host))
                 .filter(node -> view.voters().contains(node.host()))
                 .toList();
-        if (left.isEmpty()) {
-            return reason(Refusal.CONTROL_PLANE_LAST, "Beside " + view.name(host) + " no control-plane node is up");
+        if (remaining.isEmpty()) {
+            return reason(
+                    Refusal.CONTROL_PLANE_LAST, "No control-plane node other than " + view.name(host) + " is running");
         }
-        List<String> lost = left.stream()
+        List<String> lost = remaining.stream()
                 .filter(node -> !reachable(node.host()))
                 .map(node -> view.name(node.host()))
                 .toList();
-        return 2 * lost.size() < left.size()
+        return 2 * lost.size() < remaining.size()
                 ? Optional.empty()
                 : reason(
                         Refusal.CONTROL_PLANE_LOST,
-                        "Without "
-                                + view.name(host)
-                                + " these would decide, and cannot be reached: "
+                        "Removing " + view.name(host) + " would leave no quorum. Unreachable control-plane nodes: "
                                 + String.join(", ", lost));
     }
 

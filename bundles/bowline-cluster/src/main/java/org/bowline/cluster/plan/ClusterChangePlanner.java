@@ -39,17 +39,17 @@ import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.bowline.cluster.state.RollingUpgrade;
 
 /**
- * Plans a change of the cluster: what it does, what it costs, what is missing for it. Changes nothing. Reads content
- * where a change names some, and asks the hosts that are to run it.
+ * Plans a cluster change without applying it: its effects, its risks and any unmet requirements. If the change refers
+ * to a provider, the planner reads it and runs preflight checks on the affected hosts.
  */
 public final class ClusterChangePlanner {
     /**
      * A planned change.
      *
-     * @param plan for people
-     * @param next the cluster as it is wanted then; empty if something is missing
-     * @param leaving hosts whose role ends with this entry
-     * @param preconditions by which it was decided
+     * @param plan the description shown to the user
+     * @param next the desired cluster after the change; empty if a requirement is not met
+     * @param leaving the hosts whose roles the change removes
+     * @param preconditions the state that the plan is based on, which must be unchanged at commit time
      */
     public record Draft(
             ClusterPlan plan,
@@ -66,30 +66,30 @@ public final class ClusterChangePlanner {
     private final NodeQueries queries;
     private final Catalog catalog;
     private final Supplier<String> ids;
-    private final Function<Digest, Optional<Precondition>> listed;
+    private final Function<Digest, Optional<Precondition>> inCatalog;
     private final List<ClusterPlan.Missing> missing = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<Precondition> preconditions = new ArrayList<>();
     private boolean rollsBack;
 
     /**
-     * For one change.
+     * Creates a planner for a single change.
      *
-     * @param listed holds as long as the group lists that content; empty if it does not
-     * @param ids names a new cluster
+     * @param inCatalog returns a precondition that a content item stays in the catalog, or empty if it is not there
+     * @param ids generates ids for new clusters
      */
     public ClusterChangePlanner(
             Snapshot snapshot,
             ClusterChangeChecks checks,
             NodeQueries queries,
             Catalog catalog,
-            Function<Digest, Optional<Precondition>> listed,
+            Function<Digest, Optional<Precondition>> inCatalog,
             Supplier<String> ids) {
         this.snapshot = snapshot;
         this.view = snapshot.view();
         this.checks = checks;
         this.texts = new PlanTexts(snapshot, checks);
-        this.listed = listed;
+        this.inCatalog = inCatalog;
         this.queries = queries;
         this.catalog = catalog;
         this.ids = ids;
@@ -104,7 +104,7 @@ public final class ClusterChangePlanner {
         }
         addMissing("", checks.toChange());
         if (change instanceof ClusterChange.Add add && add.nodes().isEmpty()) {
-            addMissing("", Refusal.REQUEST_INVALID, "No host was named");
+            addMissing("", Refusal.REQUEST_INVALID, "No host was specified");
         }
         if (snapshot.cluster().isEmpty()) {
             return refused();
@@ -132,7 +132,7 @@ public final class ClusterChangePlanner {
     private Draft create(ClusterChange.Create change) throws IOException {
         addMissing("", checks.toCreate());
         if (!NAME.matcher(change.name()).matches()) {
-            addMissing("", Refusal.CLUSTER_NAME_INVALID, "It was to be called " + change.name());
+            addMissing("", Refusal.CLUSTER_NAME_INVALID, "The requested name is " + change.name());
         }
         HostId self = view.self();
         long leaders = change.nodes().values().stream()
@@ -140,9 +140,12 @@ public final class ClusterChangePlanner {
                 .count();
         if (change.nodes().get(self) != NodeRole.CONTROL_PLANE) {
             String name = view.name(self);
-            addMissing(name, Refusal.CONTROL_PLANE_WITHOUT_LEADER, name + " creates it");
+            addMissing(
+                    name,
+                    Refusal.CONTROL_PLANE_WITHOUT_LEADER,
+                    name + " is creating the cluster, so it must be a control-plane node");
         } else if (leaders % 2 == 0) {
-            addMissing("", Refusal.CONTROL_PLANE_EVEN, "There would be " + leaders);
+            addMissing("", Refusal.CONTROL_PLANE_EVEN, "The cluster would have " + leaders + " control-plane nodes");
         }
         Cluster next = new Cluster(
                 ids.get(),
@@ -152,20 +155,21 @@ public final class ClusterChangePlanner {
                 Phase.FORMING,
                 "",
                 Instant.now(),
-                ClusterWriter.begunBy(self, nodes(change.nodes())),
+                ClusterWriter.bootstrappedBy(self, nodes(change.nodes())),
                 UpgradeProgress.NONE);
         return draft(next, List.of(), texts.create(next, check(next, next.nodes())));
     }
 
-    /** Its title is empty if it cannot be run. */
+    /** Inspects the provider. The returned title is empty if the provider cannot be run. */
     private Provider provider(String driver, Optional<Digest> content) throws IOException {
         String title = "";
         Map<String, Digest> images = Map.of();
         try {
             if (content.isPresent()) {
-                preconditions.add(listed.apply(content.get()) // nobody may retire it while the change is made
-                        .orElseThrow(
-                                () -> new RefusedException(Refusal.CONTENT_UNKNOWN, "No content " + content.get())));
+                preconditions.add(inCatalog
+                        .apply(content.get()) // prevents a concurrent removal
+                        .orElseThrow(() -> new RefusedException(
+                                Refusal.CONTENT_UNKNOWN, content.get() + " is not in the catalog")));
             }
             RoleDriver found = queries.drivers().get(driver);
             title = found.inspect(content);
@@ -181,13 +185,13 @@ public final class ClusterChangePlanner {
     private void requireArchives(Collection<Digest> images) {
         catalog.items().stream()
                 .filter(item -> item.images().stream().anyMatch(image -> images.contains(image.digest())))
-                .forEach(item -> listed.apply(item.digest()).ifPresent(preconditions::add));
+                .forEach(item -> inCatalog.apply(item.digest()).ifPresent(preconditions::add));
     }
 
-    /** Asks these nodes whether they could run the cluster's version, if they can be asked; notes what they miss. */
+    /** Runs preflight checks on the reachable nodes, and records their warnings and unmet requirements. */
     private HostFindings check(Cluster next, List<Node> nodes) throws IOException {
         Digest content = next.provider().content();
-        if (content == null || next.provider().title().isEmpty() || !snapshot.decides()) {
+        if (content == null || next.provider().title().isEmpty() || !snapshot.canCommit()) {
             return new HostFindings(view, Map.of());
         }
         List<Assignment.Peer> all = next.nodes().stream()
@@ -202,7 +206,7 @@ public final class ClusterChangePlanner {
         HostFindings found =
                 new HostFindings(view, queries.check(view, next.provider().driver(), planned));
         for (ClusterPlan.Missing one : found.missing()) {
-            if (rollsBack && one.reason().refusal() != Refusal.UPGRADE_REFUSED) { // no single host bars the way back
+            if (rollsBack && one.reason().refusal() != Refusal.UPGRADE_REFUSED) { // one host cannot block a rollback
                 warnings.add((one.host().isEmpty() ? "" : one.host() + ": ")
                         + one.reason().detail());
             } else {
@@ -231,7 +235,7 @@ public final class ClusterChangePlanner {
             addMissing(
                     "",
                     Refusal.UPGRADE_REFUSED,
-                    "%s is not for the driver %s, and a cluster never changes its driver"
+                    "%s is not supported by the %s driver, and a cluster cannot change its driver"
                             .formatted(item.get().name(), driver));
             return refused();
         }
@@ -243,7 +247,7 @@ public final class ClusterChangePlanner {
             return refused();
         }
         if (target.equals(cluster.provider())) {
-            addMissing("", Refusal.UPGRADE_REFUSED, "The cluster already has " + target.title());
+            addMissing("", Refusal.UPGRADE_REFUSED, "The cluster already runs " + target.title());
             return refused();
         }
         Cluster next = RollingUpgrade.begin(cluster, target, workersFirst, checks::reachable);
@@ -256,7 +260,7 @@ public final class ClusterChangePlanner {
     private Draft rollback(Cluster cluster) throws IOException {
         Provider previous = cluster.upgrade().previous();
         if (previous == null) {
-            addMissing("", Refusal.UPGRADE_REFUSED, "It has no earlier version to go back to");
+            addMissing("", Refusal.UPGRADE_REFUSED, "The cluster has no previous version to roll back to");
             return refused();
         }
         boolean runnable = !provider(previous.driver(), Optional.ofNullable(previous.content()))
@@ -268,7 +272,7 @@ public final class ClusterChangePlanner {
 
     private Draft restart(Cluster cluster, HostId host) {
         if (cluster.node(host).isEmpty()) {
-            addMissing(view.name(host), checks.toRelease(host));
+            addMissing(view.name(host), checks.toRemove(host));
             return refused();
         }
         List<Node> nodes = cluster.nodes().stream()
@@ -278,7 +282,7 @@ public final class ClusterChangePlanner {
     }
 
     private Draft remove(Cluster cluster, HostId host) {
-        addMissing(view.name(host), checks.toRelease(host));
+        addMissing(view.name(host), checks.toRemove(host));
         Cluster next = without(cluster, host);
         return draft(next, List.of(), texts.remove(next, host));
     }
@@ -287,7 +291,7 @@ public final class ClusterChangePlanner {
         HostId host = change.node();
         Optional<Node> old = cluster.node(host);
         if (old.isEmpty()) {
-            addMissing(view.name(host), checks.toRelease(host));
+            addMissing(view.name(host), checks.toRemove(host));
             return refused();
         }
         addMissing(view.name(host), checks.toReplace(old.get()));
@@ -311,7 +315,7 @@ public final class ClusterChangePlanner {
         return draft(next, leaving, texts.delete(next));
     }
 
-    /** A node whose turn was taken back may run all the same, if it was cut off. */
+    /** Whether the node may be running. A node that timed out may still be running if it was only disconnected. */
     private static boolean mayRun(Node node) {
         return node.stage() != Stage.WAITING || !node.why().isEmpty();
     }
@@ -322,7 +326,7 @@ public final class ClusterChangePlanner {
         return cluster.with(cluster.phase(), nodes);
     }
 
-    /** A node that never began is simply gone; the others have to expel any other one first. */
+    /** Removes a node that never started. Any other node is marked as leaving, because it must be expelled first. */
     private static Cluster without(Cluster cluster, HostId host) {
         List<Node> nodes = new ArrayList<>();
         for (Node node : cluster.nodes()) {
@@ -336,11 +340,11 @@ public final class ClusterChangePlanner {
         return cluster.with(cluster.phase(), nodes);
     }
 
-    /** Control-plane nodes first, each kind by name; notes why one of them cannot get its role. */
-    private List<Node> nodes(Map<HostId, NodeRole> wanted) {
+    /** Creates the nodes, sorted by role (control plane first) and name, and records why any of them cannot join. */
+    private List<Node> nodes(Map<HostId, NodeRole> roles) {
         List<Node> nodes = new ArrayList<>();
-        wanted.forEach((host, role) -> {
-            addMissing(view.name(host), checks.toTake(host));
+        roles.forEach((host, role) -> {
+            addMissing(view.name(host), checks.toAdd(host));
             long link = view.member(host).map(member -> member.link()).orElse(0L);
             nodes.add(new Node(host, link, role, false, Stage.WAITING, "", 0));
         });
@@ -348,8 +352,8 @@ public final class ClusterChangePlanner {
         return nodes;
     }
 
-    private Draft draft(Cluster next, List<PendingRoleRemoval> leaving, PlanTexts.Texts told) {
-        warnings.addAll(told.warnings());
+    private Draft draft(Cluster next, List<PendingRoleRemoval> leaving, PlanTexts.Texts description) {
+        warnings.addAll(description.warnings());
         preconditions.add(snapshot.unchanged());
         for (Node node : next.nodes()) {
             if (snapshot.node(node.host()).isEmpty()) {
@@ -359,7 +363,7 @@ public final class ClusterChangePlanner {
             }
         }
         return new Draft(
-                new ClusterPlan(told.changes(), told.stays(), warnings, missing),
+                new ClusterPlan(description.changes(), description.stays(), warnings, missing),
                 missing.isEmpty() ? Optional.of(next) : Optional.empty(),
                 leaving,
                 preconditions);
@@ -375,6 +379,6 @@ public final class ClusterChangePlanner {
     }
 
     private void addMissing(String host, Optional<Reason> reason) {
-        reason.ifPresent(why -> missing.add(new ClusterPlan.Missing(host, why)));
+        reason.ifPresent(cause -> missing.add(new ClusterPlan.Missing(host, cause)));
     }
 }

@@ -12,11 +12,11 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 
 /**
- * What the hosts of a plan have found, ready to be shown: what all of them say alike is about the content and is said
- * once, the rest under the name of its host.
+ * The preflight results of the hosts in a plan, formatted for display. A finding that all hosts share is about the
+ * content, so it is shown once. Other findings are shown with the host name.
  */
 record HostFindings(GroupView view, Map<HostId, Preflight> byHost) {
-    /** What that host would run, to be put behind a sentence; empty if it has not said. */
+    /** Describes what the host would run, as a suffix for a sentence. Empty if the host reported nothing. */
     String runs(HostId host) {
         String runs = byHost.getOrDefault(host, Preflight.PASSED).runs();
         return runs.isEmpty() ? "" : ". " + runs;

@@ -16,11 +16,11 @@ import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.pairing.ActionPlan.Change;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
-/** What a change would do, in words for people. */
+/** Describes the effects of a cluster change to the user. */
 public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
-    private static final String CONTENT_STAYS = "All content stays on every host that has it";
+    private static final String CONTENT_STAYS = "Every host keeps its content";
 
-    /** Changes, what stays, and what it costs. */
+    /** What changes, what stays the same, and any warnings. */
     record Texts(List<Change> changes, List<String> stays, List<String> warnings) {
         Texts and(Texts other) {
             return new Texts(join(changes, other.changes), other.stays, join(warnings, other.warnings));
@@ -38,27 +38,26 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
     Texts create(Cluster next, HostFindings found) {
         return new Texts(
                 joins(next, next.nodes(), found),
-                List.of("Hosts that were not chosen stay linked and Ready", CONTENT_STAYS),
+                List.of("Hosts that were not selected stay linked and Ready", CONTENT_STAYS),
                 sharedAddresses(next));
     }
 
     Texts add(Cluster next, List<Node> joining, HostFindings found) {
         return new Texts(
                 joins(next, joining, found),
-                List.of("All other hosts stay as they are", CONTENT_STAYS),
+                List.of("Other hosts are not affected", CONTENT_STAYS),
                 join(warnings(next), sharedAddresses(next)));
     }
 
     private List<Change> joins(Cluster next, List<Node> joining, HostFindings found) {
-        String title = next.provider().title(); // empty if it cannot be run
+        String title = next.provider().title(); // empty if the provider cannot be run
         String runs = title.isEmpty() ? "" : " (" + title + ")";
         return joining.stream()
                 .map(node -> new Change(
                         name(node.host()),
                         (node.role() == NodeRole.WORKER
                                         ? "becomes a worker" + runs
-                                        : "becomes a control-plane node" + runs
-                                                + " and leads the group like the others")
+                                        : "becomes a control-plane node" + runs + " and a leader of the group")
                                 + found.runs(node.host())))
                 .toList();
     }
@@ -66,12 +65,12 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
     Texts remove(Cluster next, HostId host) {
         String name = name(host);
         String what = checks.reachable(host)
-                ? "goes back to Ready; what it ran for the cluster ends and is erased"
-                : "goes back to Ready at once, since it cannot be reached; when it returns,"
-                        + " what it ran for the cluster ends and is erased";
+                ? "goes back to Ready; its cluster workload is stopped and its cluster data is erased"
+                : "goes back to Ready immediately because it is unreachable; when it reconnects,"
+                        + " its cluster workload is stopped and its cluster data is erased";
         boolean holdsUpgrade = snapshot.cluster().flatMap(Cluster::upgrading).equals(Optional.of(host));
         List<String> upgrade = holdsUpgrade
-                ? List.of("The upgrade waits for " + name + ". Without it, the next node gets the new version")
+                ? List.of("The upgrade is waiting for " + name + ". Removing it lets the upgrade continue")
                 : List.of();
         return new Texts(
                 List.of(new Change(name, what)),
@@ -79,7 +78,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
                 join(warnings(next), upgrade));
     }
 
-    /** The nodes in the order in which they change. */
+    /** Describes an upgrade, listing the nodes in the order in which they are upgraded. */
     Texts upgrade(Cluster now, Cluster next, HostFindings found) {
         Set<HostId> order = new LinkedHashSet<>();
         next.upgrade().steps().forEach(step -> order.add(step.host()));
@@ -89,44 +88,44 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
         for (HostId host : order) {
             String versions = "from " + now.providerOf(host).title() + " to "
                     + next.provider().title();
-            String when = checks.reachable(host) ? "" : " when it returns";
-            changes.add(new Change(name(host), "goes " + versions + when + found.runs(host)));
+            String when = checks.reachable(host) ? "" : " when it reconnects";
+            changes.add(new Change(name(host), "switches " + versions + when + found.runs(host)));
         }
         List<String> warnings = next.nodes().stream()
                 .filter(node -> node.leads() && !checks.reachable(node.host()))
                 .map(node -> name(node.host())
-                        + " cannot be reached. What the cluster runs may lose its majority during the upgrade")
+                        + " is unreachable. The cluster's workload may lose its quorum during the upgrade")
                 .toList();
         return new Texts(
                 changes,
                 List.of(
                         "Every node keeps its data",
-                        "The nodes change one by one, in this order. If one fails, those after it keep their version"),
+                        "Nodes are updated one at a time, in this order. If one fails, the rest keep their version"),
                 warnings);
     }
 
     Texts restart(HostId host) {
-        String when = checks.reachable(host) ? "" : " when it returns";
+        String when = checks.reachable(host) ? "" : " when it reconnects";
         return new Texts(
-                List.of(new Change(name(host), "ends what it runs and starts it again" + when)),
-                List.of("It keeps its data and its role", "All other hosts stay as they are"),
+                List.of(new Change(name(host), "restarts its cluster workload" + when)),
+                List.of("The node keeps its data and its role", "Other hosts are not affected"),
                 List.of());
     }
 
     Texts delete(Cluster next) {
         List<Change> changes = new ArrayList<>();
-        changes.add(new Change(name(next.by()), "alone leads the group from then on, and generates its tokens"));
+        changes.add(new Change(name(next.by()), "becomes the only leader of the group and generates its tokens"));
         for (Node node : next.nodes()) {
             changes.add(new Change(
                     name(node.host()),
                     checks.reachable(node.host())
-                            ? "goes back to Ready; what it ran ends and is erased"
-                            : "shows In-Use (deleting) until it returns and ends its part"));
+                            ? "goes back to Ready; its cluster workload is stopped and its cluster data is erased"
+                            : "shows In-Use (deleting) until it reconnects and leaves the cluster"));
         }
         return new Texts(changes, List.of("All hosts stay linked", CONTENT_STAYS), List.of());
     }
 
-    /** Nodes that do not reach each other at the addresses which they get to know. */
+    /** Warns about nodes that advertise the same address and therefore cannot reach each other. */
     private List<String> sharedAddresses(Cluster next) {
         Map<String, List<String>> hosts = new TreeMap<>();
         for (Node node : next.nodes()) {
@@ -134,17 +133,17 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
                     .add(name(node.host()));
         }
         return hosts.entrySet().stream()
-                .filter(shared -> shared.getValue().size() > 1 && isForOthers(shared.getKey()))
+                .filter(shared -> shared.getValue().size() > 1 && isNonLoopback(shared.getKey()))
                 .map(shared -> String.join(", ", shared.getValue())
                         + " have the same address, "
                         + shared.getKey()
-                        + ": set addresses in etc/bowline.yaml of each to the one"
-                        + " at which the others reach it")
+                        + ". On each host, set addresses in etc/bowline.yaml"
+                        + " to an address that the other hosts can reach")
                 .toList();
     }
 
-    /** On loopback all agents are on one machine, which is to try things out. */
-    private static boolean isForOthers(String address) {
+    /** Loopback addresses are exempt: they indicate a test setup with all agents on one machine. */
+    private static boolean isNonLoopback(String address) {
         return IpLiteral.parse(address).filter(ip -> !ip.isLoopbackAddress()).isPresent();
     }
 
@@ -153,16 +152,12 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
         return warning.isEmpty() ? List.of() : List.of(warning);
     }
 
-    /** What the number of control-plane nodes costs; empty if it is odd, or none is left. */
+    /** Returns a warning if the number of control-plane nodes is even and not zero, or else an empty string. */
     public static String warning(Cluster cluster) {
         long leaders = cluster.nodes().stream().filter(Node::leads).count();
         return leaders % 2 == 1 || leaders == 0
                 ? ""
-                : leaders
-                        + " control-plane nodes withstand the loss of "
-                        + (leaders / 2 - 1)
-                        + ", no more than "
-                        + (leaders - 1)
-                        + " do: add or remove one";
+                : "%d control-plane nodes tolerate no more failures than %d. Add or remove a control-plane node"
+                        .formatted(leaders, leaders - 1);
     }
 }

@@ -1,4 +1,4 @@
-/** Changes of the cluster: whether they can be made, and what they would do. */
+/** Validates cluster changes and describes their effects. */
 @NullMarked
 package org.bowline.cluster.plan;
 

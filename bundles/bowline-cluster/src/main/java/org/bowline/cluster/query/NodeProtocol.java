@@ -20,20 +20,20 @@ import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
-/** The protocol {@code node/1}: one question and one answer, each a frame of JSON. No question changes anything. */
+/** The read-only {@code node/1} protocol: one request and one response, each a JSON frame. */
 final class NodeProtocol {
     static final String NAME = "node/1";
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    static final int MAX_QUESTION = 256 << 10; // bytes
-    static final int MAX_ANSWER = 4 << 20; // bytes; a full page of a log
+    static final int MAX_REQUEST = 256 << 10; // bytes
+    static final int MAX_RESPONSE = 4 << 20; // bytes; enough for a full page of logs
 
     private NodeProtocol() {}
 
-    /** Asks a driver for a check or for logs; with neither, for credentials. */
-    record Question(
+    /** Requests a preflight check or logs from a driver. If both are null, it requests credentials. */
+    record Request(
             String driver, @Nullable Check check, @Nullable Logs logs) {}
 
-    /** A {@link Placement}. */
+    /** The wire form of a {@link Placement}. */
     record Check(
             Digest content,
             Map<String, Digest> images,
@@ -56,10 +56,10 @@ final class NodeProtocol {
 
     record Logs(int lines, String after) {}
 
-    /** @param problems what a check has missed, or why a question has no answer */
-    record Answer(
+    /** @param problems the unmet requirements that a check found, or the reason why the request failed */
+    record Response(
             List<Problem> problems, String runs, List<String> warnings, LogPage log, Map<String, String> credentials) {
-        Answer {
+        Response {
             problems = List.copyOf(problems);
             runs = UntrustedText.wellFormed(runs);
             warnings = warnings.stream().map(UntrustedText::wellFormed).toList();
@@ -67,16 +67,16 @@ final class NodeProtocol {
             credentials = Map.copyOf(credentials);
         }
 
-        static Answer of(Preflight found) {
+        static Response of(Preflight found) {
             List<Problem> problems = found.missing().stream().map(Problem::of).toList();
-            return new Answer(problems, found.runs(), found.warnings(), LogPage.EMPTY, Map.of());
+            return new Response(problems, found.runs(), found.warnings(), LogPage.EMPTY, Map.of());
         }
 
-        static Answer of(LogPage log, Map<String, String> credentials) {
-            return new Answer(List.of(), "", List.of(), log, credentials);
+        static Response of(LogPage log, Map<String, String> credentials) {
+            return new Response(List.of(), "", List.of(), log, credentials);
         }
 
-        static Answer refused(RefusalType refusal, String detail) {
+        static Response refused(RefusalType refusal, String detail) {
             return of(new Preflight("", List.of(new Reason(refusal, detail)), List.of()));
         }
 
@@ -85,17 +85,17 @@ final class NodeProtocol {
         }
     }
 
-    /** A reason with its whole type, because a driver may declare refusals of its own. */
+    /** The wire form of a reason. It includes the full refusal type, because drivers can define their own. */
     record Problem(String code, int status, String title, String fix, String detail) {
         Problem {
             title = UntrustedText.wellFormed(title);
             fix = UntrustedText.wellFormed(fix);
             detail = UntrustedText.wellFormed(detail);
-            RefusalType.of(code, status, title, fix); // validates them
+            RefusalType.of(code, status, title, fix); // throws if the values are invalid
         }
 
-        static Problem of(Reason why) {
-            return new Problem(why.code(), why.refusal().status(), why.title(), why.fix(), why.detail());
+        static Problem of(Reason reason) {
+            return new Problem(reason.code(), reason.refusal().status(), reason.title(), reason.fix(), reason.detail());
         }
 
         Reason reason() {
@@ -104,7 +104,7 @@ final class NodeProtocol {
         }
     }
 
-    static <T> T receive(Channel channel, Class<T> type, int most) throws IOException {
-        return Json.read(Frames.receive(channel, most, TIMEOUT), type);
+    static <T> T receive(Channel channel, Class<T> type, int maxBytes) throws IOException {
+        return Json.read(Frames.receive(channel, maxBytes, TIMEOUT), type);
     }
 }

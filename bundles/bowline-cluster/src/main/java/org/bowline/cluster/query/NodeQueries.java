@@ -22,40 +22,40 @@ import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.cluster.host.RoleDrivers;
-import org.bowline.cluster.query.NodeProtocol.Answer;
-import org.bowline.cluster.query.NodeProtocol.Question;
+import org.bowline.cluster.query.NodeProtocol.Request;
+import org.bowline.cluster.query.NodeProtocol.Response;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the drivers of other hosts, and of this one. Each call waits for them. Safe for use by any thread; a check of
- * several hosts has the threads {@code bowline-cluster-check} while it lasts.
+ * Queries the drivers on this host and on other hosts. Calls block until the hosts respond. Thread-safe. Preflight
+ * checks run in parallel on temporary {@code bowline-cluster-check} threads.
  */
 public record NodeQueries(Peers peers, RoleDrivers drivers) {
-    private static final int AT_ONCE = 16; // hosts
+    private static final int MAX_PARALLEL_CHECKS = 16; // hosts
 
-    /** What each of these hosts finds, in the same order. One that does not answer has that as what is missing. */
+    /** Returns the preflight result of each host, in order. An unreachable host is reported as an unmet requirement. */
     public Map<HostId, Preflight> check(GroupView view, String driver, List<Placement> planned) throws IOException {
-        ExecutorService threads = ThreadPools.queued("bowline-cluster-check", AT_ONCE);
+        ExecutorService threads = ThreadPools.queued("bowline-cluster-check", MAX_PARALLEL_CHECKS);
         try {
-            Map<HostId, Future<Answer>> asked = new LinkedHashMap<>();
+            Map<HostId, Future<Response>> pending = new LinkedHashMap<>();
             for (Placement one : planned) {
-                Question question = new Question(driver, NodeProtocol.Check.of(one), null);
-                asked.put(
+                Request request = new Request(driver, NodeProtocol.Check.of(one), null);
+                pending.put(
                         one.self().host(),
-                        threads.submit(() -> ask(view, one.self().host(), question)));
+                        threads.submit(() -> query(view, one.self().host(), request)));
             }
             Map<HostId, Preflight> found = new LinkedHashMap<>();
-            for (Map.Entry<HostId, Future<Answer>> one : asked.entrySet()) {
-                Answer answer = one.getValue().get();
-                found.put(one.getKey(), new Preflight(answer.runs(), answer.reasons(), answer.warnings()));
+            for (Map.Entry<HostId, Future<Response>> one : pending.entrySet()) {
+                Response response = one.getValue().get();
+                found.put(one.getKey(), new Preflight(response.runs(), response.reasons(), response.warnings()));
             }
             return found;
         } catch (ExecutionException e) {
-            throw new IOException("the hosts could not be asked", e.getCause());
+            throw new IOException("cannot run the preflight checks", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the hosts were asked");
+            throw new InterruptedIOException("interrupted while waiting for the preflight checks");
         } finally {
             threads.shutdownNow();
         }
@@ -63,38 +63,39 @@ public record NodeQueries(Peers peers, RoleDrivers drivers) {
 
     /** See {@link org.bowline.api.cluster.Clusters#logs}. */
     public LogPage logs(Snapshot snapshot, HostId node, int lines, String after) throws RefusedException {
-        return askNode(snapshot, node, new NodeProtocol.Logs(lines, after)).log();
+        return queryNode(snapshot, node, new NodeProtocol.Logs(lines, after)).log();
     }
 
     /** See {@link org.bowline.api.cluster.Clusters#credentials}. */
     public Map<String, String> credentials(Snapshot snapshot, HostId node) throws RefusedException {
-        return askNode(snapshot, node, null).credentials();
+        return queryNode(snapshot, node, null).credentials();
     }
 
-    private Answer askNode(Snapshot snapshot, HostId node, NodeProtocol.@Nullable Logs logs) throws RefusedException {
+    private Response queryNode(Snapshot snapshot, HostId node, NodeProtocol.@Nullable Logs logs)
+            throws RefusedException {
         GroupView view = snapshot.view();
-        Cluster cluster =
-                snapshot.cluster().orElseThrow(() -> new RefusedException(Refusal.NO_CLUSTER, "No host runs anything"));
+        Cluster cluster = snapshot.cluster()
+                .orElseThrow(() -> new RefusedException(Refusal.NO_CLUSTER, "No host is running a cluster workload"));
         if (cluster.node(node).isEmpty()) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, view.name(node) + " is not in the cluster");
         }
         if (!view.voter() && !node.equals(view.self())) {
-            throw new RefusedException(Refusal.USE_THE_LEADER, "Only control-plane nodes may look into other nodes");
+            throw new RefusedException(Refusal.USE_THE_LEADER, "Only control-plane nodes can inspect other nodes");
         }
-        Answer answer = ask(view, node, new Question(cluster.provider().driver(), null, logs));
-        RefusedException.throwIf(answer.reasons().stream().findFirst());
-        return answer;
+        Response response = query(view, node, new Request(cluster.provider().driver(), null, logs));
+        RefusedException.throwIf(response.reasons().stream().findFirst());
+        return response;
     }
 
-    private Answer ask(GroupView view, HostId host, Question question) {
+    private Response query(GroupView view, HostId host, Request request) {
         if (host.equals(view.self())) {
-            return NodeQueryHandler.answer(drivers, question);
+            return NodeQueryHandler.respond(drivers, request);
         }
         try (Channel channel = peers.open(host, NodeProtocol.NAME)) {
-            Frames.send(channel, Json.bytes(question));
-            return NodeProtocol.receive(channel, Answer.class, NodeProtocol.MAX_ANSWER);
+            Frames.send(channel, Json.bytes(request));
+            return NodeProtocol.receive(channel, Response.class, NodeProtocol.MAX_RESPONSE);
         } catch (IOException e) {
-            return Answer.refused(Refusal.PEER_UNREACHABLE, view.name(host) + " does not answer: " + e.getMessage());
+            return Response.refused(Refusal.PEER_UNREACHABLE, view.name(host) + " did not respond: " + e.getMessage());
         }
     }
 }

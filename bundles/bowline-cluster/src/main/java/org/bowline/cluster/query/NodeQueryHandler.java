@@ -14,8 +14,8 @@ import org.bowline.api.transport.DeadlineInput;
 import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 import org.bowline.cluster.host.RoleDrivers;
-import org.bowline.cluster.query.NodeProtocol.Answer;
-import org.bowline.cluster.query.NodeProtocol.Question;
+import org.bowline.cluster.query.NodeProtocol.Request;
+import org.bowline.cluster.query.NodeProtocol.Response;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -24,7 +24,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets this host's drivers answer the hosts that lead the group, and nobody else. */
+/** Serves queries for this host's drivers. Only voters may send them. */
 @Component
 public final class NodeQueryHandler implements ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(NodeQueryHandler.class);
@@ -39,7 +39,7 @@ public final class NodeQueryHandler implements ProtocolHandler {
         this.group = group;
     }
 
-    /** With drivers that do not change. */
+    /** Creates a handler with a fixed list of drivers. */
     public NodeQueryHandler(Group group, List<RoleDriver> drivers) {
         this(group);
         this.drivers = drivers;
@@ -53,30 +53,30 @@ public final class NodeQueryHandler implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         if (!group.view().voters().contains(channel.peer())) {
-            throw new IOException(channel.peer() + " does not lead");
+            throw new IOException(channel.peer() + " is not a leader");
         }
-        Question question = NodeProtocol.receive(channel, Question.class, NodeProtocol.MAX_QUESTION);
-        Frames.send(channel, Json.bytes(answer(new RoleDrivers(() -> drivers), question)));
-        new DeadlineInput(channel, NodeProtocol.TIMEOUT).read(); // until the asker has read it
+        Request request = NodeProtocol.receive(channel, Request.class, NodeProtocol.MAX_REQUEST);
+        Frames.send(channel, Json.bytes(respond(new RoleDrivers(() -> drivers), request)));
+        new DeadlineInput(channel, NodeProtocol.TIMEOUT).read(); // wait until the client has read the response
     }
 
-    static Answer answer(RoleDrivers drivers, Question question) {
+    static Response respond(RoleDrivers drivers, Request request) {
         try {
-            RoleDriver driver = drivers.get(question.driver());
-            if (question.check() != null) {
-                return Answer.of(driver.check(question.check().placement()));
+            RoleDriver driver = drivers.get(request.driver());
+            if (request.check() != null) {
+                return Response.of(driver.check(request.check().placement()));
             }
-            NodeProtocol.Logs logs = question.logs();
+            NodeProtocol.Logs logs = request.logs();
             return logs == null
-                    ? Answer.of(LogPage.EMPTY, driver.credentials())
-                    : Answer.of(
+                    ? Response.of(LogPage.EMPTY, driver.credentials())
+                    : Response.of(
                             driver.logs(Math.max(0, Math.min(logs.lines(), LogPage.MAX_LINES)), logs.after()),
                             Map.of());
         } catch (RefusedException e) {
-            return Answer.refused(e.refusal(), e.detail());
+            return Response.refused(e.refusal(), e.detail());
         } catch (IOException | RuntimeException e) {
-            LOG.warn("The driver {} could not answer; the host that asked is told so", question.driver(), e);
-            return Answer.refused(Refusal.INTERNAL, "Its driver failed: " + e.getMessage());
+            LOG.warn("The {} driver failed to handle a query", request.driver(), e);
+            return Response.refused(Refusal.INTERNAL, "The node's driver failed: " + e.getMessage());
         }
     }
 }

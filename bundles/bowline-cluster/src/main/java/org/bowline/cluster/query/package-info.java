@@ -1,4 +1,4 @@
-/** What a control-plane node asks other hosts and the log does not have: checks for a plan, logs, credentials. */
+/** Queries nodes for data that is not in the replicated log: preflight checks, logs and credentials. */
 @NullMarked
 package org.bowline.cluster.query;
 

@@ -18,8 +18,8 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.json.IgnoredJson;
 
 /**
- * The slices of this module, which it alone writes: the cluster, and those who have left one. Safe for use by any
- * thread; no call waits.
+ * Provides access to the slices that this module owns: the cluster and the pending role removals. Thread-safe and
+ * non-blocking.
  */
 public final class ClusterSlices {
 
@@ -36,15 +36,15 @@ public final class ClusterSlices {
         this.contents = group.slice(CatalogItem.SLICE, IgnoredJson.class);
     }
 
-    /** As {@link Group#isRestoring}. */
+    /** See {@link Group#isRestoring}. */
     public boolean isRestoring() {
         return group.isRestoring();
     }
 
     /**
-     * All of it, as of one moment.
+     * A consistent snapshot of the group and both slices.
      *
-     * @param leaving by host
+     * @param leaving the pending role removals, by host
      */
     public record Snapshot(
             GroupView view, Optional<Entry<Cluster>> entry, Map<HostId, Entry<PendingRoleRemoval>> leaving) {
@@ -52,31 +52,31 @@ public final class ClusterSlices {
             return entry.map(Entry::value);
         }
 
-        /** Empty if there is no cluster, or that host is not in it. */
+        /** Returns the host's node, or empty if there is no cluster or the host is not in it. */
         public Optional<Cluster.Node> node(HostId host) {
             return cluster().flatMap(cluster -> cluster.node(host));
         }
 
-        /** Holds as long as nobody has changed the cluster since. */
+        /** Returns a precondition that the cluster has not changed since this snapshot. */
         public Precondition unchanged() {
             return new Precondition(
                     Cluster.SLICE, Cluster.KEY, entry.map(Entry::revision).orElse(Precondition.ABSENT));
         }
 
-        /** The first address of that host, at which other nodes reach it; empty if it is no member. */
+        /** Returns the host's first address, which other nodes connect to, or an empty string if it is not a member. */
         public String address(HostId host) {
             return view.member(host)
                     .flatMap(member -> member.facts().addresses().stream().findFirst())
                     .orElse("");
         }
 
-        /** A node as the others see it. */
+        /** Returns the node's identity, address and role as seen by other nodes. */
         public Assignment.Peer peer(Cluster.Node node) {
             return new Assignment.Peer(node.host(), view.name(node.host()), address(node.host()), node.role());
         }
 
-        /** Whether this host takes part in decisions and may change something. */
-        public boolean decides() {
+        /** Whether this host is a voter and has not been superseded by a takeover. */
+        public boolean canCommit() {
             return view.voter() && view.challenge().isEmpty();
         }
     }
@@ -99,8 +99,8 @@ public final class ClusterSlices {
         return leaving;
     }
 
-    /** Holds as long as the group lists that content as it does now; empty if it does not. */
-    public Optional<Precondition> listed(Digest content) {
+    /** Returns a precondition that the item's catalog entry is unchanged, or empty if it is not in the catalog. */
+    public Optional<Precondition> inCatalog(Digest content) {
         return contents.get(content.value()).map(entry -> contents.unchanged(content.value(), entry));
     }
 

@@ -17,13 +17,13 @@ import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.cluster.UpgradeProgress.Step;
 import org.bowline.api.identity.HostId;
 
-/** Decides which node of a cluster gets a new version when: the rules alone, without a clock or a thread. */
+/** Decides when each node of a cluster is upgraded. Pure logic, with no clock or threads. */
 public final class RollingUpgrade {
     private RollingUpgrade() {}
 
     /**
-     * Begins an upgrade or a rollback, also while another one is under way. A node that was just being upgraded changes
-     * at once, since it may be down until it does. So do nodes that have not joined yet.
+     * Starts an upgrade or a rollback, even if another is in progress. A node that is currently being upgraded switches
+     * to the target immediately, because it may be down until then. So do nodes that have not joined yet.
      */
     public static Cluster begin(Cluster cluster, Provider target, boolean workersFirst, Predicate<HostId> reachable) {
         Optional<HostId> interrupted = cluster.upgrading();
@@ -36,7 +36,7 @@ public final class RollingUpgrade {
                 .map(node -> new Step(node.host(), cluster.providerOf(node.host())))
                 .filter(step -> !step.version().equals(target))
                 .forEach(steps::add);
-        // A version whose upgrade never ended is nothing to go back to.
+        // Never roll back to a version whose upgrade did not finish.
         Provider previous =
                 interrupted.map(host -> cluster.upgrade().previous()).orElse(cluster.provider());
         boolean undoing = target.equals(previous);
@@ -45,11 +45,11 @@ public final class RollingUpgrade {
     }
 
     /**
-     * Ends the turn of a node that runs the new version, and gives the next one its turn. A node that cannot be reached
-     * gets it when it returns. One that is lost in its turn is waited for: the new version may be the reason. One that
-     * fails after its turn has the turn again, so the upgrade stops.
+     * Moves on to the next node once the current one is running the new version. An unreachable node is upgraded when
+     * it reconnects. The upgrade pauses if a node becomes unreachable during its turn or fails afterwards, because the
+     * new version may be the cause.
      *
-     * @param states how the nodes are with what they are to run now
+     * @param states returns the state of each node's current assignment
      */
     public static Cluster advance(
             Cluster cluster, Function<Node, Optional<RoleState.State>> states, Predicate<HostId> reachable) {

@@ -1,4 +1,4 @@
-/** The slice {@code cluster}, as this host knows it. */
+/** This host's view of the {@code cluster} slice. */
 @NullMarked
 package org.bowline.cluster.state;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClusterBackupPartTest {
     @Test
-    void aRestoredHostHasNoRoleAndKnowsThatItsDataIsGone(@TempDir Path data) throws IOException {
+    void aRestoredHostHasNoRoleAndIsMarkedAsRestored(@TempDir Path data) throws IOException {
         ClusterBackupPart part = new ClusterBackupPart();
 
         part.prepareRestore(data.resolve("cluster"), new HostId("a".repeat(26)));

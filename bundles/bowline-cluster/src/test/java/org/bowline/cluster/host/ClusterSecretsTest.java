@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever is asked, answered or said of roles by another host. */
+/** Tests the handling of untrusted requests, responses and role reports from other hosts. */
 class ClusterSecretsTest {
     private static final String ID = "edge";
 
@@ -62,9 +62,9 @@ class ClusterSecretsTest {
         group.commit(Commit.of(Actor.SYSTEM, slices.put(cluster)));
     }
 
-    /** Whoever is asked answers that. */
-    private ClusterSecrets secrets(byte[] answer) {
-        return new ClusterSecrets(folder, slices, ScriptedChannel.peers(answer));
+    /** Returns an instance whose peers all send the given response. */
+    private ClusterSecrets secrets(byte[] response) {
+        return new ClusterSecrets(folder, slices, ScriptedChannel.peers(response));
     }
 
     private static byte[] frame(String text) {
@@ -72,46 +72,46 @@ class ClusterSecretsTest {
     }
 
     @Test
-    void whoIsNoNodeIsNotListenedTo() {
-        InputStream question = new InputStream() {
+    void aHostThatIsNotANodeIsRejectedBeforeItsRequestIsRead() {
+        InputStream request = new InputStream() {
             @Override
             public int read() {
                 throw new AssertionError("read");
             }
         };
 
-        assertThatThrownBy(() -> secrets(new byte[0]).serve(new ScriptedChannel(self.id(), question)))
+        assertThatThrownBy(() -> secrets(new byte[0]).serve(new ScriptedChannel(self.id(), request)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("is no node");
+                .hasMessageContaining("not a cluster node");
     }
 
     @Test
-    void anyQuestionOfANode() throws IOException {
+    void survivesFuzzedRequests() throws IOException {
         ClusterSecrets secrets = secrets(new byte[0]);
 
         Fuzz.feed(
-                question -> {
-                    secrets.serve(new ScriptedChannel(node, new ByteArrayInputStream(question)));
+                request -> {
+                    secrets.serve(new ScriptedChannel(node, new ByteArrayInputStream(request)));
                     return null;
                 },
                 frame(ID));
     }
 
     @Test
-    void anyAnswerOfANode() throws IOException {
+    void neverAcceptsAWrongSecretFromAFuzzedResponse() throws IOException {
         String right = secrets(new byte[0]).get(cluster);
 
         Fuzz.feed(
-                answer -> {
-                    Optional<String> told = secrets(answer).ask(node, cluster);
-                    assertThat(told.orElse(right)).isEqualTo(right);
+                response -> {
+                    Optional<String> received = secrets(response).fetch(node, cluster);
+                    assertThat(received.orElse(right)).isEqualTo(right);
                     return null;
                 },
                 frame(right));
     }
 
     @Test
-    void anyReportOfAnotherHost() {
+    void survivesFuzzedRoleReports() {
         byte[] report = new RoleReport(ID, 7, RoleState.running(Map.of("address", "192.0.2.1")), 0, 0).bytes();
 
         Fuzz.feed(

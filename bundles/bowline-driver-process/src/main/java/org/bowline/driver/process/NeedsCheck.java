@@ -18,23 +18,23 @@ import org.bowline.driver.process.provider.Needs;
 import org.bowline.driver.process.run.PreparedCommand;
 
 /**
- * Compares what a role needs with what this host has. Changes nothing, and starts no program.
+ * Checks whether this host meets the requirements of a role. Has no side effects and runs no programs.
  *
- * @param images empty while their module is away
- * @param network the folder {@code /proc/net}
+ * @param images the image service; empty while its module is unavailable
+ * @param network the {@code /proc/net} directory
  */
 record NeedsCheck(Optional<Images> images, Path network) {
     private static final String UDP = "/udp";
 
-    // Lines of /proc/net/route and ipv6_route. Linux lists a default route through lo that rejects everything.
+    // Patterns for /proc/net/route and ipv6_route. Ignore the default route through lo, which rejects all traffic.
     private static final Pattern DEFAULT_IPV4 = Pattern.compile("\\S+\\s+0{8}(\\s+\\S+){5}\\s+0{8}\\s.*");
     private static final Pattern DEFAULT_IPV6 = Pattern.compile("0{32} 00 .*\\s(?!lo$)\\S+");
 
-    /** All that is missing, apart from ports. */
+    /** Returns all unmet requirements, except for ports. */
     List<Reason> missing(Needs needs) throws IOException {
         List<Reason> missing = new ArrayList<>();
         for (String condition : needs.host()) {
-            unfit(condition).ifPresent(why -> missing.add(new Reason(Refusal.HOST_UNFIT, why)));
+            unfit(condition).ifPresent(problem -> missing.add(new Reason(Refusal.HOST_UNFIT, problem)));
         }
         for (String program : needs.programs()) {
             if (!isOnPath(program)) {
@@ -42,21 +42,22 @@ record NeedsCheck(Optional<Images> images, Path network) {
             }
         }
         for (String image : needs.images()) {
-            images.orElseThrow(() -> new IOException("this host cannot look at its images now; try again"))
+            images.orElseThrow(() -> new IOException("the image service is unavailable on this host; try again"))
                     .cannotRun(image)
                     .ifPresent(missing::add);
         }
         return missing;
     }
 
-    /** Those of the ports that cannot be opened at the address of the node. */
+    /** Returns a reason for each port that cannot be bound on the node's address. */
     static List<Reason> taken(List<String> ports, String address) throws IOException {
         List<Reason> taken = new ArrayList<>();
         for (String port : ports) {
             InetSocketAddress socket = new InetSocketAddress(address, Integer.parseInt(port.replace(UDP, "")));
             LocalPorts.problem(socket, port.endsWith(UDP))
-                    .ifPresent(why -> taken.add(new Reason(
-                            Refusal.PORT_TAKEN, "Port %s cannot be opened at %s: %s".formatted(port, address, why))));
+                    .ifPresent(problem -> taken.add(new Reason(
+                            Refusal.PORT_TAKEN,
+                            "Port %s cannot be opened at %s: %s".formatted(port, address, problem))));
         }
         return taken;
     }
@@ -64,20 +65,20 @@ record NeedsCheck(Optional<Images> images, Path network) {
     private Optional<String> unfit(String condition) throws IOException {
         String user = System.getProperty("user.name");
         return switch (condition) {
-            case Needs.ROOT -> unless(user.equals("root"), "It needs root, but the agent runs as " + user);
+            case Needs.ROOT -> unless(user.equals("root"), "The provider requires root, but the agent runs as " + user);
             case Needs.DEFAULT_ROUTE ->
                 unless(
                         hasRoute("route", DEFAULT_IPV4) || hasRoute("ipv6_route", DEFAULT_IPV6),
-                        "It needs a default route; one that leads nowhere is enough");
+                        "The provider requires a default route; a dummy route is sufficient");
             default ->
                 unless(
                         condition.equals(Image.hostPlatform()),
-                        "It is for " + condition + ", but this host is " + Image.hostPlatform());
+                        "The provider requires " + condition + ", but this host is " + Image.hostPlatform());
         };
     }
 
-    private static Optional<String> unless(boolean holds, String wrong) {
-        return holds ? Optional.empty() : Optional.of(wrong);
+    private static Optional<String> unless(boolean holds, String problem) {
+        return holds ? Optional.empty() : Optional.of(problem);
     }
 
     private boolean hasRoute(String table, Pattern route) throws IOException {

@@ -11,14 +11,14 @@ import org.bowline.driver.process.run.PreparedCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the driver keeps of its last assignment, for the calls that come without one. It is on the disk, because the
- * next agent may get such a call first.
+ * The parts of the last assignment that the driver needs for calls that have no assignment parameter. Stored on disk,
+ * because such a call may be the first one after an agent restart.
  *
- * @param folder of the node's data
- * @param secret of the cluster
- * @param registry the address of the registry, which must not change while its module is away
- * @param credentials files below the folder, by the names under which they are given out
- * @param cleanup runs before the folder is deleted
+ * @param folder the node's data directory
+ * @param secret the cluster secret
+ * @param registry the registry address, saved so that it stays the same while the registry module is unavailable
+ * @param credentials the paths of credential files relative to the data directory, by credential name
+ * @param cleanup the command to run before the data directory is deleted
  */
 record NodeRecord(
         String folder,
@@ -26,12 +26,12 @@ record NodeRecord(
         @Nullable String registry,
         Map<String, String> credentials,
         @Nullable PreparedCommand cleanup) {
-    private static final int CREDENTIALS = 64 << 10; // bytes in all
+    private static final int MAX_CREDENTIAL_BYTES = 64 << 10; // total bytes
 
-    /** The texts of those credentials that are there by now. */
+    /** Returns the contents of the credential files that currently exist. */
     Map<String, String> readCredentials() throws IOException {
         Map<String, String> texts = new TreeMap<>();
-        int left = CREDENTIALS;
+        int left = MAX_CREDENTIAL_BYTES;
         for (Map.Entry<String, String> named : credentials.entrySet()) {
             Path file = Path.of(folder, named.getValue());
             if (Files.isRegularFile(file)) {
@@ -42,13 +42,13 @@ record NodeRecord(
                 }
             }
             if (left < 0) {
-                throw new IOException("the credentials have more than " + (CREDENTIALS >> 10) + " KiB");
+                throw new IOException("the credentials are larger than " + (MAX_CREDENTIAL_BYTES >> 10) + " KiB");
             }
         }
         return texts;
     }
 
-    /** The secret stays out of logs. */
+    /** Omits the secret so that it cannot leak into logs. */
     @Override
     public String toString() {
         return "NodeRecord[" + folder + "]";

@@ -16,9 +16,10 @@ import org.bowline.driver.process.provider.ProviderStore;
 import org.bowline.driver.process.provider.UpgradeRule;
 
 /**
- * Answers whether this host could run what a plan says.
+ * Checks whether this host can run a planned placement.
  *
- * @param running the provider whose process runs here; during an upgrade it is not always the one that a plan replaces
+ * @param running the provider that is running on this host; during an upgrade, it may differ from the one that the plan
+ *     replaces
  */
 record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> running) {
     Preflight check(Placement planned) throws IOException {
@@ -35,13 +36,13 @@ record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> runn
                     .find(planned.replaces().get())
                     .ifPresentOrElse(
                             old -> compare(old, next, missing, warnings),
-                            () -> warnings.add("The old version is not here, so this host cannot tell whether "
-                                    + next.title() + " may follow it"));
+                            () -> warnings.add("The old version is not on this host, so the upgrade path to "
+                                    + next.title() + " cannot be checked"));
         }
         return new Preflight("", missing, warnings);
     }
 
-    /** The ports that the running version does not hold. One that names no ports may hold any. */
+    /** Returns the ports that the running version does not use. A version that declares no ports may be using any. */
     private List<String> newPorts(Needs needs, Placement planned) throws IOException {
         Optional<Digest> holder = running.or(planned::replaces);
         if (holder.isEmpty()) {
@@ -56,19 +57,19 @@ record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> runn
                 : needs.ports().stream().filter(port -> !held.contains(port)).toList();
     }
 
-    /** The rule of the higher version counts in both directions, so a step that was allowed can be taken back. */
+    /** Applies the higher version's upgrade rule in both directions, so that any allowed upgrade can be rolled back. */
     private static void compare(Provider old, Provider next, List<Reason> missing, List<String> warnings) {
         if (!old.name().equals(next.name())) {
-            missing.add(new Reason(Refusal.UPGRADE_REFUSED, next.title() + " is no version of " + old.name()));
+            missing.add(new Reason(Refusal.UPGRADE_REFUSED, next.title() + " is not a version of " + old.name()));
             return;
         }
         Provider higher = next.isOlderThan(old) ? old : next;
         Provider lower = next.isOlderThan(old) ? next : old;
         UpgradeRule rule = higher.upgrade();
-        if (lower.isOlderThan(higher) && !rule.follows(lower.version())) {
+        if (lower.isOlderThan(higher) && !rule.allowsUpgradeFrom(lower.version())) {
             missing.add(new Reason(
                     Refusal.UPGRADE_REFUSED,
-                    "There is no step between %s and %s, which follows only %s"
+                    "There is no upgrade path between %s and %s, which supports upgrades only from %s"
                             .formatted(lower.title(), higher.title(), String.join(", ", rule.from()))));
         }
         rule.warning().ifPresent(warnings::add);

@@ -49,9 +49,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a role as a process on the host, as a provider says: a content bundle with a {@code provider.yaml}. The process
- * outlives this module, an agent that is killed and one that starts as another release, and ends with an agent that is
- * stopped. Needs Linux.
+ * Runs a role as a process on the host, as described by a provider: a content item that contains a
+ * {@code provider.yaml}. The process survives module updates, agent updates and agent crashes, but is stopped when the
+ * agent is shut down. Requires Linux.
  */
 @Component
 public final class ProcessDriver implements RoleDriver {
@@ -69,11 +69,11 @@ public final class ProcessDriver implements RoleDriver {
     private final ProviderStore providers;
     private final ProcessSupervisor supervisor;
     private final StateFile nodeFile;
-    private volatile Optional<NodeRecord> node; // written by the thread that reconciles
+    private volatile Optional<NodeRecord> node; // written only by the reconcile thread
 
     @Activate
     public ProcessDriver(@Reference Host host, @Reference ContentStore store) throws IOException {
-        this(host, store, SupervisionPolicy.USUAL);
+        this(host, store, SupervisionPolicy.DEFAULT);
     }
 
     ProcessDriver(Host host, ContentStore store, SupervisionPolicy limits) throws IOException {
@@ -87,14 +87,14 @@ public final class ProcessDriver implements RoleDriver {
         node = nodeFile.readOrDrop(bytes -> Json.MAPPER.readValue(bytes, NodeRecord.class));
     }
 
-    /** An update, of this module or of the whole agent, is nothing that the process notices. */
+    /** Leaves the process running if this module or the whole agent is being updated. */
     @Deactivate
     void deactivate(BundleContext context) throws IOException {
         close(context.getBundle(0).getState() == Bundle.STOPPING);
     }
 
-    void close(boolean agentEnds) throws IOException {
-        if (agentEnds && !AgentRestart.isPending(agentData)) {
+    void close(boolean agentStopping) throws IOException {
+        if (agentStopping && !AgentRestart.isPending(agentData)) {
             supervisor.end();
         } else {
             supervisor.detach();
@@ -127,7 +127,7 @@ public final class ProcessDriver implements RoleDriver {
 
     private static Digest required(Optional<Digest> content) throws RefusedException {
         return content.orElseThrow(() -> new RefusedException(
-                Refusal.PROVIDER_INVALID, "A provider has to be named: a content bundle with a provider.yaml"));
+                Refusal.PROVIDER_INVALID, "Specify a provider: an archive that contains a provider.yaml"));
     }
 
     @Override
@@ -137,38 +137,38 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     @Override
-    public RoleState reconcile(Assignment wanted) throws IOException {
-        Path data = data(wanted);
+    public RoleState reconcile(Assignment assignment) throws IOException {
+        Path data = data(assignment);
         if (!FileTree.beside(data).isEmpty()) {
-            supervisor.stop(); // it is another cluster's
+            supervisor.stop(); // the process belongs to another cluster
             cleanUp();
             supervisor.erase();
             FileTree.deleteOthers(data);
         }
-        Unpacked unpacked = providers.unpacked(required(wanted.content()));
-        Optional<ProcessSpec> spec = install(wanted, unpacked);
+        Unpacked unpacked = providers.unpacked(required(assignment.content()));
+        Optional<ProcessSpec> spec = install(assignment, unpacked);
         if (spec.isEmpty()) {
             supervisor.stop();
         }
         RoleState state = spec.isPresent() ? supervisor.run(spec.get()) : RoleState.running(Map.of());
-        if (state.state() == RoleState.State.RUNNING) { // until then, an old version may need its files
+        if (state.state() == RoleState.State.RUNNING) { // until then, the old version may need its files
             providers.keepOnly(unpacked);
         }
         return state;
     }
 
-    /** Fills in the variables, and saves what later calls need. */
-    private Optional<ProcessSpec> install(Assignment wanted, Unpacked unpacked) throws IOException {
+    /** Expands the variables and saves the state that later calls need. */
+    private Optional<ProcessSpec> install(Assignment assignment, Unpacked unpacked) throws IOException {
         Provider provider = unpacked.provider();
-        NodeContext context = context(wanted, unpacked);
+        NodeContext context = context(assignment, unpacked);
         try {
-            Optional<ProcessSpec> spec = provider.spec(wanted, context);
+            Optional<ProcessSpec> spec = provider.spec(assignment, context);
             save(new NodeRecord(
                     context.data().toString(),
-                    wanted.secret(),
+                    assignment.secret(),
                     context.registry().orElse(null),
-                    provider.credentials(wanted.self().role()),
-                    provider.cleanup(wanted, context).orElse(null)));
+                    provider.credentials(assignment.self().role()),
+                    provider.cleanup(assignment, context).orElse(null)));
             return spec;
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -190,10 +190,10 @@ public final class ProcessDriver implements RoleDriver {
         }
     }
 
-    /** The id of a cluster comes from another host, and becomes the name of a folder here. */
+    /** Validates the cluster id, because it comes from another host and is used as a directory name. */
     private Path data(Assignment assignment) {
         if (!ID.matcher(assignment.cluster()).matches()) {
-            throw new IllegalArgumentException("not the id of a cluster");
+            throw new IllegalArgumentException("invalid cluster id");
         }
         return nodes.resolve(assignment.cluster());
     }
@@ -228,7 +228,10 @@ public final class ProcessDriver implements RoleDriver {
         }
     }
 
-    /** A failure does not keep the host in the cluster. What is still mounted does, and then this runs again. */
+    /**
+     * Runs the provider's cleanup command. A failure does not prevent the host from leaving the cluster. A leftover
+     * mount does, and the cleanup is then retried.
+     */
     private void cleanUp() {
         node.filter(last -> Files.isDirectory(Path.of(last.folder()))).ifPresent(last -> {
             try {
@@ -236,7 +239,7 @@ public final class ProcessDriver implements RoleDriver {
                     supervisor.runCommand(last.cleanup(), Path.of(last.folder()), "cleanup", last.secret());
                 }
             } catch (IOException e) {
-                LOG.warn("The provider may have left something on this host: {}", e.getMessage());
+                LOG.warn("The provider's cleanup failed and may have left resources on this host: {}", e.getMessage());
             }
         });
     }
@@ -261,8 +264,7 @@ public final class ProcessDriver implements RoleDriver {
         try {
             supervisor.runCommand(command.get(), data(own), event + "-" + peer.host(), own.secret());
         } catch (IOException e) {
-            throw new IOException(
-                    "what this host runs could not %s %s: %s".formatted(event, peer.name(), e.getMessage()), e);
+            throw new IOException("the provider could not %s %s: %s".formatted(event, peer.name(), e.getMessage()), e);
         }
     }
 }

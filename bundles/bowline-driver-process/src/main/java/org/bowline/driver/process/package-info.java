@@ -1,4 +1,4 @@
-/** The driver of those roles that are a process on the host. */
+/** The driver that runs a cluster role as a process on the host. */
 @NullMarked
 package org.bowline.driver.process;
 

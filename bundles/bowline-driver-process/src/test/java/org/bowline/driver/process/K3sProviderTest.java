@@ -201,7 +201,8 @@ class K3sProviderTest {
                 .containsExactly(
                         "No uploaded archive contains app:2",
                         "No uploaded archive contains " + PAUSE,
-                        "There is no step between k3s 1.30.2+k3s1 and k3s 1.32.0+k3s1, which follows only 1.31, 1.32");
+                        "There is no upgrade path between k3s 1.30.2+k3s1 and k3s 1.32.0+k3s1,"
+                                + " which supports upgrades only from 1.31, 1.32");
         assertThat(found.warnings()).singleElement().asString().startsWith("k3s has no simple way back.");
     }
 }

@@ -17,12 +17,12 @@ import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.MemoryContentStore;
 import org.bowline.testkit.TestHost;
 
-/** A host on which agents come and go, and processes stay. Its clocks run fast. */
+/** A host whose agent can be replaced while its processes keep running. Uses short intervals to speed up tests. */
 final class Machine implements AutoCloseable {
     static final Duration SOON = AwaitDefaults.LIMIT;
     static final long LOG = 20_000; // bytes
 
-    /** Runs only once the test says so, and not again after a new start: {@link #allow}. */
+    /** A role that becomes healthy only when the test calls {@link #allow}, and needs that again after each restart. */
     static final String GATED = """
             prepare: rm -f good
             start: echo $$ >pid; exec sleep 1000
@@ -52,12 +52,12 @@ final class Machine implements AutoCloseable {
         return next;
     }
 
-    /** Another agent is there, as after an update: what runs is none of its business. */
+    /** Replaces the agent as an update does, leaving the process running. */
     void replaceAgent() throws IOException {
         nextAgent(false);
     }
 
-    /** That agent is stopped, and the next one started. */
+    /** Shuts down the agent and starts a new one. */
     void restartAgent() throws IOException {
         nextAgent(true);
     }
@@ -67,56 +67,56 @@ final class Machine implements AutoCloseable {
         driver = agent(folder.getParent());
     }
 
-    /** What the first node runs if every node does that. */
+    /** Returns the first node's assignment for a provider with the given {@code every-node} section. */
     Assignment of(String everyNode) {
         return of("every-node", everyNode);
     }
 
-    /** The same if that is for nodes of one role. */
-    Assignment of(String role, String does) {
-        return provider("name: x\nversion: 1\n" + role + ":\n" + does.indent(2));
+    /** Returns the first node's assignment for a provider that defines only the given role. */
+    Assignment of(String role, String section) {
+        return provider("name: x\nversion: 1\n" + role + ":\n" + section.indent(2));
     }
 
-    /** The same for another version of the provider. */
+    /** Returns the first node's assignment for the given provider version and {@code every-node} section. */
     Assignment version(int version, String everyNode) {
         return provider("name: x\nversion: " + version + "\nevery-node:\n" + everyNode.indent(2));
     }
 
-    /** What the first node runs for that provider.yaml. */
+    /** Returns the first node's assignment for the given provider.yaml. */
     Assignment provider(String manifest) {
         return Nodes.assign(Optional.of(store.put(Archive.of(manifest).bytes())), Nodes.A);
     }
 
-    /** Reconciles until it is so. */
-    RoleState reach(Assignment wanted, RoleState.State state) {
+    /** Reconciles until the role reaches the given state. */
+    RoleState reach(Assignment assignment, RoleState.State state) {
         return await().atMost(SOON)
                 .pollInterval(Duration.ofMillis(10))
-                .until(() -> driver.reconcile(wanted), now -> now.state() == state);
+                .until(() -> driver.reconcile(assignment), now -> now.state() == state);
     }
 
-    RoleState running(Assignment wanted) {
-        return reach(wanted, RoleState.State.RUNNING);
+    RoleState running(Assignment assignment) {
+        return reach(assignment, RoleState.State.RUNNING);
     }
 
-    RoleState failed(Assignment wanted) {
-        return reach(wanted, RoleState.State.FAILED);
+    RoleState failed(Assignment assignment) {
+        return reach(assignment, RoleState.State.FAILED);
     }
 
-    /** Has it run well from now on; its number. */
-    long allow(Assignment wanted) throws IOException {
-        driver.reconcile(wanted);
+    /** Makes a {@link #GATED} process healthy and returns its PID. */
+    long allow(Assignment assignment) throws IOException {
+        driver.reconcile(assignment);
         long process = process("pid");
         Files.createFile(file("good"));
-        running(wanted);
+        running(assignment);
         return process;
     }
 
-    /** A file that the process writes. */
+    /** Returns the path of a file in the node's data directory. */
     Path file(String name) {
         return folder.resolve("nodes/c1").resolve(name);
     }
 
-    /** The number that a process has written there, once it has. */
+    /** Waits for a process to write its PID to the file, and returns the PID. */
     long process(String file) {
         return await().atMost(SOON)
                 .pollInterval(Duration.ofMillis(10))
@@ -124,7 +124,7 @@ final class Machine implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Waits until another process has written its number there, and runs. */
+    /** Waits until the file contains the PID of a different process that is running. */
     void awaitOther(String file, long before) {
         await().atMost(SOON)
                 .pollInterval(Duration.ofMillis(10))
@@ -141,17 +141,17 @@ final class Machine implements AutoCloseable {
         await().atMost(SOON).until(() -> !runs(process));
     }
 
-    /** Kills it, as an operator would. */
+    /** Kills the process externally, as an operator would. */
     static void kill(long process) {
         ProcessHandle.of(process).ifPresent(ProcessHandle::destroyForcibly);
     }
 
-    /** One that is dead and not buried by whoever has to counts as alive for Java. */
+    /** Whether the process is running. Reads /proc, because Java reports a zombie process as alive. */
     static boolean runs(long process) {
         try {
             return !Files.readString(Path.of("/proc", process + "", "stat")).matches("(?s).*\\) [ZX] .*");
         } catch (IOException e) {
-            return false; // it is gone
+            return false; // the process no longer exists
         }
     }
 

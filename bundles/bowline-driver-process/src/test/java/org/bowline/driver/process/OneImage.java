@@ -9,7 +9,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 
-/** A group whose content has only the image {@code app:1}. */
+/** An image service that contains only {@code app:1}. */
 final class OneImage implements Images {
     @Override
     public Optional<Image> find(String name) {

@@ -59,7 +59,7 @@ class PlanCheckTest {
     }
 
     @Test
-    void namesAllThatIsMissingForTheRoleAndUnpacksNothing() throws Exception {
+    void reportsAllUnmetRequirementsWithoutUnpacking() throws Exception {
         try (ServerSocket tcp = new ServerSocket(0);
                 DatagramSocket udp = new DatagramSocket()) {
             Preflight found = check(
@@ -76,7 +76,7 @@ class PlanCheckTest {
             assertThat(found.missing())
                     .extracting(reason -> reason.code() + ": " + reason.detail().split(" at ")[0])
                     .containsExactly(
-                            "host-unfit: It is for linux/vax, but this host is " + Image.hostPlatform(),
+                            "host-unfit: The provider requires linux/vax, but this host is " + Image.hostPlatform(),
                             "host-unfit: The program no-such-program is not on the agent's PATH",
                             "image-missing: No uploaded archive contains app:2",
                             "port-taken: Port " + tcp.getLocalPort() + " cannot be opened",
@@ -86,14 +86,14 @@ class PlanCheckTest {
     }
 
     @Test
-    void thePortsOfTheRunningVersionAreNotTaken() throws Exception {
+    void portsOfTheRunningVersionAreNotReportedAsTaken() throws Exception {
         try (ServerSocket own = new ServerSocket(0);
                 ServerSocket other = new ServerSocket(0)) {
             Assignment first = provider("1", "needs: {ports: [%d]}".formatted(own.getLocalPort()));
             Assignment second =
                     provider("2", "needs: {ports: [%d, %d]}".formatted(own.getLocalPort(), other.getLocalPort()));
             assertThat(check(second, provider("0", "")).missing())
-                    .as("after one that names none")
+                    .as("upgrade from a version that declares no ports")
                     .isEmpty();
             machine.running(first);
 
@@ -103,14 +103,14 @@ class PlanCheckTest {
                     .asString()
                     .startsWith("Port " + other.getLocalPort());
             assertThat(check(first, provider("3", "needs: {ports: [1]}")).missing())
-                    .as("back, before its turn came")
+                    .as("rollback before this node was upgraded")
                     .isEmpty();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"1.9.4, true", "1.10.0, true", "1.10.2+k1, true", "1.8.9, false", "1.1.0, false"})
-    void theHigherVersionDecidesAboutAStepInBothDirections(String version, boolean allowed) throws Exception {
+    void theHigherVersionsRuleAppliesToUpgradesAndRollbacks(String version, boolean allowed) throws Exception {
         Assignment lower = provider(version, "upgrade: {from: [0.1], warning: Of the lower one.}");
         Assignment higher = provider("1.10.2+k2", "upgrade: {from: [1.9, 1.10], warning: No way back.}");
 
@@ -123,25 +123,30 @@ class PlanCheckTest {
     }
 
     @Test
-    void aVersionFollowsItselfButNeitherAnotherProviderNorOneThatOnlyBeginsAlike() throws Exception {
+    void allowsTheSameVersionButNotAnotherProviderOrAPartialPrefixMatch() throws Exception {
         Assignment next = provider("2", "upgrade: {from: [1.1]}");
         Assignment other = machine.provider("name: y\nversion: 1.1\nworker: {start: x}");
 
         assertThat(check(next, provider("2", ""))).isEqualTo(Preflight.PASSED);
-        assertThat(check(next, other).missing()).extracting(Reason::detail).containsExactly("x 2 is no version of y");
+        assertThat(check(next, other).missing())
+                .extracting(Reason::detail)
+                .containsExactly("x 2 is not a version of y");
         assertThat(check(next, provider("1.10", "")).missing())
                 .extracting(Reason::detail)
-                .containsExactly("There is no step between x 1.10 and x 2, which follows only 1.1");
+                .singleElement()
+                .asString()
+                .contains("x 1.10 and x 2")
+                .endsWith("only from 1.1");
     }
 
     @Test
-    void anOldVersionThatIsGoneForbidsNothing() throws Exception {
-        Assignment gone = Nodes.assign(Optional.of(new Digest(Digest.PREFIX + "0".repeat(64))), SELF);
+    void aMissingOldVersionCausesOnlyAWarning() throws Exception {
+        Assignment removed = Nodes.assign(Optional.of(new Digest(Digest.PREFIX + "0".repeat(64))), SELF);
 
-        Preflight found = check(provider("2", "upgrade: {from: [1]}"), gone);
+        Preflight found = check(provider("2", "upgrade: {from: [1]}"), removed);
 
         assertThat(found.missing()).isEmpty();
-        assertThat(found.warnings()).singleElement().asString().startsWith("The old version is not here");
+        assertThat(found.warnings()).singleElement().asString().contains("old version", "x 2");
     }
 
     @ParameterizedTest

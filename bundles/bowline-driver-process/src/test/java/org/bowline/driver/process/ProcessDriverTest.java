@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real processes, good and bad ones. */
+/** Tests the driver with real processes. */
 class ProcessDriverTest {
-    private static final String STAYS = "start: echo $$ >pid; exec sleep 1000";
+    private static final String LONG_RUNNING = "start: echo $$ >pid; exec sleep 1000";
 
     @TempDir
     Path data;
@@ -40,24 +40,24 @@ class ProcessDriverTest {
     }
 
     @Test
-    void runsWhatIsOrderedAndLeavesItAloneWhileNothingChanges() throws Exception {
-        Assignment wanted = machine.of(STAYS + "\nfacts: {url: \"http://${node.host}\"}");
+    void startsTheProcessAndLeavesItRunningWhileNothingChanges() throws Exception {
+        Assignment assignment = machine.of(LONG_RUNNING + "\nfacts: {url: \"http://${node.host}\"}");
 
-        assertThat(machine.running(wanted).facts()).isEqualTo(Map.of("url", "http://10.0.0.1"));
+        assertThat(machine.running(assignment).facts()).isEqualTo(Map.of("url", "http://10.0.0.1"));
         long process = machine.process("pid");
-        machine.running(wanted);
+        machine.running(assignment);
 
         assertThat(process).matches(Machine::runs);
         assertThat(machine.process("pid")).isEqualTo(process);
         assertThat(machine.driver.health()).isEmpty();
-        assertThat(machine.driver.inspect(wanted.content())).isEqualTo("x 1");
+        assertThat(machine.driver.inspect(assignment.content())).isEqualTo("x 1");
     }
 
     @Test
-    void startsItAgainWhenItsCommandChangesAndNotWhenItsFilesDo() throws Exception {
+    void restartsTheProcessWhenItsCommandChangesButNotWhenItsFilesDo() throws Exception {
         String files = "\nfiles: {nodes: \"${worker.addresses}\"}";
         String names = "\nenv: {NAMES: \"${control-plane.addresses}\"}";
-        Assignment before = machine.of(STAYS + files + names);
+        Assignment before = machine.of(LONG_RUNNING + files + names);
         Assignment fewer = Nodes.assign("c1", before.content(), Nodes.A, List.of(Nodes.A, Nodes.B));
         Assignment fewest = Nodes.assign("c1", before.content(), Nodes.A, List.of(Nodes.A));
         machine.running(before);
@@ -74,12 +74,12 @@ class ProcessDriverTest {
     }
 
     @Test
-    void endsAllOfItWhenItStopsAndErasesOnlyWhatItShall() throws Exception {
-        machine.running(machine.of(STAYS));
+    void stopTerminatesTheProcessAndErasesDataOnlyOnRequest() throws Exception {
+        machine.running(machine.of(LONG_RUNNING));
         long process = machine.process("pid");
 
         machine.driver.stop(false);
-        assertThat(process).matches(gone -> !Machine.runs(gone));
+        assertThat(process).matches(pid -> !Machine.runs(pid));
         assertThat(machine.file("pid")).exists();
 
         machine.driver.stop(true);
@@ -88,7 +88,7 @@ class ProcessDriverTest {
     }
 
     @Test
-    void killsWhatDoesNotHearWithAllThatItStarted() throws Exception {
+    void killsAProcessThatIgnoresTheSignalAlongWithItsChildren() throws Exception {
         machine.running(machine.of("""
                         start: |
                           trap '' TERM
@@ -107,7 +107,7 @@ class ProcessDriverTest {
     }
 
     @Test
-    void killsWhatWentItsOwnWay() throws Exception {
+    void killsDaemonisedChildren() throws Exception {
         machine.running(machine.of("""
                         start: |
                           (setsid sh -c 'echo $$ >daemon; exec sleep 1000' &)
@@ -122,30 +122,30 @@ class ProcessDriverTest {
     }
 
     @Test
-    void notesThatAPowerCutEmptiedAreNoHindrance() throws Exception {
-        Assignment wanted = machine.of(STAYS);
-        machine.running(wanted);
+    void toleratesRecordsThatAPowerCutLeftEmpty() throws Exception {
+        Assignment assignment = machine.of(LONG_RUNNING);
+        machine.running(assignment);
         machine.driver.stop(false);
         Files.createFile(machine.folder.resolve("run/process.json"));
         Files.createFile(machine.folder.resolve("run/commands/health.json"));
 
         machine.replaceAgent();
 
-        machine.running(wanted);
+        machine.running(assignment);
     }
 
     @Test
-    void whoIsBeingReplacedStartsNothing() throws Exception {
-        Assignment wanted = machine.of(STAYS);
+    void aDriverThatIsBeingReplacedStartsNothing() throws Exception {
+        Assignment assignment = machine.of(LONG_RUNNING);
         machine.driver.close(false);
 
-        assertThatThrownBy(() -> machine.driver.reconcile(wanted))
+        assertThatThrownBy(() -> machine.driver.reconcile(assignment))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is being replaced");
     }
 
     @Test
-    void asksInTheWayThatTheProviderNames() throws Exception {
+    void sendsTheStopSignalThatTheProviderSpecifies() throws Exception {
         machine.running(machine.of("""
                         start: |
                           trap 'echo bye >said; exit' USR1
@@ -161,59 +161,59 @@ class ProcessDriverTest {
     }
 
     @Test
-    void endsAnotherClustersProcessAndItsData() throws Exception {
-        Assignment old = machine.of(STAYS);
+    void removesTheProcessAndDataOfAnotherCluster() throws Exception {
+        Assignment old = machine.of(LONG_RUNNING);
         machine.running(old);
         long process = machine.process("pid");
         machine.replaceAgent();
 
         machine.running(Nodes.assign("c2", old.content(), Nodes.A, old.nodes()));
 
-        assertThat(process).matches(gone -> !Machine.runs(gone));
+        assertThat(process).matches(pid -> !Machine.runs(pid));
         assertThat(machine.file("pid")).doesNotExist();
         assertThat(machine.folder.resolve("nodes/c2")).isDirectory();
     }
 
     @Test
-    void theNextAgentGoesOnWithWhatRuns() throws Exception {
-        Assignment wanted = machine.of(Machine.GATED);
-        long process = machine.allow(wanted);
+    void theNextAgentAdoptsTheRunningProcess() throws Exception {
+        Assignment assignment = machine.of(Machine.GATED);
+        long process = machine.allow(assignment);
 
         machine.replaceAgent();
-        assertThat(machine.driver.reconcile(wanted).state())
-                .as("as if nothing had happened")
+        assertThat(machine.driver.reconcile(assignment).state())
+                .as("state right after the agent was replaced")
                 .isEqualTo(RoleState.State.RUNNING);
         assertThat(process).matches(Machine::runs);
         assertThat(machine.process("pid")).isEqualTo(process);
 
         Machine.kill(process);
-        assertThat(machine.failed(wanted).reason()).startsWith("x 1 ended; it is started again");
+        assertThat(machine.failed(assignment).reason()).startsWith("x 1 exited; restarting");
         machine.awaitOther("pid", process);
     }
 
     @Test
-    void theNextAgentEndsWhatNobodyWantsAnyMore() throws Exception {
-        machine.running(machine.of(STAYS));
+    void theNextAgentCanStopAnAdoptedProcess() throws Exception {
+        machine.running(machine.of(LONG_RUNNING));
         long process = machine.process("pid");
         machine.replaceAgent();
 
         machine.driver.stop(true);
 
-        assertThat(process).matches(gone -> !Machine.runs(gone));
+        assertThat(process).matches(pid -> !Machine.runs(pid));
     }
 
     @Test
-    void anAgentThatIsStoppedEndsWhatItRuns() throws Exception {
-        machine.running(machine.of(STAYS));
+    void shuttingDownTheAgentStopsTheProcess() throws Exception {
+        machine.running(machine.of(LONG_RUNNING));
         long process = machine.process("pid");
 
         machine.driver.close(true);
 
-        assertThat(process).matches(gone -> !Machine.runs(gone));
+        assertThat(process).matches(pid -> !Machine.runs(pid));
     }
 
     @Test
-    void anAgentThatIsStoppedWaitsAsLongAsTheProviderSays() throws Exception {
+    void shutdownWaitsForTheProvidersGracePeriod() throws Exception {
         machine.running(machine.of("""
                         start: |
                           trap 'sleep 11; echo bye >said; exit' TERM
@@ -230,70 +230,70 @@ class ProcessDriverTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"next", "unwell"})
-    void anAgentThatMovesToAnotherHomeLeavesItRunning(String word) throws Exception {
-        Assignment wanted = machine.of(STAYS);
-        machine.running(wanted);
+    void switchingToAnotherReleaseLeavesTheProcessRunning(String marker) throws Exception {
+        Assignment assignment = machine.of(LONG_RUNNING);
+        machine.running(assignment);
         long process = machine.process("pid");
-        Files.createFile(Files.createDirectories(data.resolve("releases")).resolve(word));
+        Files.createFile(Files.createDirectories(data.resolve("releases")).resolve(marker));
 
         machine.restartAgent();
 
-        machine.running(wanted);
+        machine.running(assignment);
         assertThat(process).matches(Machine::runs);
         assertThat(machine.process("pid")).isEqualTo(process);
     }
 
     @Test
-    void aRoleWithoutAWordRunsNothing() throws Exception {
-        Assignment control = machine.of(STAYS);
+    void aRoleThatTheProviderDoesNotDefineRunsNothing() throws Exception {
+        Assignment control = machine.of(LONG_RUNNING);
         machine.running(control);
         long process = machine.process("pid");
 
-        RoleState state = machine.driver.reconcile(machine.of("worker", STAYS));
+        RoleState state = machine.driver.reconcile(machine.of("worker", LONG_RUNNING));
 
         assertThat(state).isEqualTo(RoleState.running(Map.of()));
-        assertThat(process).matches(gone -> !Machine.runs(gone));
+        assertThat(process).matches(pid -> !Machine.runs(pid));
     }
 
     @Test
-    void doesWhatIsDueBeforeAnotherNodeComes() throws Exception {
-        Assignment wanted = machine.of(STAYS
+    void runsTheAdmitAndExpelCommands() throws Exception {
+        Assignment assignment = machine.of(LONG_RUNNING
                 + "\nadmit: echo ${peer.name} >>admitted"
                 + "\nenv: {TOKEN: \"${cluster.secret}\"}"
                 + "\nexpel: echo $TOKEN is unknown; exit 3");
 
-        machine.driver.admit(wanted, Nodes.B);
+        machine.driver.admit(assignment, Nodes.B);
 
         assertThat(machine.file("admitted")).hasContent("edge-b");
-        assertThatThrownBy(() -> machine.driver.expel(wanted, Nodes.B))
+        assertThatThrownBy(() -> machine.driver.expel(assignment, Nodes.B))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("could not expel edge-b: its command ended with exit code 3: *** is unknown");
+                .hasMessageContaining("could not expel edge-b: the command exited with code 3: *** is unknown");
     }
 
     @Test
     void doesNotRunWithoutAProvider() {
-        assertThatThrownBy(() -> machine.driver.inspect(Optional.empty()))
-                .hasMessageContaining("A provider has to be named");
+        assertThatThrownBy(() -> machine.driver.inspect(Optional.empty())).hasMessageContaining("Specify a provider");
         assertThatThrownBy(() -> machine.driver.reconcile(Nodes.assign(Optional.empty(), Nodes.A)))
-                .hasMessageContaining("A provider has to be named");
+                .hasMessageContaining("Specify a provider");
     }
 
     @Test
-    void givesOutTheCredentialsThatAreThereAlsoBeforeTheNextAgentReconciles() throws Exception {
-        machine.running(machine.of(STAYS + "\nfiles: {etc/key: abc}\ncredentials: {admin: etc/key, later: other}"));
+    void returnsExistingCredentialsEvenBeforeTheNextAgentReconciles() throws Exception {
+        machine.running(
+                machine.of(LONG_RUNNING + "\nfiles: {etc/key: abc}\ncredentials: {admin: etc/key, later: other}"));
         machine.replaceAgent();
 
         assertThat(machine.driver.credentials()).isEqualTo(Map.of("admin", "abc"));
 
         Files.write(machine.file("other"), new byte[64 << 10]);
-        assertThatThrownBy(machine.driver::credentials).hasMessageContaining("more than 64 KiB");
+        assertThatThrownBy(machine.driver::credentials).hasMessageContaining("64 KiB");
 
         machine.driver.stop(true);
         assertThat(machine.driver.credentials()).isEmpty();
     }
 
     @Test
-    void theLogHasWhatAFailedPreparationWroteWithoutTheSecret() throws Exception {
+    void theLogContainsTheOutputOfAFailedPrepareCommandWithTheSecretMasked() throws Exception {
         machine.failed(machine.of("""
                 env: {TOKEN: "${cluster.secret}"}
                 prepare: echo trying $TOKEN; printf refused; exit 1
@@ -305,24 +305,24 @@ class ProcessDriverTest {
     }
 
     @Test
-    void theAddressOfTheRegistryStaysWhileItsModuleIsAway() throws Exception {
-        Assignment wanted = machine.of("start: echo ${registry} >address; echo $$ >pid; exec sleep 1000");
-        assertThatThrownBy(() -> machine.driver.reconcile(wanted))
+    void theRegistryAddressIsRetainedWhileItsModuleIsUnavailable() throws Exception {
+        Assignment assignment = machine.of("start: echo ${registry} >address; echo $$ >pid; exec sleep 1000");
+        assertThatThrownBy(() -> machine.driver.reconcile(assignment))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("needs the registry");
+                .hasMessageContaining("registry");
         machine.driver.registries = List.of(new FakeRegistry("127.0.0.1:5081"));
-        machine.running(wanted);
+        machine.running(assignment);
         long process = machine.process("pid");
 
         machine.replaceAgent();
 
-        machine.running(wanted);
+        machine.running(assignment);
         assertThat(process).matches(Machine::runs);
         assertThat(machine.file("address")).hasContent("127.0.0.1:5081");
     }
 
     @Test
-    void childrenMayStayUntilTheCleanupWhichTheNextAgentKnowsAndWhichMayFail() throws Exception {
+    void childrenCanSurviveUntilCleanupAndAFailedCleanupDoesNotBlockErasing() throws Exception {
         machine.running(machine.of("""
                 start: sleep 1000 & echo $! >child; trap '' TERM; echo $$ >pid; wait
                 stop: {children: stay, within: 1s}

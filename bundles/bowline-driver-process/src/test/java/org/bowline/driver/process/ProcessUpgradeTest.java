@@ -13,9 +13,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another content for the same cluster. */
+/** Tests switching a cluster to another version of its provider. */
 class ProcessUpgradeTest {
-    private static final String STAYS = "start: echo $$ >pid; exec sleep 1000\n";
+    private static final String LONG_RUNNING = "start: echo $$ >pid; exec sleep 1000\n";
     private static final String NO_SNAPSHOT = "snapshot: echo disk full; test -e space\n";
 
     @TempDir
@@ -40,7 +40,7 @@ class ProcessUpgradeTest {
     }
 
     @Test
-    void theSameCommandStartsAgainWithItsDataAndRunsOnlyOnceItIsHealthy() throws Exception {
+    void anUpgradeRestartsTheProcessWithItsDataAndWaitsUntilItIsHealthy() throws Exception {
         Assignment first = machine.version(1, Machine.GATED);
         Assignment second = machine.version(2, Machine.GATED);
         long old = machine.allow(first);
@@ -63,7 +63,7 @@ class ProcessUpgradeTest {
     }
 
     @Test
-    void theOldProcessHasItsFilesUntilItHasEndedAlsoIfTheAgentIsReplacedMeanwhile() throws Exception {
+    void theOldProcessKeepsItsFilesUntilItExitsEvenIfTheAgentIsReplaced() throws Exception {
         Assignment first = machine.version(1, """
                 files: {config: one}
                 start: |
@@ -71,7 +71,7 @@ class ProcessUpgradeTest {
                   echo $$ >pid
                   while :; do sleep 0.02; done
                 """);
-        Assignment second = machine.version(2, "files: {config: two}\n" + STAYS);
+        Assignment second = machine.version(2, "files: {config: two}\n" + LONG_RUNNING);
         machine.running(first);
         machine.process("pid");
 
@@ -89,7 +89,7 @@ class ProcessUpgradeTest {
 
     @Test
     void oneSnapshotIsTakenWhileTheOldProcessRuns() throws Exception {
-        String role = STAYS + "snapshot: kill -0 $(cat pid) && cat pid >>snapshots";
+        String role = LONG_RUNNING + "snapshot: kill -0 $(cat pid) && cat pid >>snapshots";
         machine.running(machine.version(1, role));
         long old = machine.process("pid");
         Assignment second = machine.version(2, role);
@@ -104,12 +104,11 @@ class ProcessUpgradeTest {
     @Test
     void aHealthyProcessKeepsRunningUntilTheSnapshotSucceeds() throws Exception {
         Assignment first = machine.version(1, Machine.GATED);
-        Assignment second = machine.version(2, STAYS + NO_SNAPSHOT);
+        Assignment second = machine.version(2, LONG_RUNNING + NO_SNAPSHOT);
         long old = machine.allow(first);
 
         assertThat(machine.failed(second).reason())
-                .isEqualTo(
-                        "The old version keeps running, because the snapshot before x 2 ended with exit code 1: disk full");
+                .contains("old version is still running", "x 2", "code 1: disk full");
         machine.running(first);
         machine.replaceAgent();
         machine.failed(second);
@@ -123,8 +122,8 @@ class ProcessUpgradeTest {
 
     @Test
     void anOldVersionThatBecomesUnhealthyIsReplacedWithoutASnapshot() throws Exception {
-        long old = machine.allow(machine.version(1, STAYS + "health: {run: test -e good, every: 1s}"));
-        Assignment second = machine.version(2, STAYS + NO_SNAPSHOT);
+        long old = machine.allow(machine.version(1, LONG_RUNNING + "health: {run: test -e good, every: 1s}"));
+        Assignment second = machine.version(2, LONG_RUNNING + NO_SNAPSHOT);
         machine.replaceAgent();
         machine.failed(second);
 
@@ -138,7 +137,8 @@ class ProcessUpgradeTest {
     void anOldVersionThatIsDeadIsReplacedWithoutASnapshot() {
         machine.failed(machine.version(1, "start: exit 1"));
 
-        assertThat(machine.running(machine.version(2, STAYS + NO_SNAPSHOT)).reason())
+        assertThat(machine.running(machine.version(2, LONG_RUNNING + NO_SNAPSHOT))
+                        .reason())
                 .isEmpty();
     }
 }

@@ -36,84 +36,84 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps true what the group knows of each host: every host says what it is now, and the leader writes what is news into
- * the log. So a host whose address changed behind Bowline's back is found again by its key, and its row shows both
- * addresses. Rounds are used by one thread.
+ * Keeps the group's facts about each host up to date. Every host publishes its current facts, and the leader commits
+ * any changes to the replicated log. A host whose address was changed outside Bowline is therefore still recognised by
+ * its key, and its row shows both addresses. Only one thread may call {@link #round}.
  */
 public final class HostFactsUpdater {
-    /** The key in presence. */
+    /** The presence key. */
     static final String KEY = "facts";
 
     private static final Logger LOG = LoggerFactory.getLogger(HostFactsUpdater.class);
 
-    /** How often a host looks whether the machine's addresses changed. */
-    private static final Duration EVERY = Duration.ofSeconds(3);
+    /** How often a host checks whether its addresses have changed. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
 
-    /** How long the leader waits before it writes anew what the same host is. */
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    /** The minimum time between two commits of the same host's facts. */
+    private static final Duration MIN_UPDATE_INTERVAL = Duration.ofSeconds(5);
 
-    private record Said(HostFacts facts, byte[] bytes) {}
+    private record Published(HostFacts facts, byte[] bytes) {}
 
     private final PairingServices services;
     private final Slice<MovedHost> moves;
-    private final Map<HostId, byte[]> written = new HashMap<>(); // what needs no second look
-    private final Map<HostId, Long> described = new HashMap<>(); // when, nanos
-    private volatile @Nullable Said lastSaid;
+    private final Map<HostId, byte[]> written = new HashMap<>(); // reports that were already processed
+    private final Map<HostId, Long> described = new HashMap<>(); // monotonic time of each host's last update
+    private volatile @Nullable Published lastPublished;
 
     public HostFactsUpdater(PairingServices services) {
         this.services = services;
         this.moves = services.group().slice(PairingSliceValue.SLICE, MovedHost.class);
     }
 
-    /** One round; answers the time until the next is due. */
+    /** Reconciles once and returns the delay until the next round. */
     public Duration round() {
-        byte[] own = say();
+        byte[] own = publish();
         GroupView view = services.group().view();
         if (!view.leads()) {
             written.clear();
-            return EVERY;
+            return CHECK_INTERVAL;
         }
-        Map<HostId, PresenceReport> heard = services.presence().heard();
+        Map<HostId, PresenceReport> reports = services.presence().heard();
         written.keySet().removeIf(host -> view.member(host).isEmpty());
         described.keySet().removeIf(host -> view.member(host).isEmpty());
         for (Member member : view.members()) {
-            byte[] said = member.id().equals(view.self())
+            byte[] reported = member.id().equals(view.self())
                     ? own
-                    : Optional.ofNullable(heard.get(member.id()))
+                    : Optional.ofNullable(reports.get(member.id()))
                             .map(host -> host.values().get(KEY))
                             .orElse(null);
-            if (said != null && !Arrays.equals(said, written.get(member.id()))) {
-                describe(member, said);
+            if (reported != null && !Arrays.equals(reported, written.get(member.id()))) {
+                describe(member, reported);
             }
         }
-        return EVERY;
+        return CHECK_INTERVAL;
     }
 
-    /** Says what this host is now, and answers that. */
-    public byte[] say() {
+    /** Publishes this host's current facts in presence and returns them in serialised form. */
+    public byte[] publish() {
         HostFacts facts = services.host().facts();
         HostFacts before = before(facts);
         if (isOnLoopback(facts) && !isOnLoopback(before)) {
             boolean online = services.online().getAsBoolean();
-            facts = services.host().facts(); // again: a card may have come up in between
+            facts = services.host().facts(); // read again: an interface may have just come up
             if (!online && isOnLoopback(facts)) {
                 facts = facts.withEndpoints(before.endpoints());
             }
         }
-        Said last = lastSaid;
-        Said now = last != null && last.facts().equals(facts)
+        Published last = lastPublished;
+        Published now = last != null && last.facts().equals(facts)
                 ? last
-                : new Said(facts, Json.bytes(LinkRules.fitting(facts)));
-        lastSaid = now;
+                : new Published(facts, Json.bytes(LinkRules.limitEndpoints(facts)));
+        lastPublished = now;
         services.presence().say(KEY, now.bytes());
         return now.bytes();
     }
 
-    /** What it said last; at first what the group knows: the agent may be up before its network. */
+    /** Returns the last published facts, or initially the group's, because the agent may start before the network. */
     private HostFacts before(HostFacts now) {
-        Said said = lastSaid;
-        return said != null
-                ? said.facts()
+        Published last = lastPublished;
+        return last != null
+                ? last.facts()
                 : services.group()
                         .view()
                         .member(services.self())
@@ -121,40 +121,40 @@ public final class HostFactsUpdater {
                         .orElse(now);
     }
 
-    private void describe(Member member, byte[] said) {
+    private void describe(Member member, byte[] reported) {
         try {
-            HostFacts facts = Json.MAPPER.readValue(said, HostFacts.class);
-            boolean whole = LinkRules.isWhole(facts) && !facts.endpoints().isEmpty();
-            if (whole && !facts.equals(member.facts())) {
+            HostFacts facts = Json.MAPPER.readValue(reported, HostFacts.class);
+            boolean valid = LinkRules.isValid(facts) && !facts.endpoints().isEmpty();
+            if (valid && !facts.equals(member.facts())) {
                 if (isTooSoon(member.id())) {
-                    return; // a host that says something else all the time fills no log
+                    return; // stops a flapping host from flooding the log
                 }
                 Optional<MovedHost> move = move(member, facts);
                 services.group().commit(change(member, facts, move));
-                LOG.info("{} says anew what it is: {}", member.id(), facts.endpoints());
+                LOG.info("Updated the facts of host {}; its endpoints are {}", member.id(), facts.endpoints());
                 move.filter(moved -> !moved.from().isEmpty()).ifPresent(moved -> record(member, moved));
             }
-            written.put(member.id(), said);
+            written.put(member.id(), reported);
         } catch (JsonProcessingException e) {
-            LOG.warn("{} says of itself what this release cannot read", member.id(), e);
-            written.put(member.id(), said);
+            LOG.warn("Cannot parse the facts that host {} reported", member.id(), e);
+            written.put(member.id(), reported);
         } catch (IOException e) {
-            LOG.debug("What {} says of itself is written later", member.id(), e);
+            LOG.debug("Cannot commit the facts of host {}; will retry", member.id(), e);
         }
     }
 
-    /** Counts a description; whether the last one of that host was a moment ago. */
+    /** Returns whether the host's facts were updated too recently. If not, records the time of this update. */
     private boolean isTooSoon(HostId host) {
         long now = services.nanos().getAsLong();
         Long last = described.get(host);
-        if (last != null && now - last < PAUSE.toNanos()) {
+        if (last != null && now - last < MIN_UPDATE_INTERVAL.toNanos()) {
             return true;
         }
         described.put(host, now);
         return false;
     }
 
-    /** Precondition: it is the member that it was. */
+    /** Builds the commit, with the precondition that the host has not been unlinked or linked again. */
     private Commit change(Member member, HostFacts facts, Optional<MovedHost> move) {
         List<Change> changes = new ArrayList<>();
         changes.add(new Change.Describe(new Member(member.id(), member.key(), facts, member.link())));
@@ -167,8 +167,8 @@ public final class HostFactsUpdater {
     }
 
     /**
-     * The move that is to be shown from now on; from nowhere if none: it is back. Empty: as it is. To get a first
-     * address is no move.
+     * Returns the address change to display, or empty if the display should stay the same. An empty {@code from} list
+     * means that the host is back at its old address. Getting a first address does not count as a change.
      */
     private Optional<MovedHost> move(Member member, HostFacts facts) {
         List<String> from = member.facts().addresses();
@@ -191,22 +191,24 @@ public final class HostFactsUpdater {
     }
 
     /**
-     * Whether a network card is up that has an address for others. If so, a host that knows loopback alone was told to.
+     * Whether any active network interface has an external address. If so, a host that advertises only loopback was
+     * configured that way.
      */
     public static boolean isOnline() {
         try {
-            for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                if (card.isUp() && !NetworkCards.addresses(card).isEmpty()) {
+            for (NetworkInterface networkInterface : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+                if (networkInterface.isUp()
+                        && !NetworkCards.addresses(networkInterface).isEmpty()) {
                     return true;
                 }
             }
         } catch (SocketException e) {
-            LOG.debug("The machine does not tell its addresses now", e);
+            LOG.debug("Cannot list the network interfaces", e);
         }
         return false;
     }
 
-    /** A host whose cable is out knows loopback alone; that is no address to be found at. */
+    /** Whether the host has only loopback addresses, as when its cable is unplugged. Other hosts cannot use those. */
     private static boolean isOnLoopback(HostFacts facts) {
         return facts.addresses().stream()
                 .allMatch(ip -> IpLiteral.parse(ip)

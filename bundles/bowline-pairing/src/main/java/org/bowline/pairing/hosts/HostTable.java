@@ -32,9 +32,9 @@ import org.bowline.pairing.state.MovedHost;
 import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.state.PairingSliceValue;
 
-/** The table of linked hosts, out of the group's members and of what each says of itself. Never waits. */
+/** Builds the table of linked hosts from the group's members and their presence reports. Never blocks. */
 public final class HostTable {
-    private static final String WAIT = "Wait a moment; if it stays, look at the host.";
+    private static final String WAIT = "Wait a moment. If the problem persists, check the host.";
 
     private final PairingServices services;
     private final Presence presence;
@@ -71,7 +71,7 @@ public final class HostTable {
     }
 
     private HostRow row(GroupView view, Member member, boolean leader, GroupsInPresence groups, long newest) {
-        Optional<PresenceReport> said = Optional.ofNullable(groups.heard().get(member.id()));
+        Optional<PresenceReport> reported = Optional.ofNullable(groups.reports().get(member.id()));
         boolean self = member.id().equals(view.self());
         Instant now = services.clock().instant();
         return new HostRow(
@@ -82,27 +82,30 @@ public final class HostTable {
                 leader,
                 eligibility.usage().role(member.id()).map(NodeRole::word),
                 eligibility.usage().status(member.id()),
-                content(said, newest),
-                health(view, said, self, now),
+                content(reported, newest),
+                health(view, reported, self, now),
                 member.facts().version(),
-                self ? Optional.of(now) : said.map(PresenceReport::age).map(now::minus),
+                self ? Optional.of(now) : reported.map(PresenceReport::age).map(now::minus),
                 self,
-                said.flatMap(ClockDifference::of),
+                reported.flatMap(ClockDifference::of),
                 moved(member),
                 eligibility.cannotUnlink(member),
                 eligibility.cannotForget(member, groups));
     }
 
-    private Cell content(Optional<PresenceReport> said, long newest) {
-        Optional<ContentReport> read = said.flatMap(contents::of);
+    private Cell content(Optional<PresenceReport> reported, long newest) {
+        Optional<ContentReport> read = reported.flatMap(contents::of);
         if (read.isEmpty()) {
-            return new Cell("not-synced", 0, "It has not reported yet", WAIT);
+            return new Cell("not-synced", 0, "The host has not reported yet", WAIT);
         }
         ContentReport report = read.get();
         boolean synced = report.state() == HostContentStatus.State.SYNCED;
         if (synced && report.revision() < newest) {
             return new Cell(
-                    "syncing", Math.min(99, report.percent()), "It has not looked at the newest content yet", WAIT);
+                    "syncing",
+                    Math.min(99, report.percent()),
+                    "The host has not checked for the latest content yet",
+                    WAIT);
         }
         return new Cell(
                 report.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
@@ -111,29 +114,29 @@ public final class HostTable {
                 report.fix());
     }
 
-    private Cell health(GroupView view, Optional<PresenceReport> said, boolean self, Instant now) {
-        if (!self && said.filter(PresenceReport::reachable).isEmpty()) {
-            String since = said.map(PresenceReport::age)
+    private Cell health(GroupView view, Optional<PresenceReport> reported, boolean self, Instant now) {
+        if (!self && reported.filter(PresenceReport::reachable).isEmpty()) {
+            String since = reported.map(PresenceReport::age)
                     .map(age -> "since " + now.minus(age).truncatedTo(ChronoUnit.SECONDS))
-                    .orElse("not heard of since this agent started");
-            return new Cell("unreachable", 0, since, "Check that the host runs, and the network in between.");
+                    .orElse("since this agent started");
+            return new Cell("unreachable", 0, since, "Check that the host is running and connected to the network.");
         }
-        Optional<Cell> otherGroup = self ? Optional.empty() : otherGroup(view, said);
+        Optional<Cell> otherGroup = self ? Optional.empty() : otherGroup(view, reported);
         if (otherGroup.isPresent()) {
             return otherGroup.get();
         }
-        Optional<HealthReport> report = said.flatMap(healths::of);
+        Optional<HealthReport> report = reported.flatMap(healths::of);
         if (report.isPresent() && report.get().state() == HealthReport.State.UNHEALTHY) {
             return new Cell(
                     "unhealthy", 100, report.get().reason(), report.get().fix());
         }
-        // Health reports are up to five seconds old, so they may not mention the group yet.
-        Set<String> keys = said.map(one -> one.values().keySet()).orElse(Set.of());
+        // Health reports can be up to five seconds old, so they may not reflect the group's state yet.
+        Set<String> keys = reported.map(one -> one.values().keySet()).orElse(Set.of());
         if (keys.contains(GroupReport.RESTORED)) {
             return new Cell("unhealthy", 100, "The host is recovering the state of its group", WAIT);
         }
         if (!self && !keys.contains(GroupReport.KEY)) {
-            return new Cell("unhealthy", 100, "The host has not opened the state of its group yet", WAIT);
+            return new Cell("unhealthy", 100, "The host has not loaded the state of its group yet", WAIT);
         }
         return new Cell("healthy", 100, "", "");
     }
@@ -144,17 +147,17 @@ public final class HostTable {
                 .map(move -> new Moved(move.from(), move.to(), Instant.ofEpochMilli(move.at())));
     }
 
-    /** A member that answers, but is in another group: on one side of a takeover. */
-    private static Optional<Cell> otherGroup(GroupView view, Optional<PresenceReport> said) {
-        return said.flatMap(GroupsInPresence::of)
-                .filter(heardGroup -> !heardGroup.id().equals(view.id()))
-                .map(heardGroup -> new Cell(
+    /** Returns the health of a member that is reachable but, because of a takeover, belongs to a different group. */
+    private static Optional<Cell> otherGroup(GroupView view, Optional<PresenceReport> reported) {
+        return reported.flatMap(GroupsInPresence::of)
+                .filter(reportedGroup -> !reportedGroup.id().equals(view.id()))
+                .map(reportedGroup -> new Cell(
                         "unhealthy",
                         100,
-                        "It follows another leader: generation " + heardGroup.generation() + ", here it is "
-                                + view.generation(),
-                        heardGroup.generation() < view.generation()
-                                ? "Wait a minute: it follows by itself, or its" + " leader asks its operator."
-                                : "Look at its Linked Edge Hosts page: another" + " host has taken over there."));
+                        "The host follows another leader (generation " + reportedGroup.generation()
+                                + "; this host is in generation " + view.generation() + ")",
+                        reportedGroup.generation() < view.generation()
+                                ? "Wait a minute. The host should switch automatically; if not, check its leader."
+                                : "Another host has taken over. Check Linked Edge Hosts on the affected host."));
     }
 }

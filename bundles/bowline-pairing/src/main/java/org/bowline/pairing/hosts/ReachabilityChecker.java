@@ -19,32 +19,34 @@ import org.bowline.pairing.wire.EndpointDialler;
 import org.bowline.pairing.wire.PairingCall;
 import org.bowline.pairing.wire.PairingChannel;
 
-/** Looks on request whether a member can be reached from here, address by address. */
+/** Checks on demand whether this host can reach a member at each of its addresses. */
 public record ReachabilityChecker(PairingServices services) {
-    private static final Duration EACH = Duration.ofSeconds(3);
-    private static final Duration ALL = Duration.ofSeconds(8); // a membership may take 12 s more
+    private static final Duration ENDPOINT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(8); // a membership query may add 12 s
 
     public ReachabilityCheck check(HostId host) throws IOException {
         GroupView view = services.group().view();
         Member member = services.member(host);
         List<Try> tries = new ArrayList<>();
         String membership = "";
-        long end = System.nanoTime() + ALL.toNanos();
+        long end = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
         for (Endpoint endpoint : member.facts().endpoints()) {
             Duration left = Duration.ofNanos(end - System.nanoTime());
             if (left.toMillis() < 1) {
                 break;
             }
-            long begun = System.nanoTime();
-            Duration limit = left.compareTo(EACH) < 0 ? left : EACH;
+            long start = System.nanoTime();
+            Duration limit = left.compareTo(ENDPOINT_TIMEOUT) < 0 ? left : ENDPOINT_TIMEOUT;
             try (Channel channel = services.peers().open(endpoint, host, PairingChannel.PROTOCOL, limit)) {
-                tries.add(new Try(endpoint.toString(), since(begun), Optional.empty()));
+                tries.add(new Try(endpoint.toString(), elapsedMillis(start), Optional.empty()));
                 if (membership.isEmpty()) {
                     membership = membership(channel, view);
                 }
             } catch (IOException e) {
                 tries.add(new Try(
-                        endpoint.toString(), since(begun), Optional.of(EndpointDialler.explain(e, services.self()))));
+                        endpoint.toString(),
+                        elapsedMillis(start),
+                        Optional.of(EndpointDialler.explain(e, services.self()))));
             }
         }
         return new ReachabilityCheck(host, tries, membership);
@@ -54,17 +56,17 @@ public record ReachabilityChecker(PairingServices services) {
         try {
             MembershipStatus membership = new PairingCall(() -> channel).membership(view.id());
             return switch (membership.state()) {
-                case MEMBER -> "It knows this host as a member";
-                case OUT -> "For it this host is not a member (any more)";
-                case RETIRED -> "It follows generation " + membership.generation() + " of this group";
-                case OTHER_GROUP -> "It is in another group: " + membership.groupId();
+                case MEMBER -> "The remote host recognises this host as a member";
+                case OUT -> "The remote host does not recognise this host as a member";
+                case RETIRED -> "The remote host follows generation " + membership.generation() + " of this group";
+                case OTHER_GROUP -> "The remote host is in another group: " + membership.groupId();
             };
         } catch (IOException e) {
-            return "It answers, but does not say what it knows of this host: " + e.getMessage();
+            return "The remote host is reachable, but the membership query failed: " + e.getMessage();
         }
     }
 
-    private static long since(long begun) {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+    private static long elapsedMillis(long start) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     }
 }

@@ -1,4 +1,4 @@
-/** The table of linked hosts, and the facts behind it. */
+/** The table of linked hosts, and the host facts that it is built from. */
 @NullMarked
 package org.bowline.pairing.hosts;
 

@@ -24,11 +24,11 @@ import org.bowline.pairing.wire.PairingMessages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the leader that this host has stored its membership. Without that the leader removes it again. */
+/** Confirms to the leader that this host has stored its membership. The leader removes hosts that do not confirm. */
 final class JoinAcknowledgement {
     private static final Logger LOG = LoggerFactory.getLogger(JoinAcknowledgement.class);
-    private static final Duration DIALLING = Duration.ofSeconds(5);
-    private static final Duration AGAIN = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private final PairingServices services;
     private final GroupLeave leaving;
@@ -42,17 +42,17 @@ final class JoinAcknowledgement {
         this.facts = services.group().slice(PairingSliceValue.SLICE, PairingSliceValue.class);
     }
 
-    /** Confirms until the leader has it; if that cannot be, this host goes back to where it was. */
+    /** Retries until the leader accepts the confirmation. If that fails, this host leaves the group again. */
     void confirm(HostId leader, Endpoint endpoint, Invitation invitation) throws IOException {
         RetryPolicy retry = new RetryPolicy(services, closed);
         while (true) {
             try {
-                tell(leader, List.of(endpoint), invitation.groupId(), invitation.link());
+                sendConfirmation(leader, List.of(endpoint), invitation.groupId(), invitation.link());
                 return;
             } catch (IOException e) {
-                boolean out = e instanceof RefusedException refused && refused.refusal() == Refusal.HOST_UNKNOWN;
-                if (out || !retry.isNextDue()) {
-                    if (closed.getCount() > 0) { // if the agent stops, its next start confirms
+                boolean removed = e instanceof RefusedException refused && refused.refusal() == Refusal.HOST_UNKNOWN;
+                if (removed || !retry.awaitNextAttempt()) {
+                    if (closed.getCount() > 0) { // if the agent is stopping, it confirms after its restart
                         leaving.leave(LeaveNotice.to(invitation, services.self()));
                     }
                     throw RetryPolicy.interrupted(e);
@@ -61,12 +61,12 @@ final class JoinAcknowledgement {
         }
     }
 
-    /** Confirms what the agent's end kept from being confirmed; answers the time until the next try. */
+    /** Sends a confirmation that an agent shutdown interrupted. Returns the delay until the next attempt. */
     Duration round() {
         GroupView view = services.group().view();
         Optional<Member> self = view.member(view.self());
-        boolean open = facts.get(PairingSliceValue.joining(view.self())).isPresent();
-        if (view.voter() || !open || self.isEmpty()) {
+        boolean unconfirmed = facts.get(PairingSliceValue.joining(view.self())).isPresent();
+        if (view.voter() || !unconfirmed || self.isEmpty()) {
             return ReconcileLoop.IDLE;
         }
         for (HostId voter : view.voters()) {
@@ -75,16 +75,17 @@ final class JoinAcknowledgement {
                     .map(HostFacts::endpoints)
                     .orElse(List.of());
             try {
-                tell(voter, endpoints, view.id(), self.get().link());
-                return AGAIN; // unless the feed says by then that it is known
+                sendConfirmation(voter, endpoints, view.id(), self.get().link());
+                return RETRY_DELAY; // check again until the confirmation appears in the feed
             } catch (IOException e) {
-                LOG.debug("{} does not take the confirmation", voter, e);
+                LOG.debug("Cannot confirm the link to {}", voter, e);
             }
         }
-        return AGAIN;
+        return RETRY_DELAY;
     }
 
-    private void tell(HostId leader, List<Endpoint> endpoints, String group, long link) throws IOException {
-        PairingCall.to(services, leader, endpoints, DIALLING).tell("confirm", new PairingMessages.Member(group, link));
+    private void sendConfirmation(HostId leader, List<Endpoint> endpoints, String group, long link) throws IOException {
+        PairingCall.to(services, leader, endpoints, CONNECT_TIMEOUT)
+                .send("confirm", new PairingMessages.Member(group, link));
     }
 }

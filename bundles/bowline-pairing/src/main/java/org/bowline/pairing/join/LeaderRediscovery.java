@@ -15,15 +15,15 @@ import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.token.PairingToken;
 
 /**
- * Finds a lost leader again, as after both hosts got new addresses. A token of that leader says where it is now. It is
- * dialled there, and {@link org.bowline.api.peers.Peers} remembers the address. Nothing else changes, and the token is
- * not used up.
+ * Reconnects a follower to a lost leader, for example after both hosts got new addresses. The operator pastes one of
+ * the leader's tokens, this host connects to the address in it, and {@link org.bowline.api.peers.Peers} remembers that
+ * address. Nothing else changes, and the token is not consumed.
  */
 final class LeaderRediscovery {
     private final PairingServices services;
     private final LinkEligibility eligibility;
 
-    /** Names the last token that was pasted while the leader was lost: by now it may be back. */
+    /** The id of the last token that was pasted while the leader was lost. The leader may have reconnected since. */
     private volatile String pastedWhileLost = "";
 
     LeaderRediscovery(PairingServices services, LinkEligibility eligibility) {
@@ -31,8 +31,8 @@ final class LeaderRediscovery {
         this.eligibility = eligibility;
     }
 
-    /** Whether that token was made by the leader that this host follows and has lost. */
-    boolean made(PairingToken token) {
+    /** Whether the token was issued by this host's leader while that leader was lost. */
+    boolean issued(PairingToken token) {
         GroupView view = services.group().view();
         boolean own =
                 eligibility.leaders().contains(token.issuer()) || view.voters().contains(token.issuer());
@@ -46,7 +46,7 @@ final class LeaderRediscovery {
     }
 
     /**
-     * Dials the leader where its token says that it is.
+     * Connects to the leader at the addresses in its token.
      *
      * @throws RefusedException {@code LEADER_UNREACHABLE} or {@code WRONG_KEY}
      */
@@ -56,20 +56,20 @@ final class LeaderRediscovery {
         }
     }
 
-    /** What there is to confirm: that the leader is there. */
+    /** Returns a preview that only shows where the leader was found. */
     LinkPreview preview(PairingToken token) throws IOException {
-        Endpoint there = find(token);
+        Endpoint endpoint = find(token);
         GroupView view = services.group().view();
         return new LinkPreview(
                 token.issuer(),
                 view.name(token.issuer()),
-                there.ip(),
+                endpoint.ip(),
                 view.id(),
                 view.members().size(),
-                Duration.ofSeconds(PairingToken.LIFE), // whether it still lives makes no difference
+                Duration.ofSeconds(PairingToken.LIFE), // the token's expiry is irrelevant here
                 List.of(LinkRules.check(
                         "Leader of this host",
-                        "found at " + there + "; nothing but its address changes here",
+                        "found at " + endpoint + "; only its address will be updated",
                         true,
                         Refusal.LEADER_UNREACHABLE)),
                 List.of(),

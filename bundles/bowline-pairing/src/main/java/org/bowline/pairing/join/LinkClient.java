@@ -43,17 +43,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The joining side: looks at what a token would do, and links this host by it. At most one link at a time, on a thread
- * of its own, {@code bowline-link}.
+ * The joining host's side of a link: previews a token and links this host with it. Only one link runs at a time, on the
+ * {@code bowline-link} thread.
  */
 public final class LinkClient implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkClient.class);
 
     private static final String JOIN = "link.join";
-    private static final int MOST_RUNS = 20;
-    private static final int MOST_OFFER = 1 << 20; // bytes
+    private static final int MAX_RUNS = 20;
+    private static final int MAX_OFFER = 1 << 20; // bytes
 
-    /** Where this host was admitted, and what to. */
+    /** The invitation, and the endpoint of the leader that issued it. */
     private record Admitted(Invitation invitation, Endpoint leader) {}
 
     private final PairingServices services;
@@ -87,10 +87,10 @@ public final class LinkClient implements Closeable {
         return runs().stream().anyMatch(run -> !run.isOver());
     }
 
-    /** The refusal for an action that must wait until the running link has ended; empty if none runs. */
+    /** Returns the refusal for actions that must wait for the current link, or empty if no link is in progress. */
     public Optional<Reason> running() {
         return isRunning()
-                ? Optional.of(new Reason(Refusal.LINK_IN_PROGRESS, "This host is being linked just now"))
+                ? Optional.of(new Reason(Refusal.LINK_IN_PROGRESS, "This host is currently being linked"))
                 : Optional.empty();
     }
 
@@ -106,7 +106,7 @@ public final class LinkClient implements Closeable {
                 operations);
     }
 
-    /** The links since the start, the newest first. */
+    /** Returns the link attempts since the agent started, newest first. */
     public List<LinkProgress> runs() {
         synchronized (runs) {
             return List.copyOf(runs);
@@ -114,15 +114,15 @@ public final class LinkClient implements Closeable {
     }
 
     /**
-     * Why this host cannot go by that token. A follower takes none but one that says where its own leader is, which it
-     * has lost.
+     * Returns the reason why this host cannot use the token, if any. A follower accepts a token only from its own lost
+     * leader, to learn the leader's new address.
      */
-    public Optional<Reason> cannotTake(PairingToken token) {
-        return lostLeader.made(token) ? Optional.empty() : eligibility.cannotLink();
+    public Optional<Reason> cannotUse(PairingToken token) {
+        return lostLeader.issued(token) ? Optional.empty() : eligibility.cannotLink();
     }
 
     public LinkPreview preview(PairingToken token) throws IOException {
-        if (lostLeader.made(token)) {
+        if (lostLeader.issued(token)) {
             return lostLeader.preview(token);
         }
         try (LinkClientChannel exchange = LinkClientChannel.dial(services, token)) {
@@ -150,47 +150,51 @@ public final class LinkClient implements Closeable {
         }
     }
 
-    /** Starts a link. None must be running, and no other be started meanwhile. */
+    /** Starts a link. The caller must ensure that no other link is running or starts concurrently. */
     public Operation start(PairingToken token, Actor actor) {
-        boolean finds = lostLeader.made(token);
+        boolean rediscover = lostLeader.issued(token);
         LinkProgress run = new LinkProgress(
-                token.addresses().get(0), finds ? List.of(Stage.FIND) : Stage.LINK, services.clock(), changed);
+                token.addresses().get(0), rediscover ? List.of(Stage.FIND) : Stage.LINK, services.clock(), changed);
         synchronized (runs) {
             runs.addFirst(run);
-            while (runs.size() > MOST_RUNS) {
+            while (runs.size() > MAX_RUNS) {
                 runs.removeLast();
             }
         }
         try {
-            threads.newThread(() -> run(run, token, actor, finds)).start();
+            threads.newThread(() -> run(run, token, actor, rediscover)).start();
         } catch (OutOfMemoryError e) {
-            broken(run, token, actor, "No thread can be made for it now: ", e);
+            failUnexpectedly(run, token, actor, "Cannot start a thread for the link: ", e);
         }
         return run.view();
     }
 
-    private void run(LinkProgress run, PairingToken token, Actor actor, boolean finds) {
+    private void run(LinkProgress run, PairingToken token, Actor actor, boolean rediscover) {
         try {
-            Audit.Action<String> work = () -> finds ? find(run, token) : link(run, token);
+            Audit.Action<String> work = () -> rediscover ? find(run, token) : link(run, token);
             String done = services.audit().during(actor, JOIN, token.issuer().value(), work, detail -> detail);
             LOG.info("{} ({}), by {}", done, token.issuer(), actor.name());
             run.completed();
         } catch (RefusedException e) {
-            LOG.info("Link by {} failed: {}, {}", actor.name(), e.refusal().code(), e.detail());
+            LOG.info(
+                    "The link requested by {} failed: {}, {}",
+                    actor.name(),
+                    e.refusal().code(),
+                    e.detail());
             run.failed(e);
         } catch (IOException e) {
-            LOG.warn("Link by {} failed; this host is as it was", actor.name(), e);
+            LOG.warn("The link requested by {} failed; this host is unchanged", actor.name(), e);
             run.failed(RetryPolicy.interrupted(e));
         } catch (RuntimeException | Error e) {
-            broken(run, token, actor, "The link broke: ", e);
+            failUnexpectedly(run, token, actor, "The link failed unexpectedly: ", e);
         }
     }
 
     private String find(LinkProgress run, PairingToken token) throws IOException {
         run.at(Stage.FIND);
-        Endpoint there = lostLeader.find(token);
+        Endpoint endpoint = lostLeader.find(token);
         run.leader(eligibility.group().name(token.issuer()));
-        return "Found its leader " + run.view().leader() + " at " + there;
+        return "Found leader " + run.view().leader() + " at " + endpoint;
     }
 
     private String link(LinkProgress run, PairingToken token) throws IOException {
@@ -203,15 +207,15 @@ public final class LinkClient implements Closeable {
         return "Linked to " + run.view().leader() + " at " + admitted.leader();
     }
 
-    /** However it broke, it has to end: until then this host refuses all that links have to do. */
-    private void broken(LinkProgress run, PairingToken token, Actor actor, String what, Throwable e) {
-        RefusedException why = new RefusedException(Refusal.INTERNAL, what + e, e);
+    /** Fails the link after an unexpected error. Otherwise this host would refuse all further link actions. */
+    private void failUnexpectedly(LinkProgress run, PairingToken token, Actor actor, String prefix, Throwable e) {
+        RefusedException refusal = new RefusedException(Refusal.INTERNAL, prefix + e, e);
         try {
-            LOG.error("Link by {} failed", actor.name(), e);
+            LOG.error("The link requested by {} failed", actor.name(), e);
             services.audit()
-                    .record(AuditEvent.failed(actor, JOIN, token.issuer().value(), why));
+                    .record(AuditEvent.failed(actor, JOIN, token.issuer().value(), refusal));
         } finally {
-            run.failed(why);
+            run.failed(refusal);
         }
     }
 
@@ -219,15 +223,16 @@ public final class LinkClient implements Closeable {
         Map<String, byte[]> offers = new LinkedHashMap<>();
         for (LinkParticipant participant : participants.get()) {
             byte[] offer = participant.offer(inventories.getOrDefault(participant.module(), new byte[0]));
-            if (offer.length > MOST_OFFER) {
-                throw new IOException(participant.module() + " brings " + offer.length + " bytes");
+            if (offer.length > MAX_OFFER) {
+                throw new IOException(
+                        "the data from module " + participant.module() + " is too large: " + offer.length + " bytes");
             }
             offers.put(participant.module(), offer);
         }
         return offers;
     }
 
-    /** Goes through the exchange; if it breaks off after the proof was sent, the answer is asked for again. */
+    /** Runs the exchange with the leader. If the connection drops after the proof was sent, the exchange is retried. */
     private Admitted admitted(LinkProgress run, PairingToken token) throws IOException {
         RetryPolicy retry = new RetryPolicy(services, closed);
         boolean proved = false;
@@ -240,7 +245,7 @@ public final class LinkClient implements Closeable {
                 run.leader(welcome.facts().name());
                 requireRules(exchange, welcome);
                 run.at(Stage.PROVE);
-                // not sooner: what comes to this host afterwards is in no list of the group
+                // Collect the offers as late as possible: content added after this point is not merged.
                 Map<String, byte[]> offers = offers(welcome.inventories());
                 proved = true;
                 return new Admitted(exchange.prove(offers), exchange.endpoint());
@@ -249,7 +254,7 @@ public final class LinkClient implements Closeable {
                         && !(proved && refused.refusal() == Refusal.LEADER_UNREACHABLE)) {
                     throw e;
                 }
-                if (!proved || !retry.isNextDue()) {
+                if (!proved || !retry.awaitNextAttempt()) {
                     throw RetryPolicy.interrupted(e);
                 }
             }
@@ -259,14 +264,14 @@ public final class LinkClient implements Closeable {
     private void requireRules(LinkClientChannel exchange, PairingMessages.Welcome welcome) throws RefusedException {
         for (Check check : checks(welcome, exchange.endpoint())) {
             if (check.failed().isPresent()) {
-                RefusedException why = new RefusedException(check.failed().get());
-                exchange.refuse(why);
-                throw why;
+                RefusedException refusal = new RefusedException(check.failed().get());
+                exchange.refuse(refusal);
+                throw refusal;
             }
         }
     }
 
-    /** The rules as both hosts check them; what fails on one of them fails. */
+    /** Merges the results of both hosts' checks. A check fails if it failed on either host. */
     private List<Check> checks(PairingMessages.Welcome welcome, Endpoint endpoint) {
         Map<String, Check> checks = new LinkedHashMap<>();
         Check reached = LinkRules.check("Leader reachable", endpoint.toString(), true, Refusal.LEADER_UNREACHABLE);
@@ -285,8 +290,8 @@ public final class LinkClient implements Closeable {
 
     private void join(PairingToken token, Invitation invitation) throws IOException {
         try {
-            requireFitting(token, invitation);
-            RefusedException.throwIf(eligibility.cannotLink()); // a cluster may have been made here meanwhile
+            verifyInvitation(token, invitation);
+            RefusedException.throwIf(eligibility.cannotLink()); // a cluster may have just been created here
             services.group().follow(invitation);
         } catch (IOException | RuntimeException e) {
             groupLeave.leave(LeaveNotice.to(invitation, services.self()));
@@ -294,8 +299,8 @@ public final class LinkClient implements Closeable {
         }
     }
 
-    /** What the leader hands out must be about this host, that group and that leader, with keys that fit their ids. */
-    private void requireFitting(PairingToken token, Invitation invitation) throws IOException {
+    /** Verifies that the invitation matches this host, the group and the leader, and that each key matches its id. */
+    private void verifyInvitation(PairingToken token, Invitation invitation) throws IOException {
         Optional<Member> self = invitation.members().stream()
                 .filter(member -> member.id().equals(services.self()))
                 .findFirst();
@@ -304,22 +309,22 @@ public final class LinkClient implements Closeable {
                 && !invitation.voters().contains(services.self())
                 && self.filter(member -> member.link() == invitation.link()).isPresent()
                 && Arrays.equals(Base64.getDecoder().decode(self.get().key()), services.ownKey())
-                && invitation.members().stream().allMatch(LinkClient::hasItsKey);
+                && invitation.members().stream().allMatch(LinkClient::keyMatchesId);
         if (!fits) {
-            throw new IOException("the leader's invitation does not fit the token");
+            throw new IOException("the leader's invitation does not match the token");
         }
     }
 
-    private static boolean hasItsKey(Member member) {
+    private static boolean keyMatchesId(Member member) {
         return HostId.of(Base64.getDecoder().decode(member.key())).equals(member.id());
     }
 
-    /** Confirms a link that the agent's end kept from being confirmed; answers the time until the next try. */
+    /** Confirms a link that an agent shutdown left unconfirmed. Returns the delay until the next attempt. */
     public Duration round() {
         return isRunning() ? ReconcileLoop.IDLE : confirmation.round();
     }
 
-    /** Ends a link that runs, before its next try. */
+    /** Aborts the current link before its next retry. */
     @Override
     public void close() {
         closed.countDown();

@@ -17,10 +17,10 @@ import org.bowline.pairing.wire.PairingChannel;
 import org.bowline.pairing.wire.PairingMessages;
 import org.bowline.pairing.wire.PasswordProof;
 
-/** The joining side of an exchange with the leader that made a token. One thread at a time. */
+/** The joining host's side of an exchange with the leader that issued a token. Not thread-safe. */
 public final class LinkClientChannel implements Closeable {
-    /** How long all of a token's addresses are tried, together. */
-    static final Duration DIALLING = Duration.ofSeconds(10);
+    /** The total timeout for connecting to all addresses in a token. */
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -39,7 +39,7 @@ public final class LinkClientChannel implements Closeable {
     }
 
     /**
-     * Dials the token's addresses one after the other. The handshake checks the pin before anything is sent.
+     * Tries each of the token's addresses in turn. The handshake verifies the pinned key before anything is sent.
      *
      * @throws RefusedException {@code LEADER_UNREACHABLE} or {@code WRONG_KEY}, with each address and its error
      */
@@ -47,21 +47,21 @@ public final class LinkClientChannel implements Closeable {
         return new LinkClientChannel(services, token, open(services, token));
     }
 
-    /** The same without an exchange: that the leader answers is all that matters. */
+    /** Connects like {@link #dial}, but returns the raw channel without starting an exchange. */
     static Channel open(PairingServices services, PairingToken token) throws RefusedException {
         EndpointDialler dialler = new EndpointDialler(services, token.issuer());
-        return dialler.open(token.endpoints(), DIALLING)
+        return dialler.open(token.endpoints(), CONNECT_TIMEOUT)
                 .orElseThrow(() -> new RefusedException(
-                        dialler.metAnotherKey() ? Refusal.WRONG_KEY : Refusal.LEADER_UNREACHABLE, dialler.errors()));
+                        dialler.sawWrongKey() ? Refusal.WRONG_KEY : Refusal.LEADER_UNREACHABLE, dialler.errors()));
     }
 
-    /** Where the leader answered. */
+    /** Returns the endpoint at which the leader was reached. */
     Endpoint endpoint() {
         return endpoint;
     }
 
-    /** Proves the token; nothing is consumed. */
-    public PairingMessages.Welcome hello(boolean looking) throws IOException {
+    /** Proves possession of the token without consuming it. */
+    public PairingMessages.Welcome hello(boolean preview) throws IOException {
         byte[] nonce = new byte[32];
         RANDOM.nextBytes(nonce);
         PairingMessages.Hello hello = new PairingMessages.Hello(
@@ -69,36 +69,38 @@ public final class LinkClientChannel implements Closeable {
                 token.group(),
                 nonce,
                 services.host().facts(),
-                looking,
+                preview,
                 token.isReusable() ? token.otp() : null);
         stream.send("hello", hello, mac);
-        PairingMessages.Welcome welcome = proven("welcome", PairingMessages.Welcome.class);
+        PairingMessages.Welcome welcome = receiveVerified("welcome", PairingMessages.Welcome.class);
         if (welcome.facts() == null || welcome.group() == null) {
-            throw new IOException("welcome without facts or group");
+            throw new IOException("the welcome message has no host facts or no group id");
         }
         return welcome;
     }
 
-    /** Asks to be admitted. */
+    /** Requests admission to the group. */
     public Invitation prove(Map<String, byte[]> offers) throws IOException {
         stream.send("prove", new PairingMessages.Prove(offers), mac);
-        return proven("admitted", PairingMessages.Admitted.class).invitation();
+        return receiveVerified("admitted", PairingMessages.Admitted.class).invitation();
     }
 
-    /** Tells the leader why this host does not go through with it; it may have failed the same rule and be gone. */
-    void refuse(RefusedException why) {
+    /**
+     * Reports to the leader why this host is aborting. The leader may already have disconnected for the same reason.
+     */
+    void refuse(RefusedException refusal) {
         try {
-            stream.refuse(why);
+            stream.refuse(refusal);
         } catch (IOException e) {
-            why.addSuppressed(e);
+            refusal.addSuppressed(e);
         }
     }
 
-    private <T> T proven(String kind, Class<T> type) throws IOException {
+    private <T> T receiveVerified(String kind, Class<T> type) throws IOException {
         PairingMessages.Envelope envelope = stream.receive(kind);
-        if (!stream.proven(envelope, mac)) {
+        if (!stream.verify(envelope, mac)) {
             throw new RefusedException(
-                    Refusal.WRONG_KEY, "What answers at " + endpoint + " does not know the one-time password");
+                    Refusal.WRONG_KEY, "The host at " + endpoint + " does not know the one-time password");
         }
         return stream.body(envelope, type);
     }

@@ -12,20 +12,20 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.api.pairing.LinkView.Step;
 
-/** How far a link is, step by step, for people. Safe for use by any thread. */
+/** Tracks the progress of a link step by step, for display. Thread-safe. */
 public final class LinkProgress {
-    /** What is done, in this order. */
+    /** The stages of a link, in order. */
     enum Stage {
-        ASK("Ask the leader"),
+        ASK("Contact the leader"),
         CHECK("Check the rules on both hosts"),
         PROVE("Prove the one-time password"),
         JOIN("Join the group"),
-        CONFIRM("Confirm to the leader"),
+        CONFIRM("Confirm the link with the leader"),
 
-        /** Alone: a follower has lost its leader, and is told where it is. */
+        /** The only stage when a follower reconnects to a lost leader at a new address. */
         FIND("Find the leader at its new address");
 
-        /** All of a link. */
+        /** The stages of a normal link. */
         static final List<Stage> LINK = List.of(ASK, CHECK, PROVE, JOIN, CONFIRM);
 
         private final String title;
@@ -47,8 +47,8 @@ public final class LinkProgress {
     private Optional<Reason> reason = Optional.empty();
 
     /**
-     * @param leader what is known of the leader before it answers: its address
-     * @param stages what is to be done
+     * @param leader the leader's address, which is shown until its name is known
+     * @param stages the stages to run
      */
     LinkProgress(String leader, List<Stage> stages, Clock clock, Runnable changed) {
         this.leader = leader;
@@ -61,7 +61,7 @@ public final class LinkProgress {
         }
     }
 
-    /** When it began: each step only says when it came to where it is. */
+    /** Returns the start time of the link. The steps record only the time of their last status change. */
     public Instant since() {
         return since;
     }
@@ -74,12 +74,12 @@ public final class LinkProgress {
         return status.over();
     }
 
-    /** The leader has said what it calls itself. */
+    /** Sets the name that the leader reported. */
     synchronized void leader(String name) {
         leader = name;
     }
 
-    /** That stage is under way, and all before it are done. */
+    /** Marks the stage as in progress and all earlier stages as completed. */
     void at(Stage stage) {
         synchronized (this) {
             status = Status.IN_PROGRESS;
@@ -95,17 +95,17 @@ public final class LinkProgress {
         end(Status.COMPLETED, Optional.empty());
     }
 
-    void failed(RefusedException why) {
-        end(Status.FAILED, Optional.of(why.reason()));
+    void failed(RefusedException cause) {
+        end(Status.FAILED, Optional.of(cause.reason()));
     }
 
-    private void end(Status how, Optional<Reason> why) {
+    private void end(Status outcome, Optional<Reason> cause) {
         synchronized (this) {
-            status = how;
-            reason = why;
+            status = outcome;
+            reason = cause;
             for (int i = 0; i < steps.size(); i++) {
                 if (steps.get(i).status() == Status.IN_PROGRESS) {
-                    mark(i, how);
+                    mark(i, outcome);
                 }
             }
         }

@@ -8,26 +8,26 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.pairing.state.PairingServices;
 
-/** How often something is tried again that broke off: once a second, for less than a leader waits for a host. */
+/** Retries an interrupted exchange once a second, and gives up before the leader's confirmation timeout expires. */
 final class RetryPolicy {
     private static final Duration LIMIT = Duration.ofSeconds(50);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final PairingServices services;
     private final CountDownLatch closed;
-    private final long end;
+    private final long deadline;
 
-    /** @param closed counted down when nothing is to be tried any more */
+    /** @param closed a latch that cancels further retries when it is counted down */
     RetryPolicy(PairingServices services, CountDownLatch closed) {
         this.services = services;
         this.closed = closed;
-        this.end = services.nanos().getAsLong() + LIMIT.toNanos();
+        this.deadline = services.nanos().getAsLong() + LIMIT.toNanos();
     }
 
-    /** Waits until the next try; false if there is to be none. */
-    boolean isNextDue() {
+    /** Blocks until the next attempt is due. Returns false if there should be no more attempts. */
+    boolean awaitNextAttempt() {
         try {
-            return services.nanos().getAsLong() <= end && !closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+            return services.nanos().getAsLong() <= deadline && !closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -35,7 +35,7 @@ final class RetryPolicy {
     }
 
     static RefusedException interrupted(IOException cause) {
-        String why = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-        return new RefusedException(Refusal.PAIRING_INTERRUPTED, why, cause);
+        String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        return new RefusedException(Refusal.PAIRING_INTERRUPTED, message, cause);
     }
 }

@@ -13,11 +13,11 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView.Joining;
 import org.bowline.api.pairing.LinkPreview.Check;
 
-/** The links that hosts are making with this leader, for its page; those that ended are shown for a while. */
+/** Tracks the hosts that are linking to this leader, for display. Finished links remain visible for a few minutes. */
 public final class IncomingLinks {
-    private static final Duration SHOWN = Duration.ofMinutes(5);
-    private static final Duration UNDER_WAY = Duration.ofMinutes(2); // longer than any link takes
-    private static final int MOST = 50;
+    private static final Duration RETENTION = Duration.ofMinutes(5);
+    private static final Duration IN_PROGRESS_TIMEOUT = Duration.ofMinutes(2); // longer than any link takes
+    private static final int MAX_ENTRIES = 50;
 
     private record Entry(Joining joining, long nanos) {}
 
@@ -30,49 +30,53 @@ public final class IncomingLinks {
         this.changed = changed;
     }
 
-    /** A host previews what a link would do; no effect while it links. */
+    /** Records that a host previewed a link. Ignored while that host's link is in progress. */
     void previewed(HostId host, String name, String address, List<Check> checks) {
-        if (find(host).filter(was -> was.status() == Status.IN_PROGRESS).isEmpty()) {
+        if (find(host)
+                .filter(previous -> previous.status() == Status.IN_PROGRESS)
+                .isEmpty()) {
             put(new Joining(host, name, address, Status.PENDING, checks, Optional.empty()));
         }
     }
 
-    /** A host begins to link. */
-    void begun(HostId host, String name, String address) {
+    /** Records that a host started to link. */
+    void started(HostId host, String name, String address) {
         put(new Joining(host, name, address, Status.IN_PROGRESS, List.of(), Optional.empty()));
     }
 
-    /** Both hosts checked the rules; no effect for a host that is not known. */
+    /** Records the results of the link checks. Ignored for unknown hosts. */
     void checked(HostId host, List<Check> checks) {
-        find(host).ifPresent(was -> put(with(was, was.status(), checks, Optional.empty())));
+        find(host).ifPresent(previous -> put(with(previous, previous.status(), checks, Optional.empty())));
     }
 
-    /** A link that is known was made for good; no effect for a host that is not. */
+    /** Marks a host's link as completed. Ignored for unknown hosts. */
     public void completed(HostId host) {
-        find(host).ifPresent(was -> put(with(was, Status.COMPLETED, was.checks(), Optional.empty())));
+        find(host).ifPresent(previous -> put(with(previous, Status.COMPLETED, previous.checks(), Optional.empty())));
     }
 
-    /** A link that is known failed; no effect for a host that is not. */
-    void failed(HostId host, Reason why) {
-        find(host).ifPresent(was -> put(with(was, Status.FAILED, was.checks(), Optional.of(why))));
+    /** Marks a host's link as failed. Ignored for unknown hosts. */
+    void failed(HostId host, Reason reason) {
+        find(host).ifPresent(previous -> put(with(previous, Status.FAILED, previous.checks(), Optional.of(reason))));
     }
 
-    /** A host was taken out while it linked; no effect for a link that has ended. */
-    public void gone(HostId host) {
-        if (find(host).filter(was -> was.status() == Status.IN_PROGRESS).isPresent()) {
-            failed(host, new Reason(Refusal.PAIRING_INTERRUPTED, "It was taken out before it confirmed"));
+    /** Fails the link of a host that was removed while linking. Ignored if the link has already finished. */
+    public void removed(HostId host) {
+        if (find(host)
+                .filter(previous -> previous.status() == Status.IN_PROGRESS)
+                .isPresent()) {
+            failed(host, new Reason(Refusal.PAIRING_INTERRUPTED, "The host was removed before it confirmed the link"));
         }
     }
 
-    private static Joining with(Joining was, Status status, List<Check> checks, Optional<Reason> reason) {
-        return new Joining(was.host(), was.name(), was.address(), status, checks, reason);
+    private static Joining with(Joining previous, Status status, List<Check> checks, Optional<Reason> reason) {
+        return new Joining(previous.host(), previous.name(), previous.address(), status, checks, reason);
     }
 
     synchronized List<Joining> all() {
         long now = nanos.getAsLong();
         entries.values().removeIf(entry -> {
-            boolean underWay = entry.joining.status() == Status.IN_PROGRESS;
-            return now - entry.nanos > (underWay ? UNDER_WAY : SHOWN).toNanos();
+            boolean inProgress = entry.joining.status() == Status.IN_PROGRESS;
+            return now - entry.nanos > (inProgress ? IN_PROGRESS_TIMEOUT : RETENTION).toNanos();
         });
         return entries.values().stream().map(Entry::joining).toList();
     }
@@ -85,7 +89,7 @@ public final class IncomingLinks {
         synchronized (this) {
             entries.remove(joining.host());
             entries.put(joining.host(), new Entry(joining, nanos.getAsLong()));
-            if (entries.size() > MOST) {
+            if (entries.size() > MAX_ENTRIES) {
                 entries.remove(entries.keySet().iterator().next());
             }
         }

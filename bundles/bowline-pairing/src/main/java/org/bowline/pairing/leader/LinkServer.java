@@ -42,18 +42,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's side of a link. What is checked, in this order: shape, throttle, the token's proof, whether anybody can
- * be admitted, the token's life, facts and rules; only then is the token used up, and the host admitted.
+ * The leader's side of a link. It checks, in this order: the message format, the rate limit, the token proof, whether
+ * the group can admit hosts, the token's expiry, and the link rules. Only then does it consume the token and admit the
+ * host.
  */
 public final class LinkServer {
-    /** A lost answer may be asked for again by the same key for so long. */
-    static final Duration ANSWERED_AGAIN = Duration.ofSeconds(60);
+    /** How long a host whose response was lost may retry with the same key and token. */
+    static final Duration RETRY_WINDOW = Duration.ofSeconds(60);
 
-    /** How long the leader tries to reach the joining host back, all of its endpoints together. */
-    public static final Duration REACH = Duration.ofSeconds(3);
+    /** The total timeout for connecting back to the joining host, across all of its endpoints. */
+    public static final Duration CONNECT_BACK_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkServer.class);
-    private static final int MOST_ENDPOINTS = 8;
+    private static final int MAX_ENDPOINTS = 8;
 
     private final PairingServices services;
     private final LinkEligibility eligibility;
@@ -65,7 +66,7 @@ public final class LinkServer {
     private final IncomingLinks incoming;
     private final SecureRandom random = new SecureRandom();
 
-    /** Held while a token is used and its host admitted, so that a host asking again finds the outcome. */
+    /** Held while a token is consumed and its host admitted, so that a retry sees the final outcome. */
     private final Object admitting = new Object();
 
     public LinkServer(
@@ -85,14 +86,14 @@ public final class LinkServer {
         this.incoming = incoming;
     }
 
-    /** Serves a host that says hello, to the end; throws what it is refused with. */
+    /** Runs the whole exchange that a hello message starts. Throws the refusal if the host is not admitted. */
     public void serve(PairingChannel stream, PairingMessages.Envelope first) throws IOException {
         PairingMessages.Hello hello = stream.body(first, PairingMessages.Hello.class);
-        if (hello.token() == null || hello.nonce() == null || !LinkRules.isWhole(hello.facts())) {
-            throw new IOException("hello without token, nonce or facts");
+        if (hello.token() == null || hello.nonce() == null || !LinkRules.isValid(hello.facts())) {
+            throw new IOException("the hello message has no token, no nonce or invalid host facts");
         }
-        Exchange exchange =
-                new Exchange(stream, hello.fitting(), stream.channel().remote().ip());
+        Exchange exchange = new Exchange(
+                stream, hello.limitEndpoints(), stream.channel().remote().ip());
         try {
             exchange.greet(first);
         } catch (IOException e) {
@@ -105,7 +106,7 @@ public final class LinkServer {
     private final class Exchange {
         private final PairingChannel stream;
         private final PairingMessages.Hello hello;
-        private final byte @Nullable [] secret; // of a reusable token
+        private final byte @Nullable [] secret; // set only for a reusable token
         private final String source;
         private final HostId peer;
 
@@ -132,20 +133,20 @@ public final class LinkServer {
                 incoming.previewed(peer, name, source, welcome(left, mac));
                 return;
             }
-            incoming.begun(peer, name, source);
+            incoming.started(peer, name, source);
             try {
                 link(left, mac);
             } catch (RefusedException e) {
                 incoming.failed(peer, e.reason());
                 throw e;
             } catch (IOException e) {
-                String detail = "The exchange with " + name + " broke off";
+                String detail = "The exchange with " + name + " was interrupted";
                 incoming.failed(peer, new Reason(Refusal.PAIRING_INTERRUPTED, detail));
                 throw e;
             }
         }
 
-        /** The proof for the token that the host names; refused if there is no such token. */
+        /** Returns the proof for the token that the host specified, or refuses if the token is unknown. */
         private PasswordProof proof() throws RefusedException {
             byte[] peerKey = stream.channel().peerKey();
             try {
@@ -156,7 +157,7 @@ public final class LinkServer {
                 PairingToken token = issued().token();
                 return new PasswordProof(token.group(), token.otp(), peerKey, services.ownKey());
             } catch (RefusedException e) {
-                throttle.failed(source, peer); // whoever invents tokens is no better than a guesser
+                throttle.failed(source, peer); // unknown tokens count towards the rate limit too
                 throw e;
             }
         }
@@ -168,50 +169,52 @@ public final class LinkServer {
         private IssuedToken issued() throws RefusedException {
             return tokens.find(hello.token())
                     .orElseThrow(() -> new RefusedException(
-                            Refusal.TOKEN_UNKNOWN, "It was made before the leader's restart, or is long dead"));
+                            Refusal.TOKEN_UNKNOWN,
+                            "The token expired long ago or was issued before the leader restarted"));
         }
 
-        /** A preview with a pairing token is not recorded, unless its proof does not hold. */
-        void record(IOException why) {
-            AuditEvent event = AuditEvent.failed(PairingServices.actor(peer), "link.admit", source, why);
+        /** Logs a failed attempt. Previews with a pairing token are audited only if the proof was invalid. */
+        void record(IOException cause) {
+            AuditEvent event = AuditEvent.failed(PairingServices.actor(peer), "link.admit", source, cause);
             LOG.info("{} was not admitted: {} {}", source, event.cause(), event.detail());
             if (!hello.looking() || secret != null || event.cause().equals(Refusal.TOKEN_REFUSED.code())) {
                 services.audit().record(event);
             }
         }
 
-        /** Before the token is used up: a group that can change nothing takes nobody in. */
+        /** Refuses before the token is consumed if the group cannot currently accept changes. */
         private void requireAdmitting() throws RefusedException {
-            if (!eligibility.follows()) { // a follower's tokens are dead, which is the better reason
+            if (!eligibility.follows()) { // on a follower, the invalid token is the more useful error
                 RefusedException.throwIf(eligibility.cannotChange());
             }
         }
 
         private void requireProof(PairingMessages.Envelope envelope, PasswordProof mac) throws RefusedException {
-            if (!stream.proven(envelope, mac)) {
+            if (!stream.verify(envelope, mac)) {
                 throttle.failed(source, peer);
-                throw new RefusedException(Refusal.TOKEN_REFUSED, "Its proof does not hold");
+                throw new RefusedException(Refusal.TOKEN_REFUSED, "The proof of the one-time password is invalid");
             }
         }
 
-        /** Returns how long the pairing token still lives. */
+        /** Returns the remaining lifetime of the pairing token, or refuses if it can no longer be used. */
         private Duration requireUsable() throws RefusedException {
             IssuedToken issued = issued();
-            long ago = Duration.ofNanos(services.nanos().getAsLong() - issued.diedNanos())
+            long ago = Duration.ofNanos(services.nanos().getAsLong() - issued.invalidatedNanos())
                     .toSeconds();
             switch (issued.state()) {
                 case LIVE -> {}
-                case EXPIRED -> throw new RefusedException(Refusal.TOKEN_EXPIRED, "It expired " + ago + " s ago");
+                case EXPIRED ->
+                    throw new RefusedException(Refusal.TOKEN_EXPIRED, "The token expired " + ago + " s ago");
                 case REPLACED ->
                     throw new RefusedException(
                             Refusal.TOKEN_UNKNOWN,
-                            "It was replaced " + ago + " s ago, when the leader's address or group changed");
+                            "The token was replaced " + ago + " s ago because the leader's address or group changed");
                 case STOPPED ->
                     throw new RefusedException(Refusal.TOKEN_UNKNOWN, "Token generation was stopped " + ago + " s ago");
                 case USED -> {
                     boolean again = issued.usedBy().filter(peer::equals).isPresent();
-                    if (hello.looking() || !again || ago > ANSWERED_AGAIN.toSeconds()) {
-                        throw new RefusedException(Refusal.TOKEN_USED, "It was used " + ago + " s ago");
+                    if (hello.looking() || !again || ago > RETRY_WINDOW.toSeconds()) {
+                        throw new RefusedException(Refusal.TOKEN_USED, "The token was used " + ago + " s ago");
                     }
                 }
             }
@@ -224,12 +227,12 @@ public final class LinkServer {
             List<Check> checks = new ArrayList<>(LinkRules.checks(own, hello.facts()));
             Optional<Reason> use = admission.use(peer, hello.facts().name());
             checks.add(LinkRules.check(
-                    "No part of a cluster here",
+                    "No role in this group's cluster",
                     use.map(Reason::detail).orElse("none"),
                     use.isEmpty(),
                     Refusal.IN_USE));
-            checks.add(onlyMachine(view));
-            checks.add(reachBack());
+            checks.add(checkUniqueKey(view));
+            checks.add(connectBack());
             byte[] nonce = new byte[32];
             random.nextBytes(nonce);
             stream.send(
@@ -246,13 +249,15 @@ public final class LinkServer {
             return checks;
         }
 
-        /** A member that follows now is another machine: this one follows nobody. */
-        private Check onlyMachine(GroupView view) {
+        /**
+         * Detects a copied key. The joining host is unlinked, so an active member with its key must be another machine.
+         */
+        private Check checkUniqueKey(GroupView view) {
             Optional<HostFacts> other = view.member(peer)
                     .filter(member -> services.groups().follows(peer, view.id()))
                     .map(Member::facts);
             return LinkRules.check(
-                    "A key of its own",
+                    "Unique host key",
                     other.map(facts -> facts.name() + " is linked with the same key")
                             .orElse("yes"),
                     other.isEmpty(),
@@ -273,13 +278,18 @@ public final class LinkServer {
                 invitation = membership(prove);
             }
             stream.send("admitted", new PairingMessages.Admitted(invitation), mac);
-            LOG.info("{} ({}) was admitted, and is to confirm", hello.facts().name(), peer);
+            LOG.info(
+                    "Admitted {} ({}); waiting for its confirmation",
+                    hello.facts().name(),
+                    peer);
             String detail = hello.facts().name() + " at " + source + " was admitted"
-                    + (secret == null ? "" : " by the join token " + hello.token());
+                    + (secret == null ? "" : " with the join token " + hello.token());
             services.audit().record(AuditEvent.done(PairingServices.actor(peer), "link.admit", peer.value(), detail));
         }
 
-        /** Uses the token and admits the host, or finds the membership whose answer was lost. */
+        /**
+         * Consumes the token and admits the host. On a retry after a lost response, returns the existing invitation.
+         */
         private Invitation membership(PairingMessages.Prove prove) throws IOException {
             byte[] key = stream.channel().peerKey();
             if (secret != null) {
@@ -292,33 +302,36 @@ public final class LinkServer {
             }
             requireUsable();
             Group group = services.group();
-            boolean waits = group.view().member(peer).isPresent()
+            boolean unconfirmed = group.view().member(peer).isPresent()
                     && facts.get(PairingSliceValue.joining(peer)).isPresent();
-            if (!waits) {
-                throw new RefusedException(Refusal.TOKEN_USED, "It was used by this host, in a link that failed");
+            if (!unconfirmed) {
+                throw new RefusedException(
+                        Refusal.TOKEN_USED, "This host already used the token in a link that failed");
             }
             return group.invitation(peer);
         }
 
         /**
-         * Dials the joining host where it says that it can be dialled: first where it came from, which gets most of the
-         * time.
+         * Connects back to the joining host at its advertised endpoints. The address that it connected from is tried
+         * first and gets most of the timeout.
          */
-        private Check reachBack() {
+        private Check connectBack() {
             List<Endpoint> endpoints = hello.facts().endpoints().stream()
                     .sorted(Comparator.comparing(endpoint -> !endpoint.ip().equals(source)))
-                    .limit(MOST_ENDPOINTS)
+                    .limit(MAX_ENDPOINTS)
                     .toList();
             List<Endpoint> likely = endpoints.stream()
                     .filter(endpoint -> endpoint.ip().equals(source))
                     .toList();
             List<Endpoint> others = endpoints.subList(likely.size(), endpoints.size());
-            Duration first = others.isEmpty() ? REACH : REACH.multipliedBy(2).dividedBy(3);
+            Duration first = others.isEmpty()
+                    ? CONNECT_BACK_TIMEOUT
+                    : CONNECT_BACK_TIMEOUT.multipliedBy(2).dividedBy(3);
             EndpointDialler dialler = new EndpointDialler(services, peer);
-            long begun = services.nanos().getAsLong();
+            long start = services.nanos().getAsLong();
             Optional<Channel> reached = dialler.open(likely, first);
             if (reached.isEmpty() && !others.isEmpty()) {
-                Duration left = REACH.minusNanos(services.nanos().getAsLong() - begun);
+                Duration left = CONNECT_BACK_TIMEOUT.minusNanos(services.nanos().getAsLong() - start);
                 reached = dialler.open(others, left);
             }
             reached.ifPresent(Channel::close);

@@ -31,7 +31,7 @@ import org.bowline.pairing.state.PairingSliceValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes hosts into the group and out of it: each time by one commit, with the preconditions that make it safe. */
+/** Adds hosts to the group and removes them. Each change is a single commit, guarded by preconditions. */
 public final class MemberAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(MemberAdmission.class);
 
@@ -48,12 +48,12 @@ public final class MemberAdmission {
     }
 
     /**
-     * Admits a host, not yet confirmed, and takes in what it brings.
+     * Admits a host as an unconfirmed member and imports the data that it offers.
      *
-     * <p>Preconditions: this host still leads, with the very entry that was read; the cluster is as it was, by which it
-     * may lead.
+     * <p>The commit requires that this host's leader entry and the cluster are both unchanged, so that this host is
+     * still entitled to admit members.
      *
-     * @param tokenUse what the same commit changes and requires, besides the admission
+     * @param tokenUse additional changes and preconditions for the same commit
      */
     Invitation admit(
             HostId host,
@@ -68,16 +68,16 @@ public final class MemberAdmission {
         try {
             accept(host, offers);
             return invitation;
-        } catch (IOException | RuntimeException e) { // else it stays, and nobody confirms it
+        } catch (IOException | RuntimeException e) { // otherwise an unconfirmed member would remain
             expel(host, invitation.link(), Actor.SYSTEM);
             throw new RefusedException(
                     Refusal.PAIRING_INTERRUPTED,
-                    "What " + described.name() + " brings could not be taken in: " + e.getMessage(),
+                    "Cannot import the data of " + described.name() + ": " + e.getMessage(),
                     e);
         }
     }
 
-    /** That the cluster counts on that host, by its link before: under a new one it has no role. */
+    /** Refuses a host that still has a cluster role from an earlier link, because a new link would invalidate it. */
     Optional<Reason> use(HostId host, String name) {
         return usage.role(host).flatMap(role -> usage.inUse(host, name));
     }
@@ -103,7 +103,7 @@ public final class MemberAdmission {
         return group.commit(new Commit(changes, preconditions, Actor.SYSTEM));
     }
 
-    /** What the group already has, by module. */
+    /** Returns what the group already has, by module. */
     Map<String, byte[]> inventories() {
         Map<String, byte[]> inventories = new HashMap<>();
         participants.get().forEach(participant -> inventories.put(participant.module(), participant.inventory()));
@@ -116,7 +116,7 @@ public final class MemberAdmission {
         List<LinkParticipant> present = participants.get();
         present.forEach(participant -> left.remove(participant.module()));
         if (!left.isEmpty()) {
-            throw new IOException("the leader's part for it is away, as during an update");
+            throw new IOException("a required module is unavailable on the leader, possibly due to an update");
         }
         for (LinkParticipant participant : present) {
             byte[] offer = offers.get(participant.module());
@@ -126,7 +126,7 @@ public final class MemberAdmission {
         }
     }
 
-    /** The member says that it holds the membership for good; whether that is news. */
+    /** Records that the member has stored its membership. Returns false if it had already confirmed. */
     public boolean confirm(HostId host, long link) throws IOException {
         if (!isLinked(host, link)) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, host + " is not a member with link " + link);
@@ -141,7 +141,7 @@ public final class MemberAdmission {
         return true;
     }
 
-    /** That host's next link by a reusable token costs a use again. */
+    /** Ends the host's free retries, so that its next link with a reusable token counts as a new use. */
     private List<Change> endRetries(HostId host) {
         return facts.all().keySet().stream()
                 .filter(key -> key.startsWith(PairingSliceValue.USE) && key.endsWith("/" + host))
@@ -149,7 +149,7 @@ public final class MemberAdmission {
                 .toList();
     }
 
-    /** Whether it is a member by that link number, and not by a later link. */
+    /** Whether the host is a member under the given link number, rather than under a later one. */
     public boolean isLinked(HostId host, long link) {
         return group.view().member(host).filter(now -> now.link() == link).isPresent();
     }
@@ -159,23 +159,22 @@ public final class MemberAdmission {
     }
 
     /**
-     * Takes a host out.
+     * Removes a host from the group.
      *
-     * <p>Preconditions: it is a member by that link number; if it is not, there is nothing to do. No cluster has begun
-     * to use it.
+     * <p>Does nothing unless the host is a member under the given link number. The commit requires that no cluster has
+     * started to use the host in the meantime.
      *
-     * @throws RefusedException {@code IN_USE} if a cluster uses it, {@code NOT_FOLLOWER} if it is one of those who
-     *     decide
+     * @throws RefusedException {@code IN_USE} if the host is a cluster node, {@code NOT_FOLLOWER} if it is a voter
      */
     public void expel(HostId host, long link, Actor actor) throws IOException {
         Attempt.untilFresh(() -> commitExpulsion(host, link, actor));
-        LOG.info("{} is out of the group, by {}", host, actor.name());
+        LOG.info("Removed {} from the group, as requested by {}", host, actor.name());
     }
 
     private long commitExpulsion(HostId host, long link, Actor actor) throws IOException {
         Precondition free = usage.unchanged();
         if (usage.cluster().flatMap(cluster -> cluster.node(host)).isPresent()) {
-            throw new RefusedException(Refusal.IN_USE, "It is a node of the group's cluster");
+            throw new RefusedException(Refusal.IN_USE, "The host is a node of the group's cluster");
         }
         if (group.view().voters().contains(host)) {
             throw new RefusedException(Refusal.NOT_FOLLOWER, "A leader cannot be unlinked");
@@ -187,7 +186,7 @@ public final class MemberAdmission {
                 new Change.Expel(host, link),
                 facts.remove(PairingSliceValue.joining(host)),
                 facts.remove(MovedHost.moved(host))));
-        if (!actor.via().equals(Actor.SYSTEM.via())) { // a person wants it out
+        if (!actor.via().equals(Actor.SYSTEM.via())) { // a user requested the removal
             changes.addAll(endRetries(host));
         }
         return group.commit(new Commit(changes, List.of(linked(host, link), free), actor));

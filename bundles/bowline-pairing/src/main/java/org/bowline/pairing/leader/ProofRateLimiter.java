@@ -9,23 +9,23 @@ import java.util.function.LongSupplier;
 import org.bowline.api.identity.HostId;
 
 /**
- * Bounds failed proofs to 5 a minute from one address and 30 a minute in all, without locking honest hosts out: an
- * address that has not failed may always try, and a key that has not failed may try from a crowded address as long as
- * the 30 are not used up. What is proven is never counted.
+ * Limits failed proofs to 5 a minute per address and 30 a minute in total, without locking out legitimate hosts. An
+ * address with no failures may always try. A key with no failures may try from a throttled address until the total
+ * limit is reached. Successful proofs are not counted.
  *
- * <p>Safe for use by any thread; no call waits.
+ * <p>Thread-safe and non-blocking.
  */
 final class ProofRateLimiter {
     static final int PER_SOURCE = 5;
-    static final int IN_ALL = 30;
+    static final int TOTAL = 30;
 
     private static final long WINDOW = TimeUnit.MINUTES.toNanos(1);
-    private static final int REMEMBERED = 10_000;
+    private static final int MAX_FAILURES = 10_000;
 
     private record Failure(String address, HostId key, long at) {}
 
     private final LongSupplier nanos;
-    private final Deque<Failure> failures = new ArrayDeque<>(); // guarded by this, as the counts
+    private final Deque<Failure> failures = new ArrayDeque<>(); // guarded by this, as are the counts
     private final Map<String, Integer> byAddress = new HashMap<>();
     private final Map<HostId, Integer> byKey = new HashMap<>();
 
@@ -33,12 +33,12 @@ final class ProofRateLimiter {
         this.nanos = nanos;
     }
 
-    /** Whether that host may try a proof from that address now. */
+    /** Whether the host may attempt a proof from the given address now. */
     synchronized boolean allows(String address, HostId key) {
-        forget();
-        int here = byAddress.getOrDefault(address, 0);
-        boolean crowded = here >= PER_SOURCE && byKey.containsKey(key);
-        return here == 0 || !crowded && failures.size() < IN_ALL;
+        expireOldFailures();
+        int fromAddress = byAddress.getOrDefault(address, 0);
+        boolean throttled = fromAddress >= PER_SOURCE && byKey.containsKey(key);
+        return fromAddress == 0 || !throttled && failures.size() < TOTAL;
     }
 
     /** Counts a failed proof. */
@@ -46,12 +46,12 @@ final class ProofRateLimiter {
         failures.add(new Failure(address, key, nanos.getAsLong()));
         byAddress.merge(address, 1, Integer::sum);
         byKey.merge(key, 1, Integer::sum);
-        forget();
+        expireOldFailures();
     }
 
-    private void forget() {
+    private void expireOldFailures() {
         long now = nanos.getAsLong();
-        while (!failures.isEmpty() && (now - failures.peek().at() > WINDOW || failures.size() > REMEMBERED)) {
+        while (!failures.isEmpty() && (now - failures.peek().at() > WINDOW || failures.size() > MAX_FAILURES)) {
             Failure old = failures.remove();
             byAddress.computeIfPresent(old.address(), (key, n) -> n == 1 ? null : n - 1);
             byKey.computeIfPresent(old.key(), (key, n) -> n == 1 ? null : n - 1);

@@ -17,28 +17,30 @@ import org.bowline.pairing.state.PairingSliceValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token that a {@link TokenAuthority} knows. Pairing itself records which hosts have had a use and have not
- * confirmed, so that a confirmation ends their free retries even while the authority's module is being replaced.
+ * A token that is verified by a {@link TokenAuthority}. The pairing module tracks which hosts have used the token
+ * without confirming yet, so that a confirmation ends their free retries even while the authority's module is being
+ * replaced.
  */
 record ReusableToken(TokenAuthority authority, Slice<PairingSliceValue> facts, String name, String hash) {
     private static final Pattern KEY = Pattern.compile(PairingSliceValue.USE + "([^/]+)/(.+)/[^/]+");
 
-    /** A host that lacks the secret does not learn which names exist. */
+    /** Looks up a token. The refusal does not reveal whether the name exists. */
     static ReusableToken find(
             @Nullable TokenAuthority authority, Slice<PairingSliceValue> facts, String name, byte[] secret)
             throws RefusedException {
-        String hash = Sha256.hex(secret); // not a secret, so the time to compare it reveals nothing
+        String hash = Sha256.hex(secret); // not secret, so comparing it needs no constant time
         if (authority == null) {
-            throw new RefusedException(Refusal.JOIN_TOKEN_REFUSED, "The leader runs no module that accepts it");
+            throw new RefusedException(
+                    Refusal.JOIN_TOKEN_REFUSED, "The join token module is not running on the leader");
         }
         if (!authority.knows(name, hash)) {
             throw new RefusedException(
-                    Refusal.JOIN_TOKEN_REFUSED, "It was revoked, is mistyped, or belongs to another group");
+                    Refusal.JOIN_TOKEN_REFUSED, "The join token was revoked, is mistyped, or belongs to another group");
         }
         return new ReusableToken(authority, facts, name, hash);
     }
 
-    /** The commit also removes the records of revoked tokens. */
+    /** Prepares the commit for one use of the token. The commit also removes the records of revoked tokens. */
     TokenAuthority.Use use(HostId host) throws RefusedException {
         String key = PairingSliceValue.USE + hash + "/" + name + "/" + host;
         TokenAuthority.Use use = authority.use(name, hash, facts.get(key).isPresent());

@@ -41,15 +41,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops this host's leading, keeps a valid token shown, and removes hosts that were admitted and never
- * confirmed. The group's log says whether it leads, so it leads again after a restart.
+ * Starts and stops token generation, keeps a valid token available, and removes admitted hosts that never confirm.
+ * Leadership is stored in the replicated log, so it survives a restart.
  */
 public final class TokenIssuingMode {
     /** How long an admitted host has to confirm. */
-    static final Duration TO_CONFIRM = Duration.ofSeconds(60);
+    static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenIssuingMode.class);
-    private static final Duration SOON = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private record Unconfirmed(HostId host, long revision) {}
 
@@ -61,9 +61,9 @@ public final class TokenIssuingMode {
     private final Slice<PairingSliceValue> facts;
     private final String ownKey;
 
-    // Used by the rounds alone.
-    private final Map<Unconfirmed, Long> unconfirmed = new HashMap<>(); // since when this process knows of them
-    private String shownLast = "";
+    // Accessed only by the reconcile thread.
+    private final Map<Unconfirmed, Long> unconfirmed = new HashMap<>(); // when this agent first saw each entry
+    private String lastTokenId = "";
 
     public TokenIssuingMode(
             PairingServices services,
@@ -80,13 +80,13 @@ public final class TokenIssuingMode {
         this.ownKey = PairingSliceValue.leader(services.self());
     }
 
-    /** @param reachedAt the address that the token names first, if it is one of this host's */
+    /** @param reachedAt the address to list first in the token, if it belongs to this host */
     public LeaderView view(Optional<Reason> cannotStart, int following, String reachedAt) {
         boolean leads = eligibility.leads();
         return new LeaderView(
                 leads,
                 eligibility.issuesTokens()
-                        ? Optional.of(shown(tokens.current(this::template), reachedAt))
+                        ? Optional.of(toView(tokens.current(this::template), reachedAt))
                         : Optional.empty(),
                 cannotStart,
                 eligibility.cannotStop(),
@@ -95,21 +95,21 @@ public final class TokenIssuingMode {
                 leads ? incoming.all() : List.of());
     }
 
-    /** The token for somebody who carries it to another host now. */
+    /** Returns a token with enough lifetime left to be pasted on another host. */
     public TokenView tokenToPaste(String reachedAt) throws RefusedException {
         if (!eligibility.issuesTokens()) {
-            throw new RefusedException(Refusal.NOT_LEADING, "No token is shown on this host");
+            throw new RefusedException(Refusal.NOT_LEADING, "This host is not generating tokens");
         }
-        return shown(tokens.toPaste(this::template), reachedAt);
+        return toView(tokens.toPaste(this::template), reachedAt);
     }
 
-    /** Reads a pasted token, and refuses one that has this host's key. */
+    /** Parses a pasted token, and refuses it if it was issued with this host's key. */
     public PairingToken read(String text) throws RefusedException {
         PairingToken token = new TokenCodec().read(text);
         if (token.issuer().equals(services.self())) {
             boolean known = tokens.find(token.id()).isPresent();
             throw new RefusedException(
-                    Refusal.TOKEN_OWN, token.whoMade(services.host().facts(), known));
+                    Refusal.TOKEN_OWN, token.describeIssuer(services.host().facts(), known));
         }
         return token;
     }
@@ -132,7 +132,7 @@ public final class TokenIssuingMode {
         return facts.put(ownKey, new PairingSliceValue(services.self()));
     }
 
-    /** Commits that this host leads; no effect if it does already. */
+    /** Commits this host's leader entry. Does nothing if the host is already a leader. */
     private void lead(List<Change> changes, List<Precondition> preconditions, Actor actor) throws IOException {
         try {
             services.group().commit(new Commit(changes, preconditions, actor));
@@ -143,38 +143,37 @@ public final class TokenIssuingMode {
         }
     }
 
-    /** Precondition: nobody made this host a leader meanwhile. */
+    /** Makes this host a leader, unless a concurrent change has already done so. */
     public void start(Actor actor) throws IOException {
         lead(List.of(putOwn()), List.of(facts.absent(ownKey)), actor);
-        LOG.info("This host leads now and generates tokens, by {}", actor.name());
+        LOG.info("Started token generation, as requested by {}; this host is now the leader", actor.name());
     }
 
     /**
-     * Precondition: this host leads with the entry that was read, which every admission rewrites. If a host was
-     * admitted at the same moment, that is the reason to refuse it.
+     * Stops token generation. Every admission rewrites the leader entry, so a concurrent admission makes the commit
+     * conflict, and the retry is then refused because the leader has a follower.
      */
     public void stop(Actor actor) throws IOException {
         Attempt.untilFresh(() -> {
             Entry<PairingSliceValue> leading = eligibility
                     .leading()
-                    .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "It generates no tokens"));
+                    .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "This host is not generating tokens"));
             RefusedException.throwIf(eligibility.cannotStop());
             return services.group()
                     .commit(new Commit(
                             List.of(facts.remove(ownKey)), List.of(facts.unchanged(ownKey, leading)), actor));
         });
         tokens.stop();
-        LOG.info("This host leads no more, by {}; its token is dead", actor.name());
+        LOG.info("Stopped token generation, as requested by {}; the current token is now invalid", actor.name());
     }
 
     /**
-     * Leads in place of leaders that do not decide here any more, as after a takeover. If it cannot be done now, the
-     * next round does it.
-     *
-     * <p>Preconditions: their entries, as they were read.
+     * Makes this host the leader in place of leaders that are no longer voters, for example after a takeover. The
+     * commit requires their entries to be unchanged. If it fails, the next round retries.
      */
     public void replaceLostLeaders(Actor actor) {
-        Map<String, Entry<PairingSliceValue>> all = facts.all(); // first: who leads by then is a voter below
+        Map<String, Entry<PairingSliceValue>> all =
+                facts.all(); // read before the view, so new leaders are voters in it
         GroupView view = eligibility.group();
         if (!view.voters().equals(Set.of(services.self())) || view.challenge().isPresent()) {
             return;
@@ -195,19 +194,19 @@ public final class TokenIssuingMode {
         try {
             lead(changes, preconditions, actor);
         } catch (IOException e) {
-            LOG.debug("This host leads a little later", e);
+            LOG.debug("Cannot replace the lost leaders yet; will retry", e);
         }
     }
 
     /**
-     * One round of what a leader keeps in order; answers the time until the next is due.
+     * Performs the leader's periodic work and returns the delay until the next round.
      *
-     * @param renewed called if another token is shown than in the last round
+     * @param renewed called if the current token has changed since the last round
      */
     public Duration round(Runnable renewed) {
-        replaceLostLeaders(Actor.SYSTEM); // the agent may have been stopped while it took over
-        if (eligibility.isToLead() && !leadAsControlPlane()) {
-            return SOON;
+        replaceLostLeaders(Actor.SYSTEM); // the agent may have stopped in the middle of a takeover
+        if (eligibility.shouldLead() && !leadAsControlPlane()) {
+            return RETRY_DELAY;
         }
         if (!eligibility.leads() || eligibility.group().challenge().isPresent()) {
             tokens.stopUnless(eligibility::issuesTokens);
@@ -223,27 +222,26 @@ public final class TokenIssuingMode {
             return ReconcileLoop.IDLE;
         }
         IssuedToken issued = tokens.current(this::template);
-        if (!issued.token().id().equals(shownLast)) {
-            shownLast = issued.token().id();
+        if (!issued.token().id().equals(lastTokenId)) {
+            lastTokenId = issued.token().id();
             renewed.run();
         }
         return tokens.left(issued);
     }
 
     /**
-     * A control-plane node leads without a click; whether it does now.
-     *
-     * <p>Preconditions: the cluster is as it was, and this host does not lead yet.
+     * Makes this control-plane node a leader automatically, and returns whether that succeeded. The commit requires
+     * that the cluster is unchanged and that this host is not a leader yet.
      */
     private boolean leadAsControlPlane() {
         List<Precondition> preconditions =
                 List.of(facts.absent(ownKey), eligibility.usage().unchanged());
         try {
             services.group().commit(new Commit(List.of(putOwn()), preconditions, Actor.SYSTEM));
-            LOG.info("This host is a control-plane node: it leads now");
+            LOG.info("This host is now a leader because it is a control-plane node");
             return true;
         } catch (IOException e) {
-            LOG.debug("This host leads a little later", e);
+            LOG.debug("Cannot make this control-plane node a leader yet; will retry", e);
             return false;
         }
     }
@@ -259,7 +257,7 @@ public final class TokenIssuingMode {
         unconfirmed.keySet().retainAll(seen);
         Duration next = ReconcileLoop.IDLE;
         for (Unconfirmed one : seen) {
-            Duration left = TO_CONFIRM.minusNanos(now - unconfirmed.computeIfAbsent(one, key -> now));
+            Duration left = CONFIRM_TIMEOUT.minusNanos(now - unconfirmed.computeIfAbsent(one, key -> now));
             if (left.isNegative() || left.isZero()) {
                 left = expel(one.host());
             }
@@ -272,24 +270,24 @@ public final class TokenIssuingMode {
         long link = eligibility.group().member(host).map(Member::link).orElse(0L);
         try {
             admission.expel(host, link, Actor.SYSTEM);
-            String detail = "It did not confirm within " + TO_CONFIRM.toSeconds() + " s";
+            String detail = "The host did not confirm the link within " + CONFIRM_TIMEOUT.toSeconds() + " s";
             incoming.failed(host, new Reason(Refusal.PAIRING_INTERRUPTED, detail));
-            LOG.info("{} never confirmed its link and was taken out again", host);
+            LOG.info("Removed {} because it did not confirm its link", host);
             return ReconcileLoop.IDLE;
         } catch (IOException e) {
             LOG.warn(
-                    "{} never confirmed and cannot be taken out now; trying again in {} s: {}",
+                    "Cannot remove the unconfirmed host {}; retrying in {} s: {}",
                     host,
-                    SOON.toSeconds(),
+                    RETRY_DELAY.toSeconds(),
                     e.getMessage());
-            return SOON;
+            return RETRY_DELAY;
         }
     }
 
-    private TokenView shown(IssuedToken issued, String reachedAt) {
+    private TokenView toView(IssuedToken issued, String reachedAt) {
         Duration left = tokens.left(issued);
         IssuedToken named = ownAddress(reachedAt)
-                .map(address -> tokens.naming(issued, address))
+                .map(address -> tokens.withFirstAddress(issued, address))
                 .orElse(issued);
         return new TokenView(
                 named.text(),
@@ -298,15 +296,15 @@ public final class TokenIssuingMode {
                 left);
     }
 
-    /** The address of this host that is meant, as the token spells it; empty if there is none. */
+    /** Returns the given address as it is written in tokens, or empty if it does not belong to this host. */
     private Optional<String> ownAddress(String address) {
-        Optional<InetAddress> wanted = IpLiteral.parse(address);
+        Optional<InetAddress> parsed = IpLiteral.parse(address);
         return services.host().facts().addresses().stream()
-                .filter(own -> wanted.isPresent() && IpLiteral.parse(own).equals(wanted))
+                .filter(own -> parsed.isPresent() && IpLiteral.parse(own).equals(parsed))
                 .findFirst();
     }
 
-    /** What a new token is made of; {@link TokenIssuer} adds id and one-time password. */
+    /** Returns the template for a new token. {@link TokenIssuer} adds the id and the one-time password. */
     private PairingToken template() {
         HostFacts own = services.host().facts();
         Map<String, Integer> ports = new LinkedHashMap<>();

@@ -23,30 +23,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How this host leaves a group that it follows: because an operator wants it to, or because it was taken out. The
- * notice for the leaders is on the disk before anyone is told, so that a crash in between does not undo it.
+ * Removes this follower from its group, either at an operator's request or because a leader removed it. The leave
+ * notice is written to disk before it is sent, so that it survives a crash.
  */
 public final class GroupLeave {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLeave.class);
 
-    /** Why a leader does not let a host go; the others may be asked in vain. */
+    /** Refusals that every leader would give, so there is no point in trying another one. */
     private static final Set<Refusal> FINAL =
             EnumSet.of(Refusal.IN_USE, Refusal.HAS_WORKLOAD, Refusal.NOT_FOLLOWER, Refusal.HOST_COPIED);
 
-    /** How long it may take to tell the leaders, all of their endpoints together. */
+    /** The total timeout for the first attempt to notify the leaders, across all of their endpoints. */
     private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The same for each later try, for which nobody waits. */
+    /** The total timeout for each background retry. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(6);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     private final PairingServices services;
     private final PendingLeaveNotices notices;
-    private final Map<LeaveNotice, Backoff> retries = new HashMap<>(); // used by the rounds alone
+    private final Map<LeaveNotice, Backoff> retries = new HashMap<>(); // accessed only by the reconcile thread
 
-    /** Held while this host leaves: that it unlinks and that it was taken out must not cross. */
+    /** Held while this host leaves, so that an unlink cannot race with a removal by the leader. */
     private final Object leaving = new Object();
 
     public GroupLeave(PairingServices services, PendingLeaveNotices notices) {
@@ -57,40 +57,40 @@ public final class GroupLeave {
     /**
      * Unlinks this host.
      *
-     * @throws RefusedException if it follows nobody, or if a leader says that it may not go now
+     * @throws RefusedException if this host is not a follower, or a leader refuses to let it leave
      */
     public void unlink(Actor actor) throws IOException {
         GroupView view = services.group().view();
         if (view.voter()) {
-            throw new RefusedException(Refusal.NOT_FOLLOWER, services.name() + " follows nobody");
+            throw new RefusedException(Refusal.NOT_FOLLOWER, services.name() + " is not a follower");
         }
-        LOG.info("This host leaves group {}, by {}", view.id(), actor.name());
+        LOG.info("Leaving group {}, as requested by {}", view.id(), actor.name());
         leave(LeaveNotice.to(view));
     }
 
-    /** Leaves, or stays away if this host was admitted only; sees to it that the leaders learn of it now or later. */
+    /** Leaves the group, or abandons an unfinished join, and ensures that a leader is notified now or later. */
     public void leave(LeaveNotice notice) throws IOException {
         synchronized (leaving) {
             notices.add(notice);
-            boolean told;
+            boolean delivered;
             try {
-                told = tell(notice, 0, FIRST_TIMEOUT);
+                delivered = deliver(notice, 0, FIRST_TIMEOUT);
             } catch (RefusedException e) {
                 notices.remove(notice);
                 throw e;
             }
-            if (notice.means(services.group().view())) {
+            if (notice.appliesTo(services.group().view())) {
                 services.group().leave();
             }
-            if (told) {
+            if (delivered) {
                 notices.remove(notice);
             } else {
-                LOG.warn("No leader of group {} answered; it is told when one does", notice.group());
+                LOG.warn("No leader of group {} is reachable; the leave notice will be sent later", notice.group());
             }
         }
     }
 
-    /** One round; answers the time until the next is due. */
+    /** Retries the pending notices and returns the delay until the next round. */
     public Duration round() {
         Duration next = ReconcileLoop.IDLE;
         List<LeaveNotice> open = notices.open();
@@ -103,31 +103,32 @@ public final class GroupLeave {
     }
 
     private Duration retry(LeaveNotice notice) {
-        Backoff backoff =
-                retries.computeIfAbsent(notice, key -> new Backoff(services.nanos(), FIRST_PAUSE, LONGEST_PAUSE));
+        Backoff backoff = retries.computeIfAbsent(notice, key -> new Backoff(services.nanos(), FIRST_PAUSE, MAX_PAUSE));
         if (!backoff.isDue()) {
             return backoff.left();
         }
         try {
-            if (notice.means(services.group().view())) {
+            if (notice.appliesTo(services.group().view())) {
                 finish(notice);
-            } else if (tell(notice, first(backoff.failures()), RETRY_TIMEOUT)) {
+            } else if (deliver(notice, first(backoff.failures()), RETRY_TIMEOUT)) {
                 notices.remove(notice);
-                LOG.info("Group {} knows now that this host has left", notice.group());
+                LOG.info("Group {} has acknowledged that this host left", notice.group());
                 return ReconcileLoop.IDLE;
             }
         } catch (IOException e) {
-            LOG.debug("Group {} does not take the leave notice", notice.group(), e);
+            LOG.debug("Cannot deliver the leave notice to group {}", notice.group(), e);
         }
         return backoff.failed();
     }
 
-    /** Those who decide have every second try; the others share the rest, two in each. */
+    /**
+     * Every other attempt starts with the voters. The attempts in between rotate through the other members in pairs.
+     */
     private static int first(int failures) {
         return failures % 2 == 0 ? 0 : failures + 1;
     }
 
-    /** The agent was stopped while it left; unless it leaves just now. */
+    /** Completes a leave that an agent shutdown interrupted, unless another thread has just completed it. */
     private void finish(LeaveNotice notice) throws IOException {
         synchronized (leaving) {
             if (notices.open().contains(notice)) {
@@ -137,14 +138,14 @@ public final class GroupLeave {
     }
 
     /**
-     * Tells those who decide in that group, one after the other, until one acknowledges. They share the time, but each
-     * gets half of it as long as there is any: little would be in vain.
+     * Sends the notice to each of its targets in turn until one acknowledges it. The targets share the timeout, but
+     * each gets at least half of it while time remains, because a very short attempt would be useless.
      *
-     * @param first how many to leave for the end, so that each has its turn though those before it are off
-     * @return whether nobody is left who must learn of it
-     * @throws RefusedException if this host may not go
+     * @param first how many targets to move to the end, so that unreachable ones cannot starve the rest
+     * @return true if the notice no longer needs to be delivered
+     * @throws RefusedException if this host is not allowed to leave
      */
-    private boolean tell(LeaveNotice notice, int first, Duration limit) throws RefusedException {
+    private boolean deliver(LeaveNotice notice, int first, Duration limit) throws RefusedException {
         PairingMessages.Member leave = new PairingMessages.Member(notice.group(), notice.link());
         long end = services.nanos().getAsLong() + limit.toNanos();
         List<LeaveNotice.Target> hosts = new ArrayList<>(notice.hosts());
@@ -159,35 +160,35 @@ public final class GroupLeave {
             long share = Math.min(left, Math.max(left / untried--, limit.toNanos() / 2));
             try {
                 PairingCall.to(services, host.id(), host.endpoints(), Duration.ofNanos(share))
-                        .tell("leave", leave);
+                        .send("leave", leave);
                 return true;
             } catch (RefusedException e) {
                 if (FINAL.contains(e.refusal())) {
                     throw e;
                 }
                 unknown += e.refusal() == Refusal.HOST_UNKNOWN ? 1 : 0;
-                LOG.debug("{} does not take the leave notice", host.id(), e);
+                LOG.debug("{} refused the leave notice", host.id(), e);
             } catch (IOException e) {
-                LOG.debug("{} cannot be told", host.id(), e);
+                LOG.debug("Cannot send the leave notice to {}", host.id(), e);
             }
         }
         return unknown == hosts.size();
     }
 
-    /** The group has taken this host out. */
-    void leaveAsOut(GroupView asked) {
+    /** Leaves the group after learning that a leader has removed this host. */
+    void leaveAfterRemoval(GroupView view) {
         synchronized (leaving) {
             GroupView now = services.group().view();
-            if (!LeaveNotice.to(asked).means(now)) {
+            if (!LeaveNotice.to(view).appliesTo(now)) {
                 return;
             }
             try {
                 services.group().leave();
-                LOG.info("Group {} has taken this host out; it is on its own now", asked.id());
-                String detail = "Taken out of group " + asked.id();
+                LOG.info("This host was removed from group {} and is now standalone", view.id());
+                String detail = "Removed from group " + view.id();
                 services.audit().record(AuditEvent.done(Actor.SYSTEM, "link.out", "", detail));
             } catch (IOException e) {
-                LOG.warn("Group {} has taken this host out; it leaves later", asked.id(), e);
+                LOG.warn("This host was removed from group {} but cannot leave it yet; will retry", view.id(), e);
             }
         }
     }

@@ -21,48 +21,48 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks whether this host is still a member while nobody feeds it, or as a leader nobody is heard of: it may have been
- * taken out, or another host may have taken the group over. Used by one thread.
+ * Checks whether this host is still a member when it receives no feed or, as a leader, cannot reach any member. It may
+ * have been removed, or another host may have taken over the group. Not thread-safe.
  */
 public final class MembershipQuery {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipQuery.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
-    private static final int SOME = 3;
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final int RANDOM_SAMPLE_SIZE = 3;
 
     private final PairingServices services;
     private final GroupLeave leaving;
     private final TakeoverAnnouncer takeovers;
     private final Backoff backoff;
-    private boolean troubled;
+    private boolean disconnected;
 
     public MembershipQuery(PairingServices services, GroupLeave leaving, TakeoverAnnouncer takeovers) {
         this.services = services;
         this.leaving = leaving;
         this.takeovers = takeovers;
-        this.backoff = new Backoff(services.nanos(), FIRST_PAUSE, LONGEST_PAUSE);
+        this.backoff = new Backoff(services.nanos(), FIRST_PAUSE, MAX_PAUSE);
     }
 
     /**
-     * One round; answers the time until the next is due. A leader that took this host out may close its channels before
-     * it can say so, so a feed that finds nobody is asked about too.
+     * Checks once and returns the delay until the next round. A leader may close its channels before it can notify a
+     * removed host, so a disconnected feed triggers a query just as a refused one does.
      */
     public Duration round() {
         GroupView view = services.group().view();
-        boolean fed = view.voter() ? isHeard(view) : view.feed() == FeedState.CONNECTED;
-        if (fed || !troubled && view.feed() != FeedState.REFUSED) {
-            troubled = !fed;
+        boolean connected = view.voter() ? hasContact(view) : view.feed() == FeedState.CONNECTED;
+        if (connected || !disconnected && view.feed() != FeedState.REFUSED) {
+            disconnected = !connected;
             backoff.reset();
-            return fed ? LOOK_AGAIN : backoff.failed();
+            return connected ? CHECK_INTERVAL : backoff.failed();
         }
-        troubled = true;
+        disconnected = true;
         if (!backoff.isDue()) {
             return backoff.left();
         }
-        for (HostId host : whom(view)) {
-            Optional<MembershipStatus> status = ask(view, host);
-            if (status.isPresent() && settles(view, host, status.get())) {
+        for (HostId host : targets(view)) {
+            Optional<MembershipStatus> status = query(view, host);
+            if (status.isPresent() && handleResponse(view, host, status.get())) {
                 break;
             }
         }
@@ -70,38 +70,38 @@ public final class MembershipQuery {
     }
 
     /**
-     * Those who decide here, members that say they are in another group, and a few of the rest: who took over may have
-     * forgotten this host, and then does not say so by itself.
+     * Returns the hosts to query: the voters, members that report a different group, and a few random others. A host
+     * that took over may have forgotten this host, in which case it will not announce the takeover here.
      */
-    private Set<HostId> whom(GroupView view) {
+    private Set<HostId> targets(GroupView view) {
         GroupsInPresence groups = services.groups();
-        Set<HostId> whom = new LinkedHashSet<>(view.voters());
+        Set<HostId> targets = new LinkedHashSet<>(view.voters());
         List<HostId> rest = new ArrayList<>();
         for (Member member : view.members()) {
             boolean elsewhere = groups.reachable(member.id())
                     && groups.of(member.id())
-                            .filter(heardGroup -> !heardGroup.id().equals(view.id()))
+                            .filter(reportedGroup -> !reportedGroup.id().equals(view.id()))
                             .isPresent();
-            (elsewhere ? whom : rest).add(member.id());
+            (elsewhere ? targets : rest).add(member.id());
         }
-        rest.removeAll(whom);
+        rest.removeAll(targets);
         Collections.shuffle(rest);
-        whom.addAll(rest.subList(0, Math.min(SOME, rest.size())));
-        whom.remove(view.self());
-        return whom;
+        targets.addAll(rest.subList(0, Math.min(RANDOM_SAMPLE_SIZE, rest.size())));
+        targets.remove(view.self());
+        return targets;
     }
 
-    private Optional<MembershipStatus> ask(GroupView view, HostId host) {
+    private Optional<MembershipStatus> query(GroupView view, HostId host) {
         try {
             return Optional.of(PairingCall.toMember(services, host).membership(view.id()));
         } catch (IOException e) {
-            LOG.debug("{} does not say whether this host is a member", host, e);
+            LOG.debug("The membership query to {} failed", host, e);
             return Optional.empty();
         }
     }
 
-    /** Whether this leader is alone, or any other member was heard of lately. */
-    private boolean isHeard(GroupView view) {
+    /** Whether this leader has no other members or can reach at least one of them. */
+    private boolean hasContact(GroupView view) {
         GroupsInPresence groups = services.groups();
         return view.alone()
                 || view.members().stream()
@@ -109,33 +109,34 @@ public final class MembershipQuery {
                         .anyMatch(host -> !host.equals(view.self()) && groups.reachable(host));
     }
 
-    /** Acts on what was answered; whether that leaves nothing to ask. */
-    private boolean settles(GroupView view, HostId by, MembershipStatus status) {
+    /** Acts on a response. Returns true if no further hosts need to be queried. */
+    private boolean handleResponse(GroupView view, HostId by, MembershipStatus status) {
         if (status.successor() != null) {
-            return follows(status, by);
+            return acceptTakeover(status, by);
         }
-        if (!view.voters().contains(by) || !isOut(view, status)) {
+        if (!view.voters().contains(by) || !wasRemoved(view, status)) {
             return false;
         }
-        leaving.leaveAsOut(view);
+        leaving.leaveAfterRemoval(view);
         return true;
     }
 
-    private boolean follows(MembershipStatus status, HostId by) {
+    private boolean acceptTakeover(MembershipStatus status, HostId by) {
         try {
             takeovers.consider(status.successor(), by);
             return true;
         } catch (IOException e) {
-            LOG.debug("The takeover that {} follows is not followed here", by, e);
+            LOG.debug("Did not accept the takeover that {} reported", by, e);
             return false;
         }
     }
 
     /**
-     * An "out" counts if it is about this group, and newer than this host's link. So does a newer link if this host was
-     * restored from a backup. Any other host may just not have received its own link yet.
+     * Whether the status shows that this host was removed. It must refer to this group and be newer than this host's
+     * link. A newer link also counts if this host was restored from a backup; any other host may simply not have
+     * received its own link entry yet.
      */
-    private boolean isOut(GroupView view, MembershipStatus status) {
+    private boolean wasRemoved(GroupView view, MembershipStatus status) {
         long link = view.member(view.self()).map(Member::link).orElse(0L);
         boolean restored = status.state() == MembershipStatus.State.MEMBER
                 && services.group().isRestoring();

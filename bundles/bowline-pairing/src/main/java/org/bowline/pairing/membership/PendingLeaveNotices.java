@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The notices that nobody has acknowledged yet, in {@code pairing/leave-notices.json}: fsynced before a change returns.
- * Safe for use by any thread.
+ * The leave notices that have not been acknowledged yet, stored in {@code pairing/leave-notices.json}. Changes are
+ * synced to disk before the method returns. Thread-safe.
  */
 public final class PendingLeaveNotices {
     private static final Logger LOG = LoggerFactory.getLogger(PendingLeaveNotices.class);
@@ -54,7 +54,7 @@ public final class PendingLeaveNotices {
         try {
             return file.readOrDrop(bytes -> Json.MAPPER.readValue(bytes, LIST)).orElse(List.of());
         } catch (IOException e) {
-            LOG.warn("Hosts left before may not learn of it", e);
+            LOG.warn("Cannot read the pending leave notices; former groups may still list this host", e);
             return List.of();
         }
     }

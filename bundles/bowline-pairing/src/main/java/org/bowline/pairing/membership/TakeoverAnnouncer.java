@@ -30,47 +30,48 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a takeover becomes known: who took over shows it to every member that does not follow yet; the leader of before
- * asks its members whom they follow, and follows too if it was down and most of them do. Its rounds wait for other
- * hosts; the rest does not.
+ * Propagates a takeover. The new leader announces it to every member that does not follow it yet. The former leader
+ * polls its members, and becomes a follower if it was down and most of them follow the new leader. Only {@link #round}
+ * blocks on other hosts.
  */
 public final class TakeoverAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverAnnouncer.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
     private static final Duration REFUSED_PAUSE = Duration.ofMinutes(5);
-    private static final Duration COUNT_AGAIN = Duration.ofSeconds(2);
-    private static final int MOST_REFUSALS = 1000;
-    private static final Duration SAID_HOLDS = Duration.ofMinutes(1);
+    private static final Duration RECOUNT_INTERVAL = Duration.ofSeconds(2);
+    private static final int MAX_REFUSALS = 1000;
+    private static final Duration REPORT_TTL = Duration.ofMinutes(1);
 
-    /** So long a round may ask other hosts, for the rest of its thread's work waits. */
+    /** The time that one round may spend calling other hosts, because it delays the thread's other work. */
     private static final Duration BUDGET = Duration.ofSeconds(5);
 
     private final PairingServices services;
     private final GroupLeave leaving;
     private final Runnable changed;
 
-    // Used by the rounds alone.
-    private final Map<HostId, Backoff> shown = new HashMap<>();
-    private final Map<HostId, Long> said = new HashMap<>(); // which hosts follow the challenger, and since when
+    // Accessed only by the reconcile thread.
+    private final Map<HostId, Backoff> announcements = new HashMap<>();
+    private final Map<HostId, Long> supporters =
+            new HashMap<>(); // when each host last reported following the challenger
     private long countedAt;
 
-    private final Set<Integer> refusals = ConcurrentHashMap.newKeySet(); // hashes of the recorded
+    private final Set<Integer> refusals = ConcurrentHashMap.newKeySet(); // hashes of audited refusals
     private volatile int following;
 
-    /** @param changed called when {@link #following} changed; must not block */
+    /** @param changed called when {@link #following} changes; must not block */
     public TakeoverAnnouncer(PairingServices services, GroupLeave leaving, Runnable changed) {
         this.services = services;
         this.leaving = leaving;
         this.changed = changed;
     }
 
-    /** How many members follow who challenges this host, as they said a moment ago. */
+    /** Returns how many members recently reported that they follow this host's challenger. */
     public int following() {
         return following;
     }
 
-    /** One round; answers the time until the next is due. */
+    /** Runs once and returns the delay until the next round. */
     public Duration round() {
         GroupView view = services.group().view();
         Duration next = ReconcileLoop.IDLE;
@@ -78,10 +79,10 @@ public final class TakeoverAnnouncer {
             next = count(view, view.claim().get());
         } else {
             following(0);
-            said.clear();
+            supporters.clear();
         }
         if (view.challenge().isPresent()) {
-            shown.clear();
+            announcements.clear();
             return next;
         }
         return ReconcileLoop.sooner(next, lead(services.group().view()));
@@ -94,44 +95,44 @@ public final class TakeoverAnnouncer {
             List<HostId> missing = others.stream()
                     .filter(host -> !groups.follows(host, view.id()))
                     .toList();
-            return show(missing, view.origin().get());
+            return announce(missing, view.origin().get());
         }
-        shown.clear();
+        announcements.clear();
         return ReconcileLoop.IDLE;
     }
 
-    /** Shows the takeover to those who do not follow yet; whom presence reaches comes first. */
-    private Duration show(List<HostId> others, Takeover takeover) {
-        shown.keySet().retainAll(others);
+    /** Announces the takeover to the members that do not follow it yet, starting with the reachable ones. */
+    private Duration announce(List<HostId> others, Takeover takeover) {
+        announcements.keySet().retainAll(others);
         long end = services.nanos().getAsLong() + BUDGET.toNanos();
         Duration next = others.isEmpty() ? ReconcileLoop.IDLE : FIRST_PAUSE;
         for (HostId host : others) {
             Backoff backoff =
-                    shown.computeIfAbsent(host, key -> new Backoff(services.nanos(), FIRST_PAUSE, LONGEST_PAUSE));
+                    announcements.computeIfAbsent(host, key -> new Backoff(services.nanos(), FIRST_PAUSE, MAX_PAUSE));
             if (backoff.isDue() && services.nanos().getAsLong() < end) {
-                show(host, takeover, backoff);
+                announce(host, takeover, backoff);
             }
             next = ReconcileLoop.sooner(backoff.left(), next);
         }
         return next;
     }
 
-    /** Until its presence says that it follows; who refuses for good is left alone for a while. */
-    private void show(HostId host, Takeover takeover, Backoff backoff) {
+    /** Announces the takeover to one host. Backs off for longer if the host's refusal is not temporary. */
+    private void announce(HostId host, Takeover takeover, Backoff backoff) {
         backoff.failed();
         try {
-            PairingCall.toMember(services, host).tell("takeover", new PairingMessages.Shown(takeover));
+            PairingCall.toMember(services, host).send("takeover", new PairingMessages.TakeoverNotice(takeover));
         } catch (RefusedException e) {
-            LOG.debug("{} does not follow the takeover: {}", host, e.detail());
+            LOG.debug("{} refused the takeover: {}", host, e.detail());
             if (e.refusal() != Refusal.LEADER_REACHABLE) {
                 backoff.pauseFor(REFUSED_PAUSE);
             }
         } catch (IOException e) {
-            LOG.debug("{} cannot be shown the takeover", host, e);
+            LOG.debug("Cannot announce the takeover to {}", host, e);
         }
     }
 
-    /** All other members, those whom presence reaches first, the rest in turns. */
+    /** Returns all other members in random order, with the reachable ones first. */
     private static List<HostId> others(GroupView view, GroupsInPresence groups) {
         List<HostId> others = new ArrayList<>();
         view.members().forEach(member -> others.add(member.id()));
@@ -143,40 +144,44 @@ public final class TakeoverAnnouncer {
 
     private Duration count(GroupView view, Takeover challenge) {
         long now = services.nanos().getAsLong();
-        Duration pause = view.challenge().isPresent() ? COUNT_AGAIN : LONGEST_PAUSE;
+        Duration pause = view.challenge().isPresent() ? RECOUNT_INTERVAL : MAX_PAUSE;
         if (now - countedAt < pause.toNanos() && countedAt != 0) {
-            return COUNT_AGAIN;
+            return RECOUNT_INTERVAL;
         }
         countedAt = now;
         List<HostId> others = others(view, services.groups());
-        said.values().removeIf(at -> now - at > SAID_HOLDS.toNanos());
+        supporters.values().removeIf(at -> now - at > REPORT_TTL.toNanos());
         for (HostId host : others) {
             if (services.nanos().getAsLong() - now < BUDGET.toNanos() && follows(host, view.id(), challenge.group())) {
-                said.put(host, now);
+                supporters.put(host, now);
             }
             if (followsAutomatically(view, challenge, others)) {
-                yieldTo(challenge, Actor.SYSTEM, said.size() + " of " + others.size() + " members follow it");
-                return COUNT_AGAIN;
+                yieldTo(
+                        challenge,
+                        Actor.SYSTEM,
+                        supporters.size() + " of " + others.size() + " members follow the new leader");
+                return RECOUNT_INTERVAL;
             }
         }
-        following(said.size());
-        return COUNT_AGAIN;
+        following(supporters.size());
+        return RECOUNT_INTERVAL;
     }
 
     /**
-     * Whether this leader follows without asking its operator. A majority of the members is not enough: whoever holds a
-     * join token can link any number of hosts. This host must also have been down, or another leader must vouch for the
-     * takeover. One of several leaders was not missed while the others had a quorum.
+     * Whether this leader should step down without asking its operator. A majority of the members is not enough,
+     * because anyone with a join token can link any number of hosts. This host must also have been down, or another
+     * leader must vouch for the takeover. Downtime of one of several leaders does not count while the others had a
+     * quorum.
      */
     private boolean followsAutomatically(GroupView view, Takeover challenge, List<HostId> others) {
-        said.keySet().retainAll(others);
-        boolean leaderFollows = said.keySet().stream().anyMatch(view.voters()::contains);
+        supporters.keySet().retainAll(others);
+        boolean leaderFollows = supporters.keySet().stream().anyMatch(view.voters()::contains);
         boolean noQuorum = view.leaderLost()
                 .filter(lost -> lost.compareTo(Group.LOST) >= 0)
                 .isPresent();
         boolean wasDown =
                 services.group().wasDownFor(challenge.by()) && (view.voters().size() == 1 || noQuorum);
-        return said.size() * 2 > others.size() && (wasDown || leaderFollows);
+        return supporters.size() * 2 > others.size() && (wasDown || leaderFollows);
     }
 
     private boolean follows(HostId host, String group, String successor) {
@@ -186,7 +191,7 @@ public final class TakeoverAnnouncer {
                     .groupId()
                     .equals(successor);
         } catch (IOException e) {
-            LOG.debug("{} does not say whom it follows", host, e);
+            LOG.debug("Cannot determine which leader {} follows", host, e);
             return false;
         }
     }
@@ -198,17 +203,17 @@ public final class TakeoverAnnouncer {
         }
     }
 
-    private void yieldTo(Takeover challenge, Actor actor, String why) {
+    private void yieldTo(Takeover challenge, Actor actor, String reason) {
         try {
-            follow(challenge, actor, why);
+            follow(challenge, actor, reason);
         } catch (IOException e) {
-            LOG.warn("This host cannot follow {} now and tries again", challenge.by(), e);
+            LOG.warn("Cannot follow the new leader {} yet; will retry", challenge.by(), e);
         }
     }
 
-    /** On a challenged leader: follows who took over. */
-    public void follow(Takeover challenge, Actor actor, String why) throws IOException {
-        String detail = "It follows in generation " + challenge.generation() + ": " + why;
+    /** Makes this challenged leader a follower of the host that took over. */
+    public void follow(Takeover challenge, Actor actor, String reason) throws IOException {
+        String detail = "Became a follower in generation " + challenge.generation() + ": " + reason;
         services.audit()
                 .run(
                         actor,
@@ -216,10 +221,10 @@ public final class TakeoverAnnouncer {
                         challenge.by().value(),
                         detail,
                         () -> services.group().yieldTo(challenge));
-        LOG.info("This host leads no more and follows {}: {}", challenge.by(), why);
+        LOG.info("This host has stepped down and now follows {}: {}", challenge.by(), reason);
     }
 
-    /** Another host shows a takeover. */
+    /** Handles a takeover that another host announced. */
     public void consider(Takeover takeover, HostId from) throws IOException {
         Group group = services.group();
         GroupView before = group.view();
@@ -227,17 +232,17 @@ public final class TakeoverAnnouncer {
             group.consider(takeover, from);
         } catch (RefusedException e) {
             boolean member = before.member(from).isPresent();
-            boolean later = e.refusal() == Refusal.LEADER_REACHABLE; // it may do in a moment
-            if (refusals.size() > MOST_REFUSALS) {
+            boolean temporary = e.refusal() == Refusal.LEADER_REACHABLE; // a retry may succeed shortly
+            if (refusals.size() > MAX_REFUSALS) {
                 refusals.clear();
             }
-            if (member && !later && refusals.add(Objects.hash(from, takeover.group()))) {
+            if (member && !temporary && refusals.add(Objects.hash(from, takeover.group()))) {
                 Actor actor = PairingServices.actor(from);
                 String subject = takeover.by().value();
                 services.audit().record(AuditEvent.failed(actor, "group.follow", subject, e));
             }
             if (e.refusal() == Refusal.HOST_UNKNOWN && isLost(before, from)) {
-                leaving.leaveAsOut(before);
+                leaving.leaveAfterRemoval(before);
             }
             throw e;
         }
@@ -246,17 +251,17 @@ public final class TakeoverAnnouncer {
         }
         String generation = "generation " + takeover.generation() + " of group " + before.id();
         String action = before.voter() ? "leader.challenged" : "group.follow";
-        String detail = (before.voter() ? "Taken over as " : "It follows in ") + generation;
+        String detail = (before.voter() ? "Superseded by " : "Now following ") + generation;
         if (before.voter()) {
             LOG.warn("{} has taken over; see Linked Edge Hosts", takeover.by());
         } else {
-            LOG.info("This host follows {} now: {}", takeover.by(), generation);
+            LOG.info("This host now follows {}: {}", takeover.by(), generation);
         }
         Actor actor = PairingServices.actor(from);
         services.audit().record(AuditEvent.done(actor, action, takeover.by().value(), detail));
     }
 
-    /** What a group makes of it cannot be seen afterwards: a voter may have yielded by then. */
+    /** Whether the takeover was already known. Uses the earlier view, because a voter may have stepped down since. */
     private static boolean isKnown(GroupView before, Takeover takeover) {
         return takeover.group().equals(before.id())
                 || before.claim()

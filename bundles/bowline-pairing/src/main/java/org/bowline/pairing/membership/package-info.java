@@ -1,4 +1,4 @@
-/** How a membership ends or moves: leaving, removal and takeover. */
+/** Ends or transfers a membership: leaving, removal and takeover. */
 @NullMarked
 package org.bowline.pairing.membership;
 

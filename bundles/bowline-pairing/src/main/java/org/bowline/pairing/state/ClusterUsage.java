@@ -14,7 +14,7 @@ import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 
-/** Which hosts the group's cluster uses, as the module of clusters wrote it. Never waits. */
+/** A read-only view of which hosts the group's cluster uses, as written by the cluster module. Never blocks. */
 public final class ClusterUsage {
     private final Group group;
     private final Slice<Cluster> clusters;
@@ -30,7 +30,7 @@ public final class ClusterUsage {
         return clusters.get(Cluster.KEY).map(Entry::value);
     }
 
-    /** Holds as long as the cluster is what it is now. */
+    /** Returns a precondition that the cluster has not changed since this call. */
     public Precondition unchanged() {
         return new Precondition(
                 Cluster.SLICE,
@@ -38,12 +38,12 @@ public final class ClusterUsage {
                 clusters.get(Cluster.KEY).map(Entry::revision).orElse(Precondition.ABSENT));
     }
 
-    /** Those who lead because of the cluster; empty if there is none. */
+    /** Returns the leaders that the cluster defines, or empty if there is no cluster. */
     public Optional<Set<HostId>> leaders() {
         return cluster().map(cluster -> cluster.leaders(group.view().voters()));
     }
 
-    /** The host's role, while it has one. */
+    /** Returns the host's cluster role, if it has one. */
     public Optional<NodeRole> role(HostId host) {
         return cluster()
                 .filter(cluster -> cluster.phase() != Cluster.Phase.DELETING)
@@ -58,16 +58,16 @@ public final class ClusterUsage {
         return departures.get(host.value()).isPresent() ? HostRow.Status.DELETING : HostRow.Status.READY;
     }
 
-    /** That the host is in use, which keeps it from being unlinked. */
+    /** Returns a refusal if the host is in use and therefore cannot be unlinked. */
     public Optional<Reason> inUse(HostId host, String name) {
         return switch (status(host)) {
             case READY -> Optional.empty();
-            case IN_USE -> role(host).map(role -> inUse(name + " is " + called(role)));
-            case DELETING -> Optional.of(inUse(name + " still ends its part of a cluster"));
+            case IN_USE -> role(host).map(role -> inUse(name + " is " + describe(role)));
+            case DELETING -> Optional.of(inUse(name + " is still leaving a cluster"));
         };
     }
 
-    private String called(NodeRole role) {
+    private String describe(NodeRole role) {
         String article = role == NodeRole.WORKER ? "a worker" : "a control-plane node";
         return article + " of " + cluster().map(Cluster::name).orElse("a cluster");
     }

@@ -9,45 +9,47 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
 
 /**
- * Which group each host says that it is in: after a takeover some may be in another one.
+ * The group that each host reports being in. Hosts can be in different groups after a takeover.
  *
- * @param heard what every host said last, at one moment
+ * @param reports a snapshot of each host's latest presence report
  */
-public record GroupsInPresence(Map<HostId, PresenceReport> heard) {
+public record GroupsInPresence(Map<HostId, PresenceReport> reports) {
 
-    /** Where that host is; empty if it has not said so. */
-    public static Optional<GroupReport> of(PresenceReport said) {
-        return said.text(GroupReport.KEY).flatMap(text -> Json.parse(text, GroupReport.class));
+    /** Returns the group in a presence report, or empty if the host has not reported one. */
+    public static Optional<GroupReport> of(PresenceReport report) {
+        return report.text(GroupReport.KEY).flatMap(text -> Json.parse(text, GroupReport.class));
     }
 
     public Optional<GroupReport> of(HostId host) {
-        return said(host).flatMap(GroupsInPresence::of);
+        return reportOf(host).flatMap(GroupsInPresence::of);
     }
 
-    /** Whether that host was heard of lately, and said that it is in that group. */
+    /** Whether the host is reachable and reports being in the given group. */
     public boolean follows(HostId host, String group) {
         return reachable(host)
-                && of(host).filter(heardGroup -> heardGroup.id().equals(group)).isPresent();
+                && of(host).filter(reportedGroup -> reportedGroup.id().equals(group))
+                        .isPresent();
     }
 
-    /** Whether that host answers as one of that group; one that is in another group does not. */
-    boolean answers(HostId host, String group) {
+    /** Whether the host is reachable and does not report being in a different group. */
+    boolean isReachableIn(HostId host, String group) {
         return reachable(host)
-                && of(host).filter(heardGroup -> !heardGroup.id().equals(group)).isEmpty();
+                && of(host).filter(reportedGroup -> !reportedGroup.id().equals(group))
+                        .isEmpty();
     }
 
     public boolean reachable(HostId host) {
-        return said(host).filter(PresenceReport::reachable).isPresent();
+        return reportOf(host).filter(PresenceReport::reachable).isPresent();
     }
 
-    /** Whether a machine at that address has the host's key beside it, by what this host says. */
+    /** Whether this host has detected a second machine at the given address that uses the host's key. */
     public boolean isCopy(HostId host, HostId self, String address) {
-        return said(self).flatMap(own -> own.text(Presence.COPIES)).stream()
+        return reportOf(self).flatMap(own -> own.text(Presence.COPIES)).stream()
                 .flatMap(String::lines)
                 .anyMatch((host + " " + address)::equals);
     }
 
-    private Optional<PresenceReport> said(HostId host) {
-        return Optional.ofNullable(heard.get(host));
+    private Optional<PresenceReport> reportOf(HostId host) {
+        return Optional.ofNullable(reports.get(host));
     }
 }

@@ -14,7 +14,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 
-/** Whether this host is alone, leads or follows, and what that keeps it from. Never waits. */
+/** Determines whether this host is standalone, a leader or a follower, and which actions are allowed. Never blocks. */
 public final class LinkEligibility {
     private final PairingServices services;
     private final ClusterUsage usage;
@@ -43,12 +43,12 @@ public final class LinkEligibility {
         return usage;
     }
 
-    /** Whether the group's cluster, if there is one, has this host lead. */
+    /** Whether the cluster makes this host a leader; empty if there is no cluster. */
     private Optional<Boolean> leadsCluster() {
         return usage.leaders().map(leaders -> leaders.contains(services.self()));
     }
 
-    /** The entry by which this host leads; in a cluster its control-plane nodes alone do. */
+    /** Returns this host's leader entry, if any. In a cluster, only control-plane nodes are leaders. */
     public Optional<Entry<PairingSliceValue>> leading() {
         return !follows() && leadsCluster().orElse(true)
                 ? facts.get(PairingSliceValue.leader(services.self()))
@@ -56,10 +56,10 @@ public final class LinkEligibility {
     }
 
     /**
-     * Whether this host is to lead as a control-plane node, and does not yet. One that is alone and can be linked to
-     * nobody has nobody to lead.
+     * Whether this control-plane node should become a leader and is not one yet. A single host whose configuration does
+     * not allow linking never becomes a leader.
      */
-    public boolean isToLead() {
+    public boolean shouldLead() {
         return !follows()
                 && leadsCluster().orElse(false)
                 && group().challenge().isEmpty()
@@ -71,17 +71,17 @@ public final class LinkEligibility {
         return leading().isPresent();
     }
 
-    /** Whether it generates tokens: not where it could admit nobody, nor if none may link. */
+    /** Whether this host generates tokens: it must be a leader that can currently admit hosts. */
     public boolean issuesTokens() {
         return leads() && cannotLead().isEmpty();
     }
 
-    /** What of its own description keeps this host from any link. */
+    /** Returns the reason why this host's configuration does not allow linking, if any. */
     private Optional<Reason> unlinkable() {
-        return LinkRules.alone(services.host().facts());
+        return LinkRules.checkConfiguration(services.host().facts());
     }
 
-    /** All who lead; a follower that was not fed yet knows only who decides. */
+    /** Returns all leaders. A follower that has not received the feed yet falls back to the voters. */
     public Set<HostId> leaders() {
         GroupView view = group();
         Optional<Set<HostId>> ofCluster = usage.leaders();
@@ -104,12 +104,12 @@ public final class LinkEligibility {
                 : view.leader().or(() -> leaders().stream().sorted().findFirst());
     }
 
-    /** Why this host can change nothing in its group. */
+    /** Returns the reason why this host cannot make changes to its group, if any. */
     public Optional<Reason> cannotChange() {
         return group().cannotChange(services.clock().instant());
     }
 
-    /** The same for taking out a member: a host that took the group over cannot keep itself in. */
+    /** Like {@link #cannotChange}, except that a takeover does not prevent removing the host that took over. */
     private Optional<Reason> cannotExpel(Member member) {
         GroupView view = group();
         boolean tookOver = view.challenge()
@@ -126,45 +126,48 @@ public final class LinkEligibility {
             return Optional.empty();
         }
         if (view.voter() && view.voters().size() == 1) {
-            return reason(Refusal.NOT_FOLLOWER, view.alone() ? "It is on its own" : "It leads this group itself");
+            return reason(
+                    Refusal.NOT_FOLLOWER, view.alone() ? "This host is standalone" : "This host is already the leader");
         }
         if (lost.isEmpty()) {
             return view.voter()
                     ? reason(
                             Refusal.IN_CLUSTER,
-                            "A majority of its " + view.voters().size() + " control-plane nodes answers")
-                    : reason(Refusal.LEADER_REACHABLE, leaderName() + " answers");
+                            "The " + view.voters().size() + " control-plane nodes still have a quorum")
+                    : reason(Refusal.LEADER_REACHABLE, leaderName() + " is reachable");
         }
         return lost.get().compareTo(Group.LOST) >= 0
                 ? Optional.empty()
                 : reason(
                         Refusal.LEADER_REACHABLE,
-                        "%s has not answered for %d s; after %d s it counts as lost"
+                        "%s has been unreachable for %d s; a takeover is allowed after %d s"
                                 .formatted(leaderName(), lost.get().toSeconds(), Group.LOST.toSeconds()));
     }
 
-    /** Why a member cannot be forgotten here: among others because it answers, and would learn. */
+    /**
+     * Returns the reason why this host cannot forget the member, if any. A reachable member must be unlinked instead.
+     */
     public Optional<Reason> cannotForget(Member member, GroupsInPresence groups) {
         String name = member.facts().name();
         Optional<Reason> needed = usage.role(member.id())
                 .flatMap(role -> usage.inUse(member.id(), name))
-                .or(() -> decides(member));
+                .or(() -> refuseIfVoter(member));
         if (needed.isPresent()) {
             return needed;
         }
         GroupView view = group();
         if (!view.voter()) {
-            return reason(Refusal.USE_THE_LEADER, "Forget it on " + leaderName());
+            return reason(Refusal.USE_THE_LEADER, "Forget " + name + " on " + leaderName());
         }
-        boolean answers = member.id().equals(view.self()) || groups.answers(member.id(), view.id());
+        boolean reachable = member.id().equals(view.self()) || groups.isReachableIn(member.id(), view.id());
         return cannotExpel(member)
-                .or(() -> answers ? reason(Refusal.HOST_REACHABLE, name + " answers") : Optional.empty());
+                .or(() -> reachable ? reason(Refusal.HOST_REACHABLE, name + " is reachable") : Optional.empty());
     }
 
-    /** Why a member cannot be unlinked here. */
+    /** Returns the reason why this host cannot unlink the member, if any. */
     public Optional<Reason> cannotUnlink(Member member) {
         Optional<Reason> needed =
-                usage.inUse(member.id(), member.facts().name()).or(() -> decides(member));
+                usage.inUse(member.id(), member.facts().name()).or(() -> refuseIfVoter(member));
         if (needed.isPresent()) {
             return needed;
         }
@@ -174,19 +177,19 @@ public final class LinkEligibility {
         }
         return member.id().equals(view.self())
                 ? Optional.empty()
-                : reason(Refusal.USE_THE_LEADER, "Unlink it on " + leaderName() + ", or on the host itself");
+                : reason(Refusal.USE_THE_LEADER, "Unlink the host on " + leaderName() + ", or on the host itself");
     }
 
-    /** That a member is no follower, but one of those who decide. */
-    private Optional<Reason> decides(Member member) {
+    /** Returns a refusal if the member is a voter rather than a follower. */
+    private Optional<Reason> refuseIfVoter(Member member) {
         GroupView view = group();
         String name = member.facts().name();
         return view.voters().contains(member.id())
-                ? reason(Refusal.NOT_FOLLOWER, view.alone() ? name + " is on its own" : name + " is the leader")
+                ? reason(Refusal.NOT_FOLLOWER, view.alone() ? name + " is standalone" : name + " is the leader")
                 : Optional.empty();
     }
 
-    /** Why this host generates no tokens, or is not to begin. */
+    /** Returns the reason why this host cannot generate tokens, if any. */
     public Optional<Reason> cannotLead() {
         return (leads() ? cannotChange() : linked()).or(this::unlinkable);
     }
@@ -197,7 +200,7 @@ public final class LinkEligibility {
             return inUse;
         }
         if (!leads()) {
-            return reason(Refusal.NOT_LEADING, "It generates no tokens");
+            return reason(Refusal.NOT_LEADING, "This host is not generating tokens");
         }
         GroupView view = group();
         List<String> others = view.members().stream()
@@ -207,7 +210,7 @@ public final class LinkEligibility {
                 .toList();
         return others.isEmpty()
                 ? Optional.empty()
-                : reason(Refusal.HAS_FOLLOWERS, "Linked to it: " + String.join(", ", others));
+                : reason(Refusal.HAS_FOLLOWERS, "Linked followers: " + String.join(", ", others));
     }
 
     public Optional<Reason> cannotLink() {
@@ -216,7 +219,7 @@ public final class LinkEligibility {
             return reason(Refusal.HAS_WORKLOAD, inUse.get().detail());
         }
         if (leads()) {
-            return reason(Refusal.IS_LEADER, services.name() + " generates tokens");
+            return reason(Refusal.IS_LEADER, services.name() + " is generating tokens");
         }
         return linked().or(this::unlinkable);
     }
@@ -228,21 +231,23 @@ public final class LinkEligibility {
         return reason(
                 Refusal.NOT_FOLLOWER,
                 leads()
-                        ? "It is the leader: unlink its followers, then press Stop token generation"
-                        : "It is on its own");
+                        ? "This host is the leader. Unlink its followers, then press Stop token generation"
+                        : "This host is standalone");
     }
 
-    /** That a cluster uses this host. */
+    /** Returns a refusal if a cluster uses this host. */
     private Optional<Reason> inUse() {
         return usage.inUse(services.self(), services.name());
     }
 
     private Optional<Reason> linked() {
-        boolean othersLead = !leadsCluster().orElse(true); // it left the control plane a moment ago, and still decides
+        boolean othersLead = !leadsCluster().orElse(true); // just left the control plane, but is still a voter
         if (follows() || othersLead) {
-            return reason(Refusal.ALREADY_FOLLOWER, "It is linked to " + leaderName());
+            return reason(Refusal.ALREADY_FOLLOWER, "This host is linked to " + leaderName());
         }
-        return group().alone() ? Optional.empty() : reason(Refusal.HAS_FOLLOWERS, "Other hosts are linked to it");
+        return group().alone()
+                ? Optional.empty()
+                : reason(Refusal.HAS_FOLLOWERS, "Other hosts are linked to this host");
     }
 
     private String leaderName() {

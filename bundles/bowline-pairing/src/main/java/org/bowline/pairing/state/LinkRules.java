@@ -14,15 +14,15 @@ import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which two hosts may be linked, checked by both of them from what each says of itself. */
+/** The rules for linking two hosts. Both hosts check them against the facts that each one reports. */
 public final class LinkRules {
-    private static final int LONGEST_WORD = 512; // characters
+    private static final int MAX_TEXT_LENGTH = 512; // characters
 
-    private static final int MOST_ENDPOINTS = 32;
+    private static final int MAX_ENDPOINTS = 32;
 
     private LinkRules() {}
 
-    /** Every rule on a leader and a host that wants to join it, in the order in which they are checked. */
+    /** Checks every rule for a leader and a joining host, and returns the results in order. */
     public static List<Check> checks(HostFacts leader, HostFacts joining) {
         List<Check> checks = new ArrayList<>();
         checks.add(check(
@@ -50,7 +50,7 @@ public final class LinkRules {
                 leader.airgap() && joining.airgap(),
                 Refusal.NOT_AIRGAP));
         checks.add(check(
-                "Agents work together",
+                "Compatible agent versions",
                 both(leader.version(), joining.version()),
                 major(leader.version()).equals(major(joining.version())),
                 Refusal.VERSION_INCOMPATIBLE));
@@ -64,8 +64,8 @@ public final class LinkRules {
         return checks;
     }
 
-    /** What of its own description keeps a host from any link: the same rules for leading and for joining. */
-    static Optional<Reason> alone(HostFacts facts) {
+    /** Returns the reason why a host's configuration does not allow linking, whether as a leader or as a follower. */
+    static Optional<Reason> checkConfiguration(HostFacts facts) {
         if (!facts.multiNode()) {
             return Optional.of(
                     new Reason(Refusal.MULTI_NODE_DISABLED, "stylus.enableMultiNode is off on " + facts.name()));
@@ -78,28 +78,25 @@ public final class LinkRules {
         return Optional.empty();
     }
 
-    /**
-     * Whether all is there that the rules are checked by, and can be read by people; another host may leave something
-     * out, or send what is no word.
-     */
-    public static boolean isWhole(@Nullable HostFacts facts) {
+    /** Whether all facts that the rules need are present and printable. Facts from another host are untrusted. */
+    public static boolean isValid(@Nullable HostFacts facts) {
         return facts != null
                 && facts.deploymentMode() != null
-                && isWord(facts.version())
-                && isWord(facts.osId())
-                && isWord(facts.osVersionId())
-                && isWord(facts.installationMode())
-                && isWord(facts.workload());
+                && isPrintable(facts.version())
+                && isPrintable(facts.osId())
+                && isPrintable(facts.osVersionId())
+                && isPrintable(facts.installationMode())
+                && isPrintable(facts.workload());
     }
 
-    private static boolean isWord(@Nullable String text) {
+    private static boolean isPrintable(@Nullable String text) {
         return text != null
-                && text.length() <= LONGEST_WORD
+                && text.length() <= MAX_TEXT_LENGTH
                 && text.codePoints().noneMatch(LinkRules::isUnreadable);
     }
 
     private static boolean isUnreadable(int character) {
-        return Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE; // half of one
+        return Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE; // unpaired
     }
 
     public static Check check(String title, String detail, boolean passed, Refusal refusal) {
@@ -123,16 +120,16 @@ public final class LinkRules {
     }
 
     /**
-     * The same host with as many endpoints as fit into presence: no member is known by more, whatever it says of itself
-     * when it links.
+     * Limits the host's endpoints to as many as fit in a presence value. The limit also applies to the facts that a
+     * host sends when it links.
      */
-    public static HostFacts fitting(HostFacts facts) {
+    public static HostFacts limitEndpoints(HostFacts facts) {
         List<Endpoint> all = facts.endpoints();
-        HostFacts fits = facts.withEndpoints(all.subList(0, Math.min(MOST_ENDPOINTS, all.size())));
-        for (int most = fits.endpoints().size() - 1;
-                most >= 0 && Json.bytes(fits).length > Presence.MAX_VALUE;
-                most--) {
-            fits = fits.withEndpoints(all.subList(0, most));
+        HostFacts fits = facts.withEndpoints(all.subList(0, Math.min(MAX_ENDPOINTS, all.size())));
+        for (int count = fits.endpoints().size() - 1;
+                count >= 0 && Json.bytes(fits).length > Presence.MAX_VALUE;
+                count--) {
+            fits = fits.withEndpoints(all.subList(0, count));
         }
         return fits;
     }

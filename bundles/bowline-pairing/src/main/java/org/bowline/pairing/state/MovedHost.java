@@ -4,10 +4,10 @@ import java.util.List;
 import org.bowline.api.identity.HostId;
 
 /**
- * A value of the slice {@code pairing} at key {@code moved/<host>}: that host has other addresses than before, behind
- * Bowline's back.
+ * Records that a host's addresses were changed outside Bowline. Stored in the {@code pairing} slice under
+ * {@code moved/<host>}.
  *
- * @param at milliseconds since 1970, by the clock of the leader that wrote it
+ * @param at the time of the change in epoch milliseconds, according to the leader that recorded it
  */
 public record MovedHost(HostId host, List<String> from, List<String> to, long at) {
 

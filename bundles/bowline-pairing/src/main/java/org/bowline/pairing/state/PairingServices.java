@@ -16,11 +16,11 @@ import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 
 /**
- * What the classes of this module use of the agent.
+ * The agent services that this module depends on.
  *
- * @param clock for display, and to end a token early when it jumps forward
- * @param nanos the monotonic clock by which everything is timed
- * @param online whether the machine has an address now that others may reach
+ * @param clock the wall clock, used for display and to expire a token early if the clock jumps forward
+ * @param nanos the monotonic clock, used for all timeouts
+ * @param online whether the machine currently has an address that other hosts could reach
  */
 public record PairingServices(
         Identity identity,
@@ -32,7 +32,7 @@ public record PairingServices(
         Clock clock,
         LongSupplier nanos,
         BooleanSupplier online) {
-    /** In which group each host is, as it was heard last. */
+    /** Returns the group that each host last reported. */
     public GroupsInPresence groups() {
         return new GroupsInPresence(presence.heard());
     }
@@ -41,7 +41,7 @@ public record PairingServices(
         return identity.id();
     }
 
-    /** What this host is called. */
+    /** Returns this host's name. */
     public String name() {
         return host.facts().name();
     }
@@ -54,10 +54,10 @@ public record PairingServices(
     public Member member(HostId id) throws RefusedException {
         return group.view()
                 .member(id)
-                .orElseThrow(() -> new RefusedException(Refusal.HOST_UNKNOWN, id + " is no member"));
+                .orElseThrow(() -> new RefusedException(Refusal.HOST_UNKNOWN, id + " is not a member of this group"));
     }
 
-    /** Another host that does something here, for the log. */
+    /** Returns the actor that represents another host in the audit log. */
     public static Actor actor(HostId host) {
         return new Actor(host.value(), "system");
     }

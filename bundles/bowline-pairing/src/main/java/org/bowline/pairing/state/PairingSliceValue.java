@@ -3,10 +3,10 @@ package org.bowline.pairing.state;
 import org.bowline.api.identity.HostId;
 
 /**
- * A value of the slice {@code pairing}. Key {@code leader/<host>}: that host generates tokens; every admission writes
- * it anew, so that "stop" and "link" cannot both succeed. Key {@code joining/<host>}: admitted, not confirmed yet. Key
- * {@code use/<hash>/<token>/<host>}: that host has had a use of the reusable token and has not confirmed, so it may try
- * again.
+ * A value in the {@code pairing} slice. The key {@code leader/<host>} means that the host generates tokens; every
+ * admission rewrites it, so that a concurrent stop and link cannot both succeed. The key {@code joining/<host>} means
+ * that the host was admitted but has not confirmed. The key {@code use/<hash>/<token>/<host>} means that the host has
+ * used a reusable token without confirming, so it may retry.
  */
 public record PairingSliceValue(HostId host) {
     public static final String SLICE = "pairing";

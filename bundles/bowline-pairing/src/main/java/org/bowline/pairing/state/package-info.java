@@ -1,4 +1,4 @@
-/** What the group knows about links, and the rules that follow from it. */
+/** The group's link state, and the rules that are derived from it. */
 @NullMarked
 package org.bowline.pairing.state;
 

@@ -9,25 +9,26 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 
 /**
- * What a leader hands to an operator, version 1. The one-time password is a secret: it never crosses the wire, and
- * {@link #toString} hides it. A {@link #isReusable reusable token} has its secret in that place.
+ * A version 1 pairing token, which a leader issues to an operator. The one-time password is secret: it is never sent
+ * over the network, and {@link #toString} omits it. A {@link #isReusable reusable token} holds its secret in the same
+ * field.
  *
- * @param addresses 1 to 4 IP literals of the issuer
- * @param ports its port by transport, the preferred one first
- * @param group the group that is joined
- * @param id names the token; no secret
- * @param issuer pins the issuer's key
- * @param otp the one-time password, 128 bits
+ * @param addresses one to four IP addresses of the issuer
+ * @param ports the issuer's port for each transport, preferred transport first
+ * @param group the id of the group to join
+ * @param id identifies the token; not secret
+ * @param issuer the issuer's host id, which pins its key
+ * @param otp the 128-bit one-time password
  */
 public record PairingToken(
         List<String> addresses, Map<String, Integer> ports, String group, String id, HostId issuer, byte[] otp) {
-    /** Bytes of a one-time password. */
+    /** The length of a one-time password in bytes. */
     public static final int OTP_LENGTH = 16;
 
-    /** Seconds a token lives. */
+    /** The lifetime of a token in seconds. */
     public static final int LIFE = 120;
 
-    /** What a reusable token has in place of a group id. No pasted token can have it. */
+    /** The placeholder group id of a reusable token. It is never valid in a pasted token. */
     public static final String ANY_GROUP = "any";
 
     public PairingToken {
@@ -35,7 +36,7 @@ public record PairingToken(
         ports = Collections.unmodifiableMap(new LinkedHashMap<>(ports));
     }
 
-    /** A reusable token, for one of its leaders. It is not bound to a group id, because a takeover changes that. */
+    /** Creates a reusable token for one leader. It is not bound to a group id, because a takeover changes that id. */
     public static PairingToken reusable(String name, byte[] secret, Endpoint at, HostId pin) {
         return new PairingToken(List.of(at.ip()), Map.of(at.transport(), at.port()), ANY_GROUP, name, pin, secret);
     }
@@ -48,7 +49,7 @@ public record PairingToken(
         return new PairingToken(others, ports, group, id, issuer, otp);
     }
 
-    /** Every way to the issuer, in the order of its addresses. */
+    /** Returns all endpoints of the issuer, ordered by address. */
     public List<Endpoint> endpoints() {
         return addresses.stream()
                 .flatMap(ip -> ports.entrySet().stream().map(port -> new Endpoint(port.getKey(), ip, port.getValue())))
@@ -56,18 +57,18 @@ public record PairingToken(
     }
 
     /**
-     * Who made a token that is of this host's key: another host, if its disk was copied.
+     * Explains the origin of a token that has this host's key. It may come from another host with a copied disk.
      *
-     * @param known whether this host remembers that it made it: its address may have changed since
+     * @param known whether this host remembers issuing the token; its address may have changed since then
      */
-    public String whoMade(HostFacts self, boolean known) {
+    public String describeIssuer(HostFacts self, boolean known) {
         boolean here = known || self.addresses().stream().anyMatch(addresses::contains);
         return here
-                ? self.name() + " made this token itself"
-                : "It was made at "
+                ? self.name() + " generated this token itself"
+                : "The token was generated at "
                         + addresses.get(0)
-                        + ". If that is another host, it has the same key: the disk of one was"
-                        + " copied to the other. On the copy, never on the original, run"
+                        + ". If that is another host, both hosts have the same key because a disk was"
+                        + " copied. On the copy, never on the original, run"
                         + " bin/bowline link:new-identity";
     }
 

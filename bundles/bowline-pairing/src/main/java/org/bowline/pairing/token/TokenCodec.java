@@ -19,42 +19,42 @@ import org.bowline.api.identity.IpLiteral;
 import org.bowline.base.json.StrictJson;
 
 /**
- * A token as text: standard base64 (RFC 4648) of compact JSON, at most {@value #MAX_LENGTH} characters.
+ * Encodes a token as standard base64 (RFC 4648) of compact JSON, in at most {@value #MAX_LENGTH} characters.
  *
  * <pre>
  * {"v":1,"ip":["192.0.2.10"],"port":{"tls":5082},"group":"…","id":"…","key":"…","otp":"…","life":120}
  * </pre>
  *
- * <p>What is read is checked strictly and completely before anything is sent anywhere.
+ * <p>A pasted token is fully validated before anything is sent over the network.
  */
 public final class TokenCodec {
     public static final int MAX_LENGTH = 400;
 
-    /** The most that is looked through for a token: a page of text around it. */
+    /** The maximum length of pasted text that is searched for a token. */
     private static final int MAX_PASTED = 8192;
 
-    /** What breaks a token or surrounds it: its own base64 is of letters and digits alone. */
+    /** Matches characters that may split or surround a token. A token's base64 contains only letters and digits. */
     private static final String BREAK = "[^A-Za-z0-9]";
 
-    /** How each token begins, wherever it is broken: the base64 of <code>{"v":</code>. */
+    /** Matches the start of a token, the base64 of <code>{"v":</code>, even if it is split. */
     private static final Pattern BEGIN = Pattern.compile(String.join(BREAK + "*", "eyJ2Ijo".split("")));
 
     private static final int VERSION = 1;
     static final int MAX_ADDRESSES = 4;
 
-    /** The same token with as many of its addresses, first ones first, as fit into its text. */
+    /** Drops trailing addresses until the encoded token fits in {@link #MAX_LENGTH}. */
     PairingToken fit(PairingToken token) {
-        int most = Math.min(MAX_ADDRESSES, token.addresses().size());
-        for (int count = most; count > 0; count--) {
+        int max = Math.min(MAX_ADDRESSES, token.addresses().size());
+        for (int count = max; count > 0; count--) {
             PairingToken shorter = token.with(token.addresses().subList(0, count));
             if (count == 1 || write(shorter).length() <= MAX_LENGTH) {
                 return shorter;
             }
         }
-        throw new IllegalArgumentException("token without an address");
+        throw new IllegalArgumentException("the token has no address");
     }
 
-    /** The text of a token. */
+    /** Encodes a token as text. */
     public String write(PairingToken token) {
         ObjectNode root = StrictJson.MAPPER.createObjectNode().put("v", VERSION);
         token.addresses().forEach(root.putArray("ip")::add);
@@ -68,10 +68,10 @@ public final class TokenCodec {
     }
 
     /**
-     * Reads what an operator pasted. A token is found in any text, and may be broken by lines, blanks, quotes and signs
-     * that nobody sees.
+     * Parses the text that an operator pasted. The token may be surrounded by other text, and may be split by line
+     * breaks, spaces, quotes or invisible characters.
      *
-     * @throws RefusedException naming what is wrong with it
+     * @throws RefusedException if the token is malformed; the refusal describes the problem
      */
     public PairingToken read(String pasted) throws RefusedException {
         String text = find(pasted);
@@ -80,13 +80,14 @@ public final class TokenCodec {
         }
         if (text.length() > MAX_LENGTH) {
             throw new RefusedException(
-                    Refusal.TOKEN_TOO_LONG, text.length() + " characters, a token has at most " + MAX_LENGTH);
+                    Refusal.TOKEN_TOO_LONG,
+                    "The text has " + text.length() + " characters, but a token has at most " + MAX_LENGTH);
         }
         JsonNode root = parse(text);
         if (!root.path("v").isInt() || root.path("v").intValue() != VERSION) {
             throw new RefusedException(
                     Refusal.TOKEN_VERSION_UNKNOWN,
-                    "Token version " + root.path("v") + ", this agent reads version " + VERSION);
+                    "The token has version " + root.path("v") + ", but this agent supports version " + VERSION);
         }
         return new PairingToken(
                 addresses(root.path("ip")),
@@ -97,7 +98,7 @@ public final class TokenCodec {
                 Base64.getUrlDecoder().decode(text(root, "otp", "[A-Za-z0-9_-]{22}"))); // always OTP_LENGTH bytes
     }
 
-    /** The token alone: from where one begins to the word that makes it whole. */
+    /** Extracts the token from the pasted text, joining fragments until they form a complete token. */
     private String find(String pasted) {
         Matcher begin = BEGIN.matcher(pasted);
         if (pasted.length() > MAX_PASTED || !begin.find()) {
@@ -106,19 +107,19 @@ public final class TokenCodec {
         StringBuilder token = new StringBuilder();
         for (String word : pasted.substring(begin.start()).split(BREAK + "+")) {
             token.append(word);
-            if (token.length() > MAX_LENGTH || isWhole(token.toString())) {
+            if (token.length() > MAX_LENGTH || isComplete(token.toString())) {
                 break;
             }
         }
         return token.toString();
     }
 
-    private boolean isWhole(String text) {
+    private boolean isComplete(String text) {
         try {
             parse(text);
             return true;
         } catch (RefusedException e) {
-            return false; // who reads it is told why
+            return false; // read() reports the error later
         }
     }
 
@@ -128,7 +129,7 @@ public final class TokenCodec {
             bytes = Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException e) {
             throw new RefusedException(
-                    Refusal.TOKEN_NOT_BASE64, "It has characters or a length that base64 has not", e);
+                    Refusal.TOKEN_NOT_BASE64, "The text has an invalid length or invalid characters", e);
         }
         try {
             JsonNode root = StrictJson.MAPPER.readTree(bytes);
@@ -136,13 +137,13 @@ public final class TokenCodec {
                 return root;
             }
         } catch (JsonProcessingException e) {
-            // The cause may quote the token, so it goes no further.
+            // Do not chain the cause, because its message may quote the token.
             throw new RefusedException(
-                    Refusal.TOKEN_NOT_JSON, "What is inside is not well-formed, or not of a token's form");
+                    Refusal.TOKEN_NOT_JSON, "The decoded token is malformed or has an unexpected structure");
         } catch (IOException e) {
-            throw new RefusedException(Refusal.TOKEN_NOT_JSON, "What is inside cannot be read");
+            throw new RefusedException(Refusal.TOKEN_NOT_JSON, "The decoded token cannot be read");
         }
-        throw new RefusedException(Refusal.TOKEN_NOT_JSON, "What is inside is not a JSON object");
+        throw new RefusedException(Refusal.TOKEN_NOT_JSON, "The decoded token is not a JSON object");
     }
 
     private static List<String> addresses(JsonNode node) throws RefusedException {
@@ -180,12 +181,12 @@ public final class TokenCodec {
     private static String text(JsonNode root, String field, String pattern) throws RefusedException {
         JsonNode node = root.path(field);
         if (!node.isTextual() || !node.textValue().matches(pattern)) {
-            throw invalid(field, "missing, or not of its form");
+            throw invalid(field, "missing or malformed");
         }
         return node.textValue();
     }
 
-    private static RefusedException invalid(String field, String why) {
-        return new RefusedException(Refusal.TOKEN_FIELD_INVALID, "Field \"" + field + "\": " + why);
+    private static RefusedException invalid(String field, String problem) {
+        return new RefusedException(Refusal.TOKEN_FIELD_INVALID, "Field \"" + field + "\": " + problem);
     }
 }

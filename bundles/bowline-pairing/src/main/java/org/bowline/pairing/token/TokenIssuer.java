@@ -16,55 +16,55 @@ import java.util.function.Supplier;
 import org.bowline.api.identity.HostId;
 
 /**
- * Makes tokens, knows which one is shown, and lets each be used once. Tokens live in memory only, so they die with the
- * process. Expiry is checked by the monotonic clock; a wall clock that jumped forward may end a token early, never
- * late.
+ * Issues tokens, tracks the current one and ensures that each is used only once. Tokens are held only in memory, so a
+ * restart invalidates them. Expiry uses the monotonic clock. A wall clock that jumps forward can expire a token early,
+ * but no clock change can extend its lifetime.
  *
- * <p>Safe for use by any thread; no call waits.
+ * <p>Thread-safe and non-blocking.
  */
 public final class TokenIssuer {
-    /** How long the cause of a dead token can still be told to who proves it. */
-    static final Duration REMEMBERED = Duration.ofMinutes(15);
+    /** How long an invalid token is remembered, so that a host that presents it gets a specific error. */
+    static final Duration RETENTION = Duration.ofMinutes(15);
 
     /**
-     * What a token has left at least when it is handed out, so that there is time to paste it. Less than half of its
-     * life, so that never more than two are live.
+     * The minimum remaining lifetime of a token when it is handed out, so that there is time to paste it. This is less
+     * than half of the full lifetime, so at most two tokens are valid at once.
      */
-    static final Duration TO_PASTE = Duration.ofSeconds(30);
+    static final Duration MIN_REMAINING = Duration.ofSeconds(30);
 
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
 
-    /** Where a token is in its life. */
+    /** The lifecycle state of a token. */
     public enum State {
         LIVE,
         USED,
         EXPIRED,
-        /** Token generation was stopped while it was live. */
+        /** Token generation was stopped while the token was valid. */
         STOPPED,
-        /** It led to an address or a group that the leader has no more. */
+        /** The leader's address or group changed after the token was issued. */
         REPLACED
     }
 
     /**
-     * A token the mint made.
+     * A token that this issuer created.
      *
-     * @param usedBy who used it; empty unless used
+     * @param usedBy the host that used the token; empty if it is unused
      */
     public record IssuedToken(
             PairingToken token,
             String text,
-            long bornNanos,
-            Instant bornAt,
+            long issuedNanos,
+            Instant issuedAt,
             State state,
-            long diedNanos,
+            long invalidatedNanos,
             Optional<HostId> usedBy) {
-        IssuedToken dead(State state, long nanos, Optional<HostId> by) {
-            return new IssuedToken(token, text, bornNanos, bornAt, state, nanos, by);
+        IssuedToken invalidated(State state, long nanos, Optional<HostId> by) {
+            return new IssuedToken(token, text, issuedNanos, issuedAt, state, nanos, by);
         }
 
         IssuedToken as(PairingToken token, TokenCodec codec) {
             String written = codec.write(token);
-            return new IssuedToken(token, written, bornNanos, bornAt, state, diedNanos, usedBy);
+            return new IssuedToken(token, written, issuedNanos, issuedAt, state, invalidatedNanos, usedBy);
         }
 
         @Override
@@ -87,26 +87,26 @@ public final class TokenIssuer {
     }
 
     /**
-     * The token that is shown; makes one if there is none, from a blank that lends addresses, ports, group and issuer.
-     * A token that would lead elsewhere than the blank is replaced.
+     * Returns the current token, issuing one if necessary. The template supplies the addresses, ports, group and
+     * issuer. A token that no longer matches the template is replaced.
      */
     public synchronized IssuedToken current(Supplier<PairingToken> template) {
         sweep();
-        PairingToken wanted = template.get();
-        killIf(issued -> !leadsTo(issued.token(), wanted), State.REPLACED);
-        return shown.map(known::get).orElseGet(() -> issue(wanted));
+        PairingToken expected = template.get();
+        invalidateIf(issued -> !matches(issued.token(), expected), State.REPLACED);
+        return shown.map(known::get).orElseGet(() -> issue(expected));
     }
 
     /**
-     * The same for somebody who carries it to another host now. One that is about to expire is shown no more, but stays
-     * good until then: somebody may be pasting it.
+     * Returns a token with enough lifetime left to be pasted. A token that is about to expire is no longer shown, but
+     * stays valid until it expires, because someone may be pasting it.
      */
     public synchronized IssuedToken toPaste(Supplier<PairingToken> template) {
         IssuedToken issued = current(template);
-        return left(issued).compareTo(TO_PASTE) < 0 ? issue(template.get()) : issued;
+        return left(issued).compareTo(MIN_REMAINING) < 0 ? issue(template.get()) : issued;
     }
 
-    private boolean leadsTo(PairingToken token, PairingToken template) {
+    private boolean matches(PairingToken token, PairingToken template) {
         PairingToken fitted = codec.fit(new PairingToken(
                 template.addresses(), template.ports(), template.group(), token.id(), template.issuer(), token.otp()));
         return token.addresses().equals(fitted.addresses())
@@ -114,48 +114,48 @@ public final class TokenIssuer {
                 && token.group().equals(fitted.group());
     }
 
-    /** The same token naming that address first; the last may not fit any more. */
-    public IssuedToken naming(IssuedToken issued, String first) {
+    /** Returns the token with the given address first. The last address is dropped if it no longer fits. */
+    public IssuedToken withFirstAddress(IssuedToken issued, String first) {
         List<String> addresses = new ArrayList<>(issued.token().addresses());
         addresses.remove(first);
         addresses.add(0, first);
         return issued.as(codec.fit(issued.token().with(addresses)), codec);
     }
 
-    /** A token by its id, live or dead, as long as it is remembered. */
+    /** Finds a token by id, including an invalid one that is still remembered. */
     public synchronized Optional<IssuedToken> find(String id) {
         sweep();
         return Optional.ofNullable(known.get(id));
     }
 
-    /** Uses a token up: true for exactly one call, and only while it lives. */
+    /** Consumes a token. Returns true at most once per token, and only while the token is valid. */
     public synchronized boolean use(String id, HostId by) {
         sweep();
         IssuedToken issued = known.get(id);
         if (issued == null || issued.state() != State.LIVE) {
             return false;
         }
-        kill(id, State.USED, Optional.of(by));
+        invalidate(id, State.USED, Optional.of(by));
         return true;
     }
 
-    /** Ends every live token at once. */
+    /** Invalidates all valid tokens immediately. */
     public synchronized void stop() {
         sweep();
-        killIf(issued -> true, State.STOPPED);
+        invalidateIf(issued -> true, State.STOPPED);
     }
 
-    /** The same, if none is to be shown by now; asked under the lock, so that a token made since stays live. */
+    /** Invalidates all tokens if generation is off. Checks under the lock, so that a newly issued token stays valid. */
     public synchronized void stopUnless(BooleanSupplier issuesTokens) {
         if (!issuesTokens.getAsBoolean()) {
             stop();
         }
     }
 
-    /** Time the token has left. */
+    /** Returns the token's remaining lifetime. */
     public Duration left(IssuedToken issued) {
-        Duration byNanos = Duration.ofNanos(nanos.getAsLong() - issued.bornNanos());
-        Duration byWall = Duration.between(issued.bornAt(), clock.instant());
+        Duration byNanos = Duration.ofNanos(nanos.getAsLong() - issued.issuedNanos());
+        Duration byWall = Duration.between(issued.issuedAt(), clock.instant());
         Duration age = byNanos.compareTo(byWall) > 0 ? byNanos : byWall;
         Duration left = Duration.ofSeconds(PairingToken.LIFE).minus(age);
         return left.isNegative() ? Duration.ZERO : left;
@@ -174,20 +174,21 @@ public final class TokenIssuer {
     }
 
     private void sweep() {
-        killIf(issued -> left(issued).isZero(), State.EXPIRED);
+        invalidateIf(issued -> left(issued).isZero(), State.EXPIRED);
         long now = nanos.getAsLong();
         known.values()
-                .removeIf(issued -> issued.state() != State.LIVE && now - issued.diedNanos() > REMEMBERED.toNanos());
+                .removeIf(issued ->
+                        issued.state() != State.LIVE && now - issued.invalidatedNanos() > RETENTION.toNanos());
     }
 
-    private void killIf(Predicate<IssuedToken> which, State state) {
+    private void invalidateIf(Predicate<IssuedToken> which, State state) {
         known.values().stream()
                 .filter(issued -> issued.state() == State.LIVE && which.test(issued))
-                .forEach(issued -> kill(issued.token().id(), state, Optional.empty()));
+                .forEach(issued -> invalidate(issued.token().id(), state, Optional.empty()));
     }
 
-    private void kill(String id, State state, Optional<HostId> by) {
-        known.computeIfPresent(id, (same, issued) -> issued.dead(state, nanos.getAsLong(), by));
+    private void invalidate(String id, State state, Optional<HostId> by) {
+        known.computeIfPresent(id, (same, issued) -> issued.invalidated(state, nanos.getAsLong(), by));
         shown = shown.filter(other -> !other.equals(id));
     }
 

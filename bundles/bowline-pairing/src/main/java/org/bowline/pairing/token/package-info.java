@@ -1,4 +1,4 @@
-/** Pairing tokens: their text form and their life. */
+/** The encoding and lifecycle of pairing tokens. */
 @NullMarked
 package org.bowline.pairing.token;
 

@@ -14,8 +14,8 @@ import org.bowline.api.transport.WrongKeyException;
 import org.bowline.pairing.state.PairingServices;
 
 /**
- * Dials one host at several endpoints, one after the other, until one answers. The time limit is shared out among the
- * endpoints that are left, so that one which swallows packets does not keep the others from being tried.
+ * Tries a host's endpoints in turn until one connects. The timeout is divided among the remaining endpoints, so that
+ * one that drops packets cannot prevent the others from being tried.
  */
 public final class EndpointDialler {
     private final PairingServices services;
@@ -28,7 +28,7 @@ public final class EndpointDialler {
         this.host = host;
     }
 
-    /** The first channel that opens; empty if none does. */
+    /** Returns the first channel that opens, or empty if all endpoints fail. */
     public Optional<Channel> open(List<Endpoint> endpoints, Duration limit) {
         long end = services.nanos().getAsLong() + limit.toNanos();
         for (int i = 0; i < endpoints.size(); i++) {
@@ -46,7 +46,7 @@ public final class EndpointDialler {
         return Optional.empty();
     }
 
-    /** Why a dial failed: {@code WRONG_KEY} or {@code PEER_UNREACHABLE}. */
+    /** Classifies a connection failure as {@code WRONG_KEY} or {@code PEER_UNREACHABLE}. */
     public static Reason explain(IOException failure, HostId self) {
         if (failure instanceof WrongKeyException wrong && wrong.wasAnsweredBy(self)) {
             return new Reason(Refusal.PEER_UNREACHABLE, "this host has the same address, so it connected to itself");
@@ -55,12 +55,12 @@ public final class EndpointDialler {
         return new Reason(refusal, failure.getMessage() == null ? failure.toString() : failure.getMessage());
     }
 
-    /** Whether another host answered somewhere. */
-    public boolean metAnotherKey() {
+    /** Whether any endpoint presented an unexpected key. */
+    public boolean sawWrongKey() {
         return wrongKey;
     }
 
-    /** Each endpoint that was tried, with its error. */
+    /** Lists each endpoint that was tried, with its error. */
     public String errors() {
         return errors.isEmpty() ? "no address is known" : String.join("; ", errors);
     }

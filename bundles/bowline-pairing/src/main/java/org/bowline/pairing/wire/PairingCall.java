@@ -10,7 +10,7 @@ import org.bowline.api.transport.Channel;
 import org.bowline.pairing.state.PairingServices;
 
 /**
- * One question to one host on {@code pair/1}.
+ * A single request to one host over {@code pair/1}.
  *
  * @param dialler opens the channel
  */
@@ -20,9 +20,9 @@ public record PairingCall(Dialler dialler) {
     }
 
     /**
-     * To a host at these endpoints, member or not.
+     * Creates a call to a host at the given endpoints. The host does not have to be a member.
      *
-     * @param limit for dialling all of them
+     * @param limit the total timeout for connecting
      */
     public static PairingCall to(PairingServices services, HostId host, List<Endpoint> endpoints, Duration limit) {
         EndpointDialler dialler = new EndpointDialler(services, host);
@@ -30,34 +30,34 @@ public record PairingCall(Dialler dialler) {
                 () -> dialler.open(endpoints, limit).orElseThrow(() -> new IOException(dialler.errors())));
     }
 
-    /** To a member, wherever it was seen last. */
+    /** Creates a call to a member at its last known address. */
     public static PairingCall toMember(PairingServices services, HostId host) {
         return new PairingCall(() -> services.peers().open(host, PairingChannel.PROTOCOL));
     }
 
     /**
-     * Tells something, and waits until the other host has acted on it.
+     * Sends a message and blocks until the other host has processed it.
      *
-     * @throws org.bowline.api.RefusedException what the other host refuses with
-     * @throws IOException if it cannot be reached; the message names each endpoint with its cause
+     * @throws org.bowline.api.RefusedException if the other host refuses the message
+     * @throws IOException if the host is unreachable; the message lists each endpoint with its error
      */
-    public void tell(String kind, Object body) throws IOException {
-        ask(kind, body, "done", PairingMessages.Done.class);
+    public void send(String kind, Object body) throws IOException {
+        request(kind, body, "done", PairingMessages.Done.class);
     }
 
-    /** Asks whether this host is a member of that group; fails as {@link #tell}. */
+    /** Queries whether this host is a member of the given group. Fails in the same way as {@link #send}. */
     public MembershipStatus membership(String group) throws IOException {
-        return ask(
+        return request(
                 PairingMessages.MEMBERSHIP,
-                new PairingMessages.Ask(group),
+                new PairingMessages.MembershipRequest(group),
                 PairingMessages.MEMBERSHIP,
                 MembershipStatus.class);
     }
 
-    private <T> T ask(String kind, Object body, String answer, Class<T> type) throws IOException {
+    private <T> T request(String kind, Object body, String responseKind, Class<T> type) throws IOException {
         try (PairingChannel stream = new PairingChannel(dialler.open())) {
             stream.send(kind, body);
-            return stream.body(stream.receive(answer), type);
+            return stream.body(stream.receive(responseKind), type);
         }
     }
 }

@@ -16,29 +16,29 @@ import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 
 /**
- * Sends and receives {@link PairingMessages} on a channel: a length of four bytes, then an envelope as JSON. Remembers
- * the bodies of messages under a MAC, which form the transcript. One thread at a time.
+ * Sends and receives {@link PairingMessages} on a channel. Each message is a four-byte length followed by a JSON
+ * envelope. The bodies of authenticated messages are recorded as the transcript. Not thread-safe.
  */
 public final class PairingChannel implements Closeable {
     public static final String PROTOCOL = "pair/1";
 
-    /** Bytes a message may have: an offer of 1 MiB and a few small ones, in base64. */
+    /** The maximum message size in bytes: enough for a 1 MiB offer and a few small ones, in base64. */
     static final int MAX_MESSAGE = 2 << 20;
 
     private static final int MAX_FIRST = 64 << 10;
 
-    /** How long the other side may think: it may be waiting for the group's commit. */
-    static final Duration PATIENCE = Duration.ofSeconds(12);
+    /** The read timeout. It is generous because the other host may be waiting for a commit. */
+    static final Duration READ_TIMEOUT = Duration.ofSeconds(12);
 
-    /** What a stranger has for its whole first message. */
-    private static final Duration FIRST = Duration.ofSeconds(10);
+    /** The time that an untrusted host has to send its complete first message. */
+    private static final Duration FIRST_MESSAGE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Channel channel;
     private final List<byte[]> transcript = new ArrayList<>();
 
     public PairingChannel(Channel channel) throws IOException {
         this.channel = channel;
-        channel.readTimeout(PATIENCE);
+        channel.readTimeout(READ_TIMEOUT);
     }
 
     public Channel channel() {
@@ -57,35 +57,35 @@ public final class PairingChannel implements Closeable {
         write(new PairingMessages.Envelope(kind, text, mac.of(kind, transcript)));
     }
 
-    /** Refuses, and says why. */
-    public void refuse(RefusedException why) throws IOException {
-        send("refused", new PairingMessages.Refused(why.refusal().code(), why.detail()));
+    /** Sends a refusal with its code and detail. */
+    public void refuse(RefusedException refusal) throws IOException {
+        send("refused", new PairingMessages.Refused(refusal.refusal().code(), refusal.detail()));
     }
 
-    /** Receives the first message, for which a stranger is given less time and fewer bytes. */
+    /** Receives the first message, with stricter time and size limits because the sender is untrusted. */
     public PairingMessages.Envelope receiveFirst() throws IOException {
-        InputStream hurried = new DeadlineInput(channel, FIRST);
-        PairingMessages.Envelope first = receive(hurried, MAX_FIRST);
-        channel.readTimeout(PATIENCE);
+        InputStream limited = new DeadlineInput(channel, FIRST_MESSAGE_TIMEOUT);
+        PairingMessages.Envelope first = receive(limited, MAX_FIRST);
+        channel.readTimeout(READ_TIMEOUT);
         return first;
     }
 
-    /** Receives whatever comes. */
+    /** Receives the next message of any kind. */
     public PairingMessages.Envelope receive() throws IOException {
         return receive(channel.input(), MAX_MESSAGE);
     }
 
-    private PairingMessages.Envelope receive(InputStream from, int most) throws IOException {
-        byte[] bytes = Frames.read(channel, from, most)
+    private PairingMessages.Envelope receive(InputStream from, int maxBytes) throws IOException {
+        byte[] bytes = Frames.read(channel, from, maxBytes)
                 .orElseThrow(() -> new EOFException("the other side closed the channel"));
         PairingMessages.Envelope envelope = Json.read(bytes, PairingMessages.Envelope.class);
         if (envelope.kind() == null || envelope.body() == null || envelope.mac() == null) {
-            throw new IOException("pairing message without kind, body or MAC");
+            throw new IOException("the pairing message has no kind, body or MAC");
         }
         return envelope;
     }
 
-    /** Receives a message of that kind; throws what the other side refuses with. */
+    /** Receives a message of the given kind, or throws the refusal that the other host sent instead. */
     public PairingMessages.Envelope receive(String kind) throws IOException {
         PairingMessages.Envelope envelope = receive();
         if (envelope.kind().equals("refused")) {
@@ -99,13 +99,13 @@ public final class PairingChannel implements Closeable {
         return envelope;
     }
 
-    /** Adds a received body to the transcript and checks its MAC over all of it. */
-    public boolean proven(PairingMessages.Envelope envelope, PasswordProof mac) {
+    /** Adds a received body to the transcript, and verifies its MAC over the whole transcript. */
+    public boolean verify(PairingMessages.Envelope envelope, PasswordProof mac) {
         transcript.add(envelope.body().getBytes(StandardCharsets.UTF_8));
         return mac.proves(envelope.mac(), envelope.kind(), transcript);
     }
 
-    /** Reads a body. */
+    /** Parses the body of a message. */
     public <T> T body(PairingMessages.Envelope envelope, Class<T> type) throws IOException {
         return Json.read(envelope.body().getBytes(StandardCharsets.UTF_8), type);
     }

@@ -13,33 +13,34 @@ import org.bowline.pairing.state.LinkRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What two hosts say on {@code pair/1}. Fields are only ever added; a reader ignores what it does not know.
+ * The messages of the {@code pair/1} protocol. Fields may only be added, and readers ignore unknown fields.
  *
- * <p>To link: {@code hello} -> {@code welcome} (consumes nothing), then {@code prove} -> {@code admitted}. Each of
- * these four carries the MAC of {@link PasswordProof}. The others need no token: {@code confirm}, {@code leave},
- * {@code membership} and {@code takeover} are about the host that the channel's handshake proved.
+ * <p>A link consists of {@code hello} -> {@code welcome} (which does not consume the token), then {@code prove} ->
+ * {@code admitted}. These four messages carry a {@link PasswordProof} MAC. The others ({@code confirm}, {@code leave},
+ * {@code membership} and {@code takeover}) need no token, because they apply to the host that the channel's handshake
+ * authenticated.
  */
 public final class PairingMessages {
 
-    /** The question whether the asker is a member of a group, and its answer. */
+    /** The message kind of both a membership request and its response. */
     public static final String MEMBERSHIP = "membership";
 
     private PairingMessages() {}
 
-    /** What every message is in. The body is kept as text, so that the MAC covers exactly what was sent. */
+    /** Wraps every message. The body is kept as text, so that the MAC covers exactly what was sent. */
     public record Envelope(String kind, String body, byte[] mac) {}
 
     /**
-     * The joining host names a token and itself.
+     * Identifies the joining host and the token that it is using.
      *
-     * @param secret of a reusable token; null for a pairing token. The leader needs it, because it has only the hash.
-     *     Every member knows that hash, so it cannot serve as the password.
+     * @param secret the secret of a reusable token; null for a pairing token. The leader needs it because it stores
+     *     only the hash. Every member knows that hash, so the hash cannot serve as the password.
      */
     public record Hello(
             String token, String group, byte[] nonce, HostFacts facts, boolean looking, byte @Nullable [] secret) {
-        /** The same, of a host with no more endpoints than a member may have. */
-        public Hello fitting() {
-            return new Hello(token, group, nonce, LinkRules.fitting(facts), looking, secret);
+        /** Returns a copy whose endpoints are limited to the maximum for a member. */
+        public Hello limitEndpoints() {
+            return new Hello(token, group, nonce, LinkRules.limitEndpoints(facts), looking, secret);
         }
     }
 
@@ -76,7 +77,7 @@ public final class PairingMessages {
         }
     }
 
-    /** The joining host asks to be admitted; what its modules bring, by module. */
+    /** Requests admission, with the data that each of the joining host's modules offers to the group. */
     public record Prove(Map<String, byte[]> offers) {
         public Prove {
             offers = offers == null ? Map.of() : Map.copyOf(offers);
@@ -86,18 +87,18 @@ public final class PairingMessages {
     /** The leader has admitted the host. */
     public record Admitted(Invitation invitation) {}
 
-    /** What was asked for is refused. */
+    /** The request was refused. */
     record Refused(String refusal, String detail) {}
 
-    /** A member confirms that it follows, or says that it leaves; the link number tells which membership is meant. */
+    /** Confirms a link or announces a leave. The link number identifies the membership. */
     public record Member(String group, long link) {}
 
-    /** Somebody took a group over; answered by {@code done} if the host follows it or takes note of it. */
-    public record Shown(Takeover takeover) {}
+    /** Announces a takeover. The recipient responds with {@code done} if it follows or records the takeover. */
+    public record TakeoverNotice(Takeover takeover) {}
 
-    /** Is the asker a member of that group? Answered by a {@link MembershipStatus}. */
-    public record Ask(String group) {}
+    /** Asks whether the sender is a member of the group. The response is a {@link MembershipStatus}. */
+    public record MembershipRequest(String group) {}
 
-    /** It was done; nothing more to say. */
+    /** Acknowledges that a message was processed. */
     public record Done(HostId by) {}
 }

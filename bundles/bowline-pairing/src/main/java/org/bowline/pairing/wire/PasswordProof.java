@@ -9,11 +9,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Proves the one-time password over everything said so far, without ever sending it.
+ * Proves knowledge of the one-time password, bound to all messages so far, without sending the password.
  *
  * <p>The key of each message is HKDF-SHA256 (RFC 5869) of the one-time password, with the group id as salt and
- * {@code bowline pair/1 <message>} as info; its MAC is HMAC-SHA256 over both hosts' public keys (joining host first)
- * and the bodies of all messages up to and with this one, each with its length in front.
+ * {@code bowline pair/1 <message>} as info. Its MAC is HMAC-SHA256 over both hosts' public keys (joining host first)
+ * and the bodies of all messages up to and including this one, each prefixed with its length.
  */
 public final class PasswordProof {
     private static final String ALGORITHM = "HmacSHA256";
@@ -23,8 +23,8 @@ public final class PasswordProof {
     private final byte[] leaderKey;
 
     /**
-     * @param group the id of the group, as the token has it
-     * @param joiningKey the joining host's public key, DER SubjectPublicKeyInfo, as the handshake proved it
+     * @param group the group id from the token
+     * @param joiningKey the joining host's public key from the handshake, as a DER SubjectPublicKeyInfo
      * @param leaderKey the leader's public key, in the same form
      */
     public PasswordProof(String group, byte[] password, byte[] joiningKey, byte[] leaderKey) {
@@ -33,7 +33,7 @@ public final class PasswordProof {
         this.leaderKey = leaderKey.clone();
     }
 
-    /** The MAC of the last of these bodies, which is the body of that message. */
+    /** Computes the MAC of a message, whose body must be the last of the given bodies. */
     byte[] of(String message, List<byte[]> bodies) {
         byte[] info = ("bowline pair/1 " + message + "\u0001").getBytes(StandardCharsets.UTF_8);
         Mac mac = keyed(hmac(secret, info));
@@ -43,7 +43,7 @@ public final class PasswordProof {
         return mac.doFinal();
     }
 
-    /** Whether that is the MAC of the last of these bodies; takes the same time either way. */
+    /** Verifies the MAC of a message in constant time. Its body must be the last of the given bodies. */
     boolean proves(byte[] mac, String message, List<byte[]> bodies) {
         return MessageDigest.isEqual(mac, of(message, bodies));
     }
@@ -63,7 +63,7 @@ public final class PasswordProof {
             mac.init(new SecretKeySpec(key, ALGORITHM));
             return mac;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("the Java runtime does not support " + ALGORITHM, e);
         }
     }
 }

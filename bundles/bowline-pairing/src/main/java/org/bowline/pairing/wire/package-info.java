@@ -1,4 +1,4 @@
-/** The protocol {@code pair/1}: messages, proofs and dialling. */
+/** The {@code pair/1} protocol: messages, proofs and connections. */
 @NullMarked
 package org.bowline.pairing.wire;
 

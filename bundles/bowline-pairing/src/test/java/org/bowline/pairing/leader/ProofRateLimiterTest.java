@@ -35,7 +35,7 @@ class ProofRateLimiterTest {
     }
 
     @Test
-    void freshKeysGiveNoMoreThanThirtyTriesFromOneAddress() {
+    void newKeysAllowAtMostThirtyAttemptsFromOneAddress() {
         for (HostId key : keys(30)) {
             assertThat(throttle.allows("192.0.2.1", key)).isTrue();
             throttle.failed("192.0.2.1", key);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class TokenCodecTest {
-    /** How a token of version 1 looks for ever: agents of all releases read it. */
+    /** The encoding of a version 1 token. It must never change, because all releases read it. */
     private static final String GOLDEN = "eyJ2IjoxLCJpcCI6WyIxOTIuMC4yLjEwIiwiMjAwMTpkYjg6OjEiXSwicG9ydCI6eyJ0bH"
             + "MiOjUwODIsInNzaCI6NTAyMn0sImdyb3VwIjoiYWJjZGVmZ2hpamtsbW5vcCIsImlkIjoi"
             + "cXJzdHV2d3giLCJrZXkiOiJhYmNkZWZnaGlqa2xtbm9wcXJzdHV2d3h5eiIsIm90cCI6Ik"
@@ -24,7 +24,7 @@ class TokenCodecTest {
     private final TokenCodec codec = new TokenCodec();
 
     @Test
-    void versionOneLooksLikeThisForEver() {
+    void theVersionOneEncodingIsStable() {
         assertThat(codec.write(golden())).isEqualTo(GOLDEN);
     }
 
@@ -68,12 +68,12 @@ class TokenCodecTest {
 
     @ParameterizedTest
     @MethodSource("pasted")
-    void findsTheTokenInWhatPeoplePaste(String pasted) throws RefusedException {
+    void findsTheTokenInPastedText(String pasted) throws RefusedException {
         assertThat(codec.write(codec.read(pasted))).isEqualTo(GOLDEN);
     }
 
     @Test
-    void aTokensTextIsOfLettersAndDigitsSoThatAllElseMayBreakIt() throws RefusedException {
+    void anEncodedTokenContainsOnlyLettersDigitsAndPadding() throws RefusedException {
         for (String address : List.of("10.0.0.1", "10.0.0.12", "10.0.0.123")) {
             String text = codec.write(golden().with(List.of(address)));
 
@@ -83,7 +83,7 @@ class TokenCodecTest {
     }
 
     @Test
-    void leavesOutTheLastAddressesRatherThanGrowTooLong() {
+    void dropsTrailingAddressesToStayWithinTheMaximumLength() {
         String longest = "2001:db8:1111:2222:3333:4444:5555:6666";
         PairingToken fit = codec.fit(golden().with(Collections.nCopies(4, longest)));
 
@@ -92,7 +92,7 @@ class TokenCodecTest {
     }
 
     @Test
-    void keepsFourAddressesOfTheOldKind() {
+    void fourIpv4AddressesFitInAToken() {
         PairingToken four = golden().with(List.of("192.168.100.101", "10.20.30.40", "10.20.30.41", "10.1.1.1"));
 
         assertThat(codec.fit(four).addresses()).hasSize(4);
@@ -100,7 +100,7 @@ class TokenCodecTest {
     }
 
     @Test
-    void aTokenNeverShowsItsPassword() {
+    void toStringDoesNotRevealThePassword() {
         String shown = golden().toString();
 
         assertThat(shown).doesNotContain("AAECAwQFBgcICQoLDA0ODw");

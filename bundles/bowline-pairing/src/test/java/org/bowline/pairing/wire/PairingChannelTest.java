@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What strangers may send, who have nothing to lose. */
+/** Tests the handling of malformed input from untrusted hosts. */
 class PairingChannelTest {
-    private static PairingChannel said(String json) throws IOException {
+    private static PairingChannel receiving(String json) throws IOException {
         byte[] text = json.getBytes(StandardCharsets.UTF_8);
         byte[] frame = ByteBuffer.allocate(4 + text.length)
                 .putInt(text.length)
@@ -38,7 +38,7 @@ class PairingChannelTest {
         return new PairingChannel(channel(in, new ArrayList<>()));
     }
 
-    /** On which that comes in; notes how long each read may take. */
+    /** Returns a channel that reads from the stream and records each read timeout. */
     private static Channel channel(InputStream in, List<Duration> bounds) {
         return (Channel) Proxy.newProxyInstance(
                 Channel.class.getClassLoader(), new Class<?>[] {Channel.class}, (self, method, args) -> {
@@ -51,15 +51,15 @@ class PairingChannelTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"null", "{}", "[]", "{\"kind\":\"hello\",\"body\":null,\"mac\":\"\"}"})
-    void whatIsNoEnvelopeEndsTheChannelAndNoMore(String json) throws IOException {
-        PairingChannel stream = said(json);
+    void anInvalidEnvelopeCausesAnIoException(String json) throws IOException {
+        PairingChannel stream = receiving(json);
 
         assertThatThrownBy(stream::receiveFirst).isInstanceOf(IOException.class);
     }
 
     @Test
-    void nothingInsteadOfABodyEndsTheChannelAndNoMore() throws IOException {
-        PairingChannel stream = said("{\"kind\":\"hello\",\"body\":\"null\",\"mac\":\"\"}");
+    void aNullBodyCausesAnIoException() throws IOException {
+        PairingChannel stream = receiving("{\"kind\":\"hello\",\"body\":\"null\",\"mac\":\"\"}");
         PairingMessages.Envelope first = stream.receiveFirst();
 
         assertThatThrownBy(() -> stream.body(first, PairingMessages.Hello.class))
@@ -67,7 +67,7 @@ class PairingChannelTest {
     }
 
     @Test
-    void aByteNowAndThenDoesNotMakeAMessageLast() {
+    void aSlowSenderCannotExtendTheDeadline() {
         InputStream dribble = new InputStream() {
             @Override
             public int read() {
@@ -85,13 +85,13 @@ class PairingChannelTest {
             }
         };
         List<Duration> bounds = new ArrayList<>();
-        Duration inAll = Duration.ofMillis(20);
+        Duration total = Duration.ofMillis(20);
 
-        assertThatThrownBy(() -> new DeadlineInput(channel(dribble, bounds), inAll).readAllBytes())
+        assertThatThrownBy(() -> new DeadlineInput(channel(dribble, bounds), total).readAllBytes())
                 .isInstanceOf(SocketTimeoutException.class);
         assertThat(bounds)
                 .hasSizeLessThanOrEqualTo(20)
-                .allMatch(bound -> bound.toMillis() >= 1 && bound.compareTo(inAll) <= 0);
+                .allMatch(bound -> bound.toMillis() >= 1 && bound.compareTo(total) <= 0);
     }
 
     @Test
@@ -105,7 +105,7 @@ class PairingChannelTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\u001b[2J", "\ud800", "endless"})
-    void whatAHostIsCalledByItsSystemIsAShortWord(String word) {
+    void hostFactsMustBeShortAndPrintable(String word) {
         HostFacts usual = TestHost.linkable("a", Path.of("unused"), endpoint(1)).facts();
         String version = word.equals("endless") ? "9".repeat(513) : word;
         HostFacts strange = new HostFacts(
@@ -120,20 +120,20 @@ class PairingChannelTest {
                 usual.uiPort(),
                 usual.workload());
 
-        assertThat(LinkRules.isWhole(usual)).isTrue();
-        assertThat(LinkRules.isWhole(strange)).isFalse();
+        assertThat(LinkRules.isValid(usual)).isTrue();
+        assertThat(LinkRules.isValid(strange)).isFalse();
     }
 
     @Test
-    void noHostHasMoreEndpointsThanItCanTellOthers() {
+    void endpointsAreLimitedToWhatFitsInPresence() {
         HostFacts usual = TestHost.linkable("a", Path.of("unused"), endpoint(1)).facts();
         List<Endpoint> many =
                 IntStream.range(1, 2000).mapToObj(port -> endpoint(port)).toList();
 
-        HostFacts fits = LinkRules.fitting(usual.withEndpoints(many));
+        HostFacts fits = LinkRules.limitEndpoints(usual.withEndpoints(many));
 
         assertThat(fits.endpoints()).hasSizeBetween(5, 32).startsWith(endpoint(1), endpoint(2));
-        assertThat(LinkRules.fitting(fits)).isEqualTo(fits);
+        assertThat(LinkRules.limitEndpoints(fits)).isEqualTo(fits);
     }
 
     private static Endpoint endpoint(int port) {

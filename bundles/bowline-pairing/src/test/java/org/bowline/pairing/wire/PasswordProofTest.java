@@ -16,9 +16,9 @@ class PasswordProofTest {
 
     private final PasswordProof mac = proof(token(0), "joining", "leader");
 
-    /** Computed apart from this code, with HKDF and HMAC as RFC 5869 and RFC 2104 say. */
+    /** The expected values were computed independently, with HKDF (RFC 5869) and HMAC (RFC 2104). */
     @Test
-    void macsLookLikeThisForEver() {
+    void macsMatchTheKnownTestVectors() {
         assertThat(hex(mac.of("hello", List.of(ONE))))
                 .isEqualTo("5bbc6273331422bb4ad4c4ae602e5859964eb282c895b77c5b7d7f7f5f8325d8");
         assertThat(hex(mac.of("welcome", List.of(ONE, TWO))))
@@ -26,7 +26,7 @@ class PasswordProofTest {
     }
 
     @Test
-    void aMacHoldsForItsMessageKeysPasswordAndTranscriptAlone() {
+    void aMacIsValidOnlyForItsMessageKeysPasswordAndTranscript() {
         byte[] good = mac.of("hello", List.of(ONE, TWO));
 
         assertThat(mac.proves(good, "hello", List.of(ONE, TWO))).isTrue();

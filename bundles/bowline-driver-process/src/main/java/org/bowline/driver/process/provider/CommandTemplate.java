@@ -8,12 +8,12 @@ import java.util.function.UnaryOperator;
 import org.bowline.driver.process.run.PreparedCommand;
 
 /**
- * A command as its author wrote it.
+ * A command as written in {@code provider.yaml}, before its variables are expanded.
  *
- * @param words the program and its arguments, or one line for a shell
- * @param shell whether it is such a line
- * @param environment what it finds there
- * @param within how long it may take
+ * @param words the program and its arguments, or a single shell command line
+ * @param shell whether the command is a shell command line
+ * @param environment the environment variables
+ * @param within the timeout
  */
 record CommandTemplate(List<Template> words, boolean shell, Map<String, Template> environment, Duration within) {
     CommandTemplate {

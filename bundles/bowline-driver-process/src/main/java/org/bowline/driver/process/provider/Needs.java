@@ -7,18 +7,19 @@ import java.util.stream.Stream;
 import org.bowline.base.yaml.YamlSection;
 
 /**
- * What a host must have for a role. It is only data, so a plan can check it without running the provider.
+ * The requirements that a role places on a host. They are declarative, so a plan can check them without running the
+ * provider.
  *
- * @param programs on the {@code PATH}
- * @param ports that are free, such as {@code 80} or {@code 53/udp}
- * @param images in the content of the group
+ * @param programs the programs that must be on the {@code PATH}
+ * @param ports the ports that must be free, such as {@code 80} or {@code 53/udp}
+ * @param images the images that must be in the group's content
  * @param host {@link #ROOT}, {@link #DEFAULT_ROUTE}, or a platform such as {@code linux/amd64}
  */
 public record Needs(List<String> programs, List<String> ports, List<String> images, List<String> host) {
-    /** The agent runs as root. */
+    /** Requires the agent to run as root. */
     public static final String ROOT = "root";
 
-    /** The host has a default route. */
+    /** Requires the host to have a default route. */
     public static final String DEFAULT_ROUTE = "default-route";
 
     static final Needs NOTHING = new Needs(List.of(), List.of(), List.of(), List.of());
@@ -27,7 +28,7 @@ public record Needs(List<String> programs, List<String> ports, List<String> imag
     private static final Pattern PORT = Pattern.compile("([1-9]\\d{0,4})(/udp)?");
     private static final Pattern IMAGE = Pattern.compile("[a-z0-9][A-Za-z0-9._:/@-]{0,254}");
     private static final Pattern HOST = Pattern.compile(ROOT + "|" + DEFAULT_ROUTE + "|linux/[a-z0-9]{1,16}");
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     public Needs {
         programs = List.copyOf(programs);
@@ -36,7 +37,7 @@ public record Needs(List<String> programs, List<String> ports, List<String> imag
         host = List.copyOf(host);
     }
 
-    /** Reads the key {@code needs} of a section. */
+    /** Reads the {@code needs} key of a section. */
     static Needs read(YamlSection outer) {
         return outer.section("needs")
                 .map(section -> section.end(new Needs(
@@ -52,18 +53,18 @@ public record Needs(List<String> programs, List<String> ports, List<String> imag
 
     private static boolean isPort(String text) {
         Matcher port = PORT.matcher(text);
-        return port.matches() && Integer.parseInt(port.group(1)) <= LAST_PORT;
+        return port.matches() && Integer.parseInt(port.group(1)) <= MAX_PORT;
     }
 
     Needs and(Needs more) {
         return new Needs(
-                both(programs, more.programs),
-                both(ports, more.ports),
-                both(images, more.images),
-                both(host, more.host));
+                union(programs, more.programs),
+                union(ports, more.ports),
+                union(images, more.images),
+                union(host, more.host));
     }
 
-    private static List<String> both(List<String> one, List<String> other) {
+    private static List<String> union(List<String> one, List<String> other) {
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 }

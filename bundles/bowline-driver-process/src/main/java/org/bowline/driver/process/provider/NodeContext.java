@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What this host adds to the variables of an assignment.
+ * The host-specific values of template variables.
  *
- * @param files the folder with what came with the provider
- * @param data the folder in which the node keeps what is its own
- * @param registry the address of the host's registry; empty if that is not known
+ * @param files the directory that contains the unpacked provider
+ * @param data the node's data directory
+ * @param registry the address of the host's registry; empty if unknown
  */
 public record NodeContext(Path files, Path data, Optional<String> registry) {}

@@ -7,14 +7,14 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
 
 /**
- * A text about some of the nodes, as a program wants to have it.
+ * Formats a list of nodes as a string, for example as a command-line argument.
  *
- * @param roles whose nodes are in it
- * @param each what it says of one node
- * @param between separates two of them
+ * @param roles the roles of the nodes to include
+ * @param each the template for one node
+ * @param between the separator
  */
 record NodeList(Set<NodeRole> roles, Template each, String between) {
-    /** What the variables of {@link #each} begin with. */
+    /** The prefix of the variables in {@link #each}. */
     static final String ONE = "each";
 
     String of(List<Peer> nodes) {

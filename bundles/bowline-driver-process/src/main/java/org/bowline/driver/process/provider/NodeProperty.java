@@ -6,12 +6,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
 
-/** What can be said of a node: the word behind the dot in {@code node.name}. */
+/** A node property that templates can use, such as {@code name} in {@code node.name}. */
 enum NodeProperty {
     ID(node -> node.host().value()),
     NAME(Peer::name),
     ADDRESS(Peer::address),
-    /** The address as it is written in a URL. */
+    /** The address in URL form, with brackets around an IPv6 address. */
     HOST(node -> node.address().contains(":") ? "[" + node.address() + "]" : node.address()),
     ROLE(node -> node.role().word());
 
@@ -21,12 +21,12 @@ enum NodeProperty {
         this.value = value;
     }
 
-    /** The names of all variables of a node that is called so. */
+    /** Returns the names of all node variables with the given prefix. */
     static Stream<String> variables(String node) {
         return Arrays.stream(values()).map(word -> node + "." + word.name().toLowerCase(Locale.ROOT));
     }
 
-    /** The value of one of them. */
+    /** Returns the value of a variable for the given node. */
     static String of(String variable, Peer node) {
         String word = variable.substring(variable.indexOf('.') + 1);
         return valueOf(word.toUpperCase(Locale.ROOT)).value.apply(node);

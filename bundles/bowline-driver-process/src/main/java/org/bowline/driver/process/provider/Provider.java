@@ -13,14 +13,14 @@ import org.bowline.driver.process.run.PreparedCommand;
 import org.bowline.driver.process.run.ProcessSpec;
 
 /**
- * What the roles of a cluster run.
+ * Describes what each role in a cluster runs.
  *
- * @param name of it
- * @param version of it
- * @param upgrade which versions it may follow
- * @param needs of every role
- * @param lists texts about the nodes, by the names of their variables
- * @param roles what a node does; a role that is not there runs nothing
+ * @param name the provider name
+ * @param version the provider version
+ * @param upgrade the versions that can be upgraded to this one
+ * @param needs the requirements shared by all roles
+ * @param lists the node lists, by variable name
+ * @param roles the commands of each role; a role without an entry runs nothing
  */
 public record Provider(
         String name,
@@ -36,7 +36,7 @@ public record Provider(
         roles = Map.copyOf(roles);
     }
 
-    /** For people. */
+    /** Returns the display name. */
     public String title() {
         return name + " " + version;
     }
@@ -53,33 +53,33 @@ public record Provider(
                 .toArray(BigInteger[]::new);
     }
 
-    /** All that a host needs for that role; nothing if the role runs nothing. */
+    /** Returns all requirements of the role. A role that runs nothing has none. */
     public Needs needs(NodeRole role) {
         return roles.containsKey(role) ? needs.and(roles.get(role).needs()) : Needs.NOTHING;
     }
 
-    /** What that assignment means on this host; empty if its role runs nothing. */
+    /** Returns the process to run for the assignment, or empty if its role runs nothing. */
     public Optional<ProcessSpec> spec(Assignment own, NodeContext context) {
         TemplateVariables values = new TemplateVariables(own, Optional.empty(), context, lists);
         return Optional.ofNullable(roles.get(own.self().role())).map(role -> role.spec(title(), values));
     }
 
-    /** What this node does when it has left; empty if that is nothing. */
+    /** Returns the command to run after this node has left the cluster, if any. */
     public Optional<PreparedCommand> cleanup(Assignment own, NodeContext context) {
         return command(RoleCommands::cleanup, own, own.self(), context);
     }
 
-    /** The files in the folder of a node that deployers may read, by their names. */
+    /** Returns the files in the node's data directory that deployers may read, by credential name. */
     public Map<String, String> credentials(NodeRole role) {
         return roles.containsKey(role) ? roles.get(role).credentials() : Map.of();
     }
 
-    /** What this control-plane node does before that node comes; empty if that is nothing. */
+    /** Returns the command that this control-plane node runs before the given node joins, if any. */
     public Optional<PreparedCommand> admission(Assignment own, Peer node, NodeContext context) {
         return command(RoleCommands::admit, own, node, context);
     }
 
-    /** What this control-plane node does when that node goes; empty if that is nothing. */
+    /** Returns the command that this control-plane node runs when the given node leaves, if any. */
     public Optional<PreparedCommand> expulsion(Assignment own, Peer node, NodeContext context) {
         return command(RoleCommands::expel, own, node, context);
     }

@@ -22,9 +22,9 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.process.FileTree;
 
-/** Providers: archives in the content store, which are unpacked to be run. */
+/** Reads provider archives from the content store and unpacks them so that they can be run. */
 public final class ProviderStore {
-    /** The first member of the archive. */
+    /** The name of the manifest, which must be the first entry in the archive. */
     static final String MANIFEST = "provider.yaml";
 
     private static final String UNFINISHED = "unpacking";
@@ -35,16 +35,16 @@ public final class ProviderStore {
     private final Path folder;
     private Optional<Unpacked> last = Optional.empty();
 
-    /** @param folder of its own */
+    /** @param folder a directory for the exclusive use of this store */
     public ProviderStore(ContentStore store, Path folder) {
         this.store = store;
         this.folder = folder;
     }
 
     /**
-     * A provider that is unpacked.
+     * An unpacked provider.
      *
-     * @param files the folder with all that came with it
+     * @param files the directory that contains its files
      */
     public record Unpacked(Digest content, Provider provider, Path files) {}
 
@@ -55,11 +55,11 @@ public final class ProviderStore {
     }
 
     private static TarReader archive(InputStream in) {
-        return new TarReader(in, wrong -> invalid("The archive " + wrong));
+        return new TarReader(in, problem -> invalid("The archive " + problem));
     }
 
     /**
-     * Reads a provider, and looks at all that came with it.
+     * Reads a provider and validates every entry in its archive.
      *
      * @throws RefusedException {@code PROVIDER_INVALID}, {@code CONTENT_NOT_HERE}
      */
@@ -70,7 +70,7 @@ public final class ProviderStore {
             if (e instanceof RefusedException || store.size(content).isPresent()) {
                 throw e;
             }
-            throw new RefusedException(Refusal.CONTENT_NOT_HERE, "It was removed while it was read", e);
+            throw new RefusedException(Refusal.CONTENT_NOT_HERE, "The provider was removed while it was being read", e);
         }
     }
 
@@ -101,12 +101,12 @@ public final class ProviderStore {
         }
     }
 
-    /** A provider, unpacked; that is done once. */
+    /** Returns the unpacked provider, unpacking it on first use. */
     public synchronized Unpacked unpacked(Digest content) throws IOException {
         if (last.filter(one -> one.content().equals(content)).isEmpty()) {
             Path files = folder.resolve(content.hex());
             if (!Files.isDirectory(files)) {
-                read(content); // nothing of a bad one is written
+                read(content); // validate before writing anything
                 unpack(content, files);
             }
             byte[] manifest = Files.readAllBytes(files.resolve(MANIFEST));
@@ -115,18 +115,18 @@ public final class ProviderStore {
         return last.get();
     }
 
-    /** Deletes the others that are unpacked. Each loses its name first, so that no half of it is ever run. */
-    public synchronized void keepOnly(Unpacked kept) throws IOException {
-        last = Optional.of(kept);
+    /** Deletes all other unpacked providers. Each is renamed first, so that a partly deleted one is never run. */
+    public synchronized void keepOnly(Unpacked current) throws IOException {
+        last = Optional.of(current);
         Path unfinished = folder.resolve(UNFINISHED);
         FileTree.delete(unfinished);
-        for (Path other : FileTree.beside(kept.files())) {
+        for (Path other : FileTree.beside(current.files())) {
             AtomicFiles.move(other, unfinished);
             FileTree.delete(unfinished);
         }
     }
 
-    /** Deletes all that is unpacked. */
+    /** Deletes all unpacked providers. */
     public synchronized void clear() throws IOException {
         last = Optional.empty();
         FileTree.delete(folder);
@@ -138,15 +138,15 @@ public final class ProviderStore {
                 .isEmpty()) {
             throw invalid("The archive does not begin with " + MANIFEST);
         }
-        if (first.get().size() > ProviderYaml.LONGEST) {
-            throw invalid("The archive has a %s of more than %d KiB".formatted(MANIFEST, ProviderYaml.LONGEST >> 10));
+        if (first.get().size() > ProviderYaml.MAX_BYTES) {
+            throw invalid("The archive's %s is larger than %d KiB".formatted(MANIFEST, ProviderYaml.MAX_BYTES >> 10));
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         archive.copy(bytes);
         return bytes.toByteArray();
     }
 
-    /** Its folder gets its name when all of it is on the disk, so a power cut leaves no part of it there. */
+    /** Unpacks into a temporary directory and then renames it, so that a power cut cannot leave a partial provider. */
     private void unpack(Digest content, Path files) throws IOException {
         Path unfinished = folder.resolve(UNFINISHED);
         FileTree.delete(unfinished);
@@ -164,7 +164,7 @@ public final class ProviderStore {
             in.transferTo(OutputStream.nullOutputStream());
         }
         if (!Sha256.hex(hash).equals(content.hex())) {
-            throw new IOException("the store gave other bytes than those of " + content);
+            throw new IOException("the stored content does not match its digest " + content);
         }
         AtomicFiles.force(unfinished.resolve(MANIFEST));
         AtomicFiles.force(unfinished);
@@ -174,7 +174,7 @@ public final class ProviderStore {
     private void requireSpace(long bytes) throws IOException {
         long free = Files.getFileStore(folder).getUsableSpace();
         if (free < bytes + RESERVE) {
-            throw new IOException("the provider takes %d MB on the disk, of which %d MB are free"
+            throw new IOException("the provider needs %d MB of disk space, but only %d MB are free"
                     .formatted((bytes + RESERVE) >> 20, free >> 20));
         }
     }

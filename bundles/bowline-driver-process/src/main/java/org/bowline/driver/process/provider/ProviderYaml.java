@@ -16,10 +16,10 @@ import org.bowline.base.yaml.YamlSection;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Reads a provider.yaml. The first mistake is told with its line. */
+/** Parses a provider.yaml and reports the first error with its line number. */
 final class ProviderYaml {
-    /** Bytes that it may have. */
-    static final int LONGEST = 256 << 10;
+    /** The maximum file size in bytes. */
+    static final int MAX_BYTES = 256 << 10;
 
     private static final int MAX_LIST_TEXT = 1024; // characters; a list repeats them for each node
 
@@ -27,7 +27,7 @@ final class ProviderYaml {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
 
-    /** Not what else is a variable, in a shell's line too, where the agent marks its processes. */
+    /** Valid list names. They must not clash with built-in variables or with the {@code BOWLINE_PROCESS} marker. */
     private static final Pattern LIST = Pattern.compile("(?!(first|files|data|java|registry|process)$)[a-z]{1,32}");
 
     private static final String EVERY_NODE = "every-node";
@@ -36,7 +36,7 @@ final class ProviderYaml {
     private ProviderYaml() {}
 
     /**
-     * Reads one.
+     * Parses and validates the file.
      *
      * @throws RefusedException {@code PROVIDER_INVALID}
      */
@@ -53,7 +53,7 @@ final class ProviderYaml {
     private static Provider provider(YamlSection top) {
         String name = top.text("name", NAME, "lower-case letters, digits, -");
         String version = top.text("version", VERSION, "such as 1.0.2");
-        top.text("description"); // for readers of the file
+        top.text("description"); // allowed as documentation, but not used
         Map<String, NodeList> lists = new HashMap<>();
         top.section("lists")
                 .ifPresent(section ->
@@ -68,7 +68,7 @@ final class ProviderYaml {
         for (NodeRole role : NodeRole.values()) {
             Optional<YamlSection> own = top.section(role.word());
             if (own.isPresent() && every.isPresent()) {
-                throw own.get().fault(EVERY_NODE + " says it already");
+                throw own.get().fault("cannot be combined with " + EVERY_NODE);
             }
             own.map(section -> RoleYaml.read(section, lists))
                     .or(() -> every)
@@ -85,7 +85,7 @@ final class ProviderYaml {
         ScalarNode text = YamlSection.scalar("each", section.require("each"));
         String between = section.text("between").orElse(",");
         if (text.getValue().length() + between.length() > MAX_LIST_TEXT) {
-            throw section.fault("each and between have more than " + MAX_LIST_TEXT + " characters");
+            throw section.fault("the combined length of each and between exceeds " + MAX_LIST_TEXT + " characters");
         }
         Template each = Template.of(text, variables);
         String of = section.text("of", ROLE, "one of " + ROLE);

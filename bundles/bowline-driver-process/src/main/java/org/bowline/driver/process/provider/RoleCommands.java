@@ -9,20 +9,20 @@ import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
 import org.bowline.driver.process.run.ProcessSpec.Stop;
 
 /**
- * What a node of one role does.
+ * The commands and settings of one role.
  *
- * @param files texts to be written into its folder, by their names
- * @param snapshot runs before the process of another version is ended for this one
+ * @param files the templates of the files to write to the node's data directory, by file name
+ * @param snapshot runs before the process of another version is stopped for a switch to this version
  * @param prepare runs before each start
- * @param start runs as long as the node has its role
- * @param health tells whether that does its work
- * @param stop how it ends
- * @param cleanup runs when the node has left and its process has ended, before its folder is deleted
+ * @param start the main process, which runs as long as the node has this role
+ * @param health checks whether the main process is working
+ * @param stop how to stop the main process
+ * @param cleanup runs after the node has left and its process has stopped, before its data directory is deleted
  * @param admit runs on a control-plane node before another node gets this role
- * @param expel runs on a control-plane node when another one is to lose this role
- * @param facts what the node publishes
- * @param credentials files in its folder that deployers may read, by their names
- * @param needs of its host, besides those of every role
+ * @param expel runs on a control-plane node before another node loses this role
+ * @param facts the values that the node publishes
+ * @param credentials the files in the data directory that deployers may read, by credential name
+ * @param needs the host requirements, in addition to those shared by all roles
  */
 record RoleCommands(
         Map<String, Template> files,
@@ -44,10 +44,10 @@ record RoleCommands(
     }
 
     /**
-     * How the process is asked.
+     * The health check of the main process.
      *
-     * @param every pause between two times
-     * @param patience for how long it may say no before it is started again; zero: for ever
+     * @param every the interval between checks
+     * @param patience how long the check may fail before the process is restarted; zero for no limit
      */
     record Health(CommandTemplate command, Duration every, Duration patience) {
         private HealthProbe fill(TemplateVariables values) {
@@ -55,7 +55,7 @@ record RoleCommands(
         }
     }
 
-    /** What that means where it is to run. */
+    /** Expands all variables for the host on which the role will run. */
     ProcessSpec spec(String title, TemplateVariables values) {
         return new ProcessSpec(
                 title,

@@ -18,20 +18,20 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Reads what the nodes of one role do. */
+/** Parses the section of a provider.yaml that describes one role. */
 final class RoleYaml {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final Duration HEALTH_PAUSE = Duration.ofSeconds(5);
+    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
     private static final Stop STOP = new Stop("TERM", Duration.ofSeconds(10), false);
     private static final Pattern DURATION = Pattern.compile("(\\d{1,4})(s|m)");
     private static final Pattern CHILDREN = Pattern.compile("end|stay");
     private static final Pattern SIGNAL = Pattern.compile("TERM|INT|QUIT|HUP|USR1|USR2");
     private static final Pattern FACT = Pattern.compile("[a-z][a-z0-9-]{0,31}");
-    private static final int MOST_FACTS = 4;
+    private static final int MAX_FACTS = 4;
 
-    /** Of an environment variable; by one the agent finds its processes again. */
+    /** Valid environment variable names. {@code BOWLINE_PROCESS} is reserved: the agent uses it to find processes. */
     private static final Pattern VARIABLE = Pattern.compile("(?!BOWLINE_PROCESS$)[A-Za-z_][A-Za-z0-9_]{0,127}");
 
     private final YamlSection role;
@@ -44,7 +44,7 @@ final class RoleYaml {
         this.environment = templates(role, "env", VARIABLE, variables);
     }
 
-    /** @param lists names of the texts about nodes, which are variables too */
+    /** @param lists the names of the node lists, which can also be used as variables */
     static RoleCommands read(YamlSection role, Set<String> lists) {
         RoleYaml yaml = new RoleYaml(role, TemplateVariables.names(false, lists));
         Set<String> withPeer = TemplateVariables.names(true, lists);
@@ -73,7 +73,7 @@ final class RoleYaml {
         return role.section("health", "run")
                 .map(section -> section.end(new Health(
                         command(section, variables, HEALTH_TIMEOUT, MINUTE),
-                        duration(section, "every", HEALTH_PAUSE, HOUR),
+                        duration(section, "every", HEALTH_INTERVAL, HOUR),
                         duration(section, "patience", Duration.ZERO, HOUR))));
     }
 
@@ -85,18 +85,18 @@ final class RoleYaml {
         boolean named = section.find("signal").isPresent();
         return section.end(new Stop(
                 named ? section.text("signal", SIGNAL, "one of " + SIGNAL) : STOP.signal(),
-                duration(section, "within", STOP.within(), Stop.LONGEST),
+                duration(section, "within", STOP.within(), Stop.MAX_TIMEOUT),
                 section.find("children").isPresent()
                         && section.text("children", CHILDREN, "end or stay").equals("stay")));
     }
 
-    /** Everybody who may look at the cluster sees them. */
+    /** Facts must not contain the secret, because everyone who can view the cluster can see them. */
     private Map<String, Template> facts() {
-        Set<String> open = new TreeSet<>(variables);
-        open.remove(TemplateVariables.SECRET);
-        Map<String, Template> facts = templates(role, "facts", FACT, open);
-        if (facts.size() > MOST_FACTS) {
-            throw role.fault("facts", "at most " + MOST_FACTS);
+        Set<String> publicVariables = new TreeSet<>(variables);
+        publicVariables.remove(TemplateVariables.SECRET);
+        Map<String, Template> facts = templates(role, "facts", FACT, publicVariables);
+        if (facts.size() > MAX_FACTS) {
+            throw role.fault("facts", "at most " + MAX_FACTS + " are allowed");
         }
         return facts;
     }
@@ -121,25 +121,26 @@ final class RoleYaml {
         return templates;
     }
 
-    /** A command that ends by itself, or is killed after that time. */
-    private Optional<CommandTemplate> command(String key, Set<String> names, Duration longest) {
-        return role.section(key, "run").map(section -> section.end(command(section, names, longest, longest)));
+    /** Parses a one-shot command, which is killed if it exceeds its timeout. */
+    private Optional<CommandTemplate> command(String key, Set<String> names, Duration max) {
+        return role.section(key, "run").map(section -> section.end(command(section, names, max, max)));
     }
 
     /**
-     * A command: {@code run} is a line for the shell or a list of words, {@code env} adds to its environment.
+     * Parses a command. {@code run} is a shell command line or a list of arguments, and {@code env} adds environment
+     * variables.
      *
-     * @param longest that {@code within} may say; zero if the command has no time limit
+     * @param max the maximum value of {@code within}; zero if the command has no timeout
      */
-    private CommandTemplate command(YamlSection section, Set<String> names, Duration usual, Duration longest) {
+    private CommandTemplate command(YamlSection section, Set<String> names, Duration defaultValue, Duration max) {
         Node run = section.require("run");
         Map<String, Template> all = new HashMap<>(environment);
         all.putAll(templates(section, "env", VARIABLE, names));
-        Duration within = longest.isZero() ? longest : duration(section, "within", usual, longest);
+        Duration within = max.isZero() ? max : duration(section, "within", defaultValue, max);
         boolean shell = run instanceof ScalarNode;
         List<Node> words = run instanceof SequenceNode list ? list.getValue() : shell ? List.of(run) : List.of();
         if (words.isEmpty()) {
-            throw new YamlException(run, section.name() + ": expected a line for the shell, or a list of words");
+            throw new YamlException(run, section.name() + ": expected a shell command or a list of arguments");
         }
         return new CommandTemplate(
                 words.stream().map(word -> word(section, word, names)).toList(), shell, all, within);
@@ -149,24 +150,24 @@ final class RoleYaml {
         Template word = Template.of(YamlSection.scalar(section.name(), node), names);
         if (word.variables().contains(TemplateVariables.SECRET)) {
             throw new YamlException(
-                    node, "every user of the host sees the words of a command; give the secret in env or files");
+                    node, "command arguments are visible to all users of the host; pass the secret in env or files");
         }
         return word;
     }
 
-    private static Duration duration(YamlSection section, String key, Duration usual, Duration longest) {
+    private static Duration duration(YamlSection section, String key, Duration defaultValue, Duration max) {
         Optional<String> text = section.text(key);
         if (text.isEmpty()) {
-            return usual;
+            return defaultValue;
         }
         Matcher found = DURATION.matcher(text.get());
         if (found.matches()) {
             long number = Long.parseLong(found.group(1));
             Duration time = Duration.ofSeconds(found.group(2).equals("s") ? number : number * 60);
-            if (!time.isZero() && time.compareTo(longest) <= 0) {
+            if (!time.isZero() && time.compareTo(max) <= 0) {
                 return time;
             }
         }
-        throw section.fault(key, "expected a time such as 10s or 2m, up to " + longest.toSeconds() + "s");
+        throw section.fault(key, "expected a duration such as 10s or 2m, up to " + max.toSeconds() + "s");
     }
 }

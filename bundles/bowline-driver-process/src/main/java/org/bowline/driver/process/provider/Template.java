@@ -12,23 +12,23 @@ import org.bowline.base.yaml.YamlException;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Text with variables in it, such as {@code http://${node.host}:2380}. Two dollars before a brace mean one that means
- * nothing here.
+ * A string that contains variables, such as {@code http://${node.host}:2380}. To write a literal dollar sign before a
+ * brace, double it.
  */
 public final class Template {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\$\\{|\\$\\{([^{}\\s]*)(}?)");
 
-    private final List<String> pieces; // text, and between each two texts the name of a variable
+    private final List<String> pieces; // alternates between literal text and variable names
 
     private Template(List<String> pieces) {
         this.pieces = List.copyOf(pieces);
     }
 
     /**
-     * Reads a text.
+     * Parses a template.
      *
-     * @param known names of the variables that mean something there
-     * @throws YamlException at another one
+     * @param known the names of the variables that are allowed
+     * @throws YamlException if the template uses any other variable
      */
     static Template of(ScalarNode node, Set<String> known) {
         String text = node.getValue();
@@ -45,7 +45,7 @@ public final class Template {
                 continue;
             }
             if (found.group(2).isEmpty() || !known.contains(name)) {
-                throw YamlException.at(node, found.start(), wrong(name, found.group(2), known));
+                throw YamlException.at(node, found.start(), errorMessage(name, found.group(2), known));
             }
             pieces.add(plain.toString());
             pieces.add(name);
@@ -55,17 +55,17 @@ public final class Template {
         return new Template(pieces);
     }
 
-    private static String wrong(String name, String end, Set<String> known) {
+    private static String errorMessage(String name, String end, Set<String> known) {
         return end.isEmpty()
-                ? "${" + name + " has no end"
-                : "no variable "
+                ? "${" + name + " has no closing brace"
+                : "unknown variable "
                         + name
-                        + " here; there are "
+                        + "; available variables: "
                         + String.join(", ", new TreeSet<>(known))
-                        + ". $${ means a ${ that is none of them";
+                        + ". Write $${ for a literal ${";
     }
 
-    /** The names of its variables. */
+    /** Returns the names of the variables that the template uses. */
     Set<String> variables() {
         Set<String> names = new TreeSet<>();
         for (int i = 1; i < pieces.size(); i += 2) {
@@ -74,7 +74,7 @@ public final class Template {
         return names;
     }
 
-    /** The text with each variable replaced. */
+    /** Returns the text with each variable replaced by its value. */
     String fill(UnaryOperator<String> values) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < pieces.size(); i++) {
@@ -83,7 +83,7 @@ public final class Template {
         return text.toString();
     }
 
-    /** A line for a shell, which finds the values in its environment: they are never parsed. */
+    /** Returns a shell command line that reads the values from environment variables, so they are never parsed. */
     String shellLine() {
         return fill(name -> "${" + environmentName(name) + "}");
     }

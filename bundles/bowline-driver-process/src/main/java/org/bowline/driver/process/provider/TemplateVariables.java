@@ -14,22 +14,22 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
 
 /**
- * Where a command runs, and for whom: the values of the variables.
+ * Provides the values of the template variables for one command.
  *
- * @param own what is assigned to this host
- * @param peer the node that comes or goes, if it is about that
- * @param context of this host
- * @param lists of the provider
- * @param expanded counts the characters of all values that were returned
+ * @param own this host's assignment
+ * @param peer the joining or leaving node, if the command concerns one
+ * @param context the host-specific values
+ * @param lists the provider's node lists
+ * @param expanded the total number of characters returned so far
  */
 record TemplateVariables(
         Assignment own, Optional<Peer> peer, NodeContext context, Map<String, NodeList> lists, AtomicLong expanded) {
-    /** Must not be seen by everybody. */
+    /** The variable for the cluster secret, which must not appear in facts or command arguments. */
     static final String SECRET = "cluster.secret";
 
     private static final int MAX_EXPANDED = 2 << 20; // characters
 
-    private static final Set<String> WORDS = Set.of(
+    private static final Set<String> BUILT_IN = Set.of(
             "cluster.id",
             "cluster.name",
             SECRET,
@@ -45,9 +45,9 @@ record TemplateVariables(
         this(own, peer, context, lists, new AtomicLong());
     }
 
-    /** The names of all variables, those of the provider's lists included. */
+    /** Returns the names of all variables, including the provider's node lists. */
     static Set<String> names(boolean withPeer, Set<String> lists) {
-        Set<String> names = new TreeSet<>(WORDS);
+        Set<String> names = new TreeSet<>(BUILT_IN);
         names.addAll(lists);
         NodeProperty.variables("node").forEach(names::add);
         if (withPeer) {
@@ -56,7 +56,9 @@ record TemplateVariables(
         return names;
     }
 
-    /** @throws UncheckedIOException if the host has no value for it now, or if all values together are too large */
+    /**
+     * @throws UncheckedIOException if the value is currently unavailable, or the total size of all values is too large
+     */
     String value(String variable) {
         String value = lookUp(variable);
         if (expanded.addAndGet(value.length()) > MAX_EXPANDED) {
@@ -77,7 +79,7 @@ record TemplateVariables(
             case "registry" ->
                 context.registry()
                         .orElseThrow(() -> new UncheckedIOException(
-                                new IOException("The provider needs the registry of this host, which is not there")));
+                                new IOException("The provider needs this host's registry, which is unavailable")));
             case "java" ->
                 Path.of(System.getProperty("java.home"), "bin", "java").toString();
             case "control-plane.addresses" -> addresses(NodeRole.CONTROL_PLANE);

@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import org.bowline.base.yaml.YamlSection;
 
 /**
- * What a provider says about the step between a lower version and its own.
+ * A provider's rule for upgrades from lower versions.
  *
- * @param from the lower versions that it may follow, or their first numbers such as {@code 1.30}; empty for all
- * @param warning what the plan of that step tells the operator
+ * @param from the versions that can be upgraded, or version prefixes such as {@code 1.30}; empty to allow all
+ * @param warning a warning to show the operator in the upgrade plan
  */
 public record UpgradeRule(List<String> from, Optional<String> warning) {
     private static final Pattern WARNING = Pattern.compile("\\P{Cc}{1,500}");
@@ -18,18 +18,18 @@ public record UpgradeRule(List<String> from, Optional<String> warning) {
         from = List.copyOf(from);
     }
 
-    /** Reads the key {@code upgrade} of a provider.yaml. */
+    /** Reads the {@code upgrade} key of a provider.yaml. */
     static UpgradeRule read(YamlSection top) {
         return top.section("upgrade")
                 .map(section -> section.end(new UpgradeRule(
                         section.texts("from", ProviderYaml.VERSION.asMatchPredicate(), "a version such as 1.30"),
                         section.find("warning")
-                                .map(there -> section.text("warning", WARNING, "one line of up to 500 characters")))))
+                                .map(node -> section.text("warning", WARNING, "one line of up to 500 characters")))))
                 .orElse(new UpgradeRule(List.of(), Optional.empty()));
     }
 
-    /** Whether it may follow that version. */
-    public boolean follows(String version) {
-        return from.isEmpty() || from.stream().anyMatch(begin -> version.matches(Pattern.quote(begin) + "(\\D.*)?"));
+    /** Whether an upgrade from the given version is allowed. */
+    public boolean allowsUpgradeFrom(String version) {
+        return from.isEmpty() || from.stream().anyMatch(prefix -> version.matches(Pattern.quote(prefix) + "(\\D.*)?"));
     }
 }

@@ -1,4 +1,4 @@
-/** What a provider is: its archive, its provider.yaml, and the values of its variables. */
+/** The provider format: the archive, its provider.yaml and the template variables. */
 @NullMarked
 package org.bowline.driver.process.provider;
 

@@ -16,31 +16,31 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A process that does not end with whoever started it.
+ * A process that outlives the agent that started it.
  *
- * @param fingerprint by which it is found again
- * @param own what tells its exit code; only an agent that started a process itself learns that. Nobody waits for it by
- *     a callback, which would keep the classes of a bundle that was replaced
+ * @param fingerprint identifies the process after an agent restart
+ * @param own the handle that provides the exit code; present only if this agent started the process. No exit callback
+ *     is registered on it, because that would keep the classes of a replaced module loaded
  */
 record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     /**
-     * Waits for a line before it becomes the program. Whoever starts it records first what it started; if the agent
-     * dies in between, the line never comes, and no process runs that nobody knows.
+     * A shell wrapper that waits for a line on stdin before it executes the program. The agent sends the line only
+     * after it has recorded the process, so a crash in between cannot leave an untracked process running.
      */
     private static final String GATE = "read -r go && exec \"$@\" </dev/null";
 
-    /** Keeps in a file what was started. */
+    /** Persists the fingerprint of a new process. */
     interface Recorder {
         void record(ProcessFingerprint fingerprint) throws IOException;
     }
 
     /**
-     * Starts a program in a session of its own, so that all that it starts can be ended.
+     * Starts a program in its own session, so that all of its descendants can be stopped later.
      *
-     * @param folder where it runs, and its home
-     * @param output takes what it writes
+     * @param folder the working directory, which is also used as {@code HOME}
+     * @param output the destination of stdout and stderr
      */
     static DetachedProcess start(PreparedCommand command, Path folder, Redirect output, Recorder recorder)
             throws IOException {
@@ -55,7 +55,7 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
                 .redirectErrorStream(true)
                 .redirectOutput(output);
         Map<String, String> environment = builder.environment();
-        environment.clear(); // the agent's own is nobody else's business
+        environment.clear(); // do not leak the agent's environment
         environment.putAll(Map.of("PATH", PreparedCommand.PATH, "HOME", folder.toString(), "LANG", "C.UTF-8"));
         environment.putAll(command.environment());
         String mark = UUID.randomUUID().toString();
@@ -73,12 +73,12 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
         return own.map(Process::isAlive).orElseGet(fingerprint::alive);
     }
 
-    /** The exit code of one that has ended, if this agent knows. */
+    /** Returns the exit code of a process that has exited, or empty if another agent started it. */
     OptionalInt exitCode() {
         return own.stream().mapToInt(Process::exitValue).findFirst();
     }
 
-    /** Sends a signal to those processes. */
+    /** Sends a signal to the given processes. */
     static void signal(String name, List<Long> pids) throws IOException {
         List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", "kill -s \"$@\"", "bowline"));
         words.add(name);
@@ -89,7 +89,7 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
                 .start();
     }
 
-    /** Kills it and all that it started, also what it starts at this very moment; all of it is gone a moment later. */
+    /** Kills the process and all its descendants, including any forked during this call. Does not wait for them. */
     void kill() throws IOException {
         Set<Long> killed = new HashSet<>();
         List<Long> left = fingerprint.descendants();

@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a process that runs does its work: its health command is run again and again. Without one it is healthy once
- * it has lived for a while.
+ * Monitors a process by running its health command periodically. A process without a health command counts as healthy
+ * once it has been running for a while.
  */
 final class LivenessProbe implements Closeable {
     static final String NAME = "health";
 
     private static final Logger LOG = LoggerFactory.getLogger(LivenessProbe.class);
-    private static final int THRESHOLD = 2; // failures in a row; one may be due to a busy machine
+    private static final int THRESHOLD = 2; // consecutive failures; one alone may be caused by high load
 
     private final ProcessRecords records;
     private final Duration settled;
@@ -30,9 +30,11 @@ final class LivenessProbe implements Closeable {
     private int failures;
     private long failingSince = began;
     private String message = "";
-    private boolean cannotStart; // the command; logged once
+    private boolean cannotStart; // ensures that a failure to start the command is logged only once
 
-    /** @param settled after so long a process without a health command is healthy; longer for what has failed before */
+    /**
+     * @param settled how long a process without a health command must run to count as healthy; longer after failures
+     */
     LivenessProbe(ProcessRecords records, Duration settled, boolean healthy) {
         this.records = records;
         this.settled = settled;
@@ -41,8 +43,8 @@ final class LivenessProbe implements Closeable {
     }
 
     /**
-     * Starts the command if it is due, and takes its outcome if there is one. That it cannot be started, as when the
-     * disk is full, says nothing about the process.
+     * Starts the health command if it is due, and collects its result if it has finished. If the command cannot be
+     * started, for example because the disk is full, that does not count as a failed check.
      */
     void poll(Optional<HealthProbe> probe, Path folder, String secret) throws IOException {
         long now = System.nanoTime();
@@ -50,32 +52,32 @@ final class LivenessProbe implements Closeable {
             healthy |= now - began >= settled.toNanos();
             return;
         }
-        HealthProbe how = probe.get();
+        HealthProbe config = probe.get();
         if (command.isPresent()) {
             Optional<Outcome> outcome = command.get().poll();
             if (outcome.isPresent()) {
                 command = Optional.empty();
                 count(outcome.get(), now);
-                next = now + pause(how).toNanos();
+                next = now + pause(config).toNanos();
             }
         } else if (now - next >= 0) {
             try {
-                command = Optional.of(new OneShotCommand(how.command(), folder, records, NAME, secret));
+                command = Optional.of(new OneShotCommand(config.command(), folder, records, NAME, secret));
                 cannotStart = false;
             } catch (IOException e) {
                 if (!cannotStart) {
-                    LOG.warn("The health command of the process cannot be started; trying again", e);
+                    LOG.warn("Cannot start the provider's health command; retrying", e);
                 }
                 cannotStart = true;
                 message = "its health command cannot be started: " + e.getMessage();
-                next = now + pause(how).toNanos();
+                next = now + pause(config).toNanos();
             }
         }
     }
 
-    /** Until it is healthy, it is asked more often: somebody waits for it. */
-    private Duration pause(HealthProbe how) {
-        return healthy || how.every().compareTo(settled) < 0 ? how.every() : settled;
+    /** Checks more often until the process is healthy, because a user may be waiting for it. */
+    private Duration pause(HealthProbe config) {
+        return healthy || config.every().compareTo(settled) < 0 ? config.every() : settled;
     }
 
     private void count(Outcome outcome, long now) {
@@ -97,17 +99,17 @@ final class LivenessProbe implements Closeable {
         return healthy;
     }
 
-    /** Whether it was healthy before and is not any more, or has not become healthy for that long. */
-    boolean isFailing(Duration patience) {
-        return failures >= THRESHOLD && (everHealthy || isUnhealthyFor(patience));
+    /** Whether the process has stopped being healthy, or has not become healthy within the given time. */
+    boolean isFailing(Duration timeout) {
+        return failures >= THRESHOLD && (everHealthy || isUnhealthyFor(timeout));
     }
 
-    /** Whether it has not been healthy for that long in one go. */
+    /** Whether the process has been continuously unhealthy for the given time. */
     boolean isUnhealthyFor(Duration time) {
         return failures > 0 && System.nanoTime() - failingSince >= time.toNanos();
     }
 
-    /** Why it was not healthy the last time. */
+    /** Returns the reason for the last failed check. */
     String message() {
         return message;
     }

@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Makes lines for people of a part of a log, without the secret of the cluster. */
+/** Splits part of a log into readable lines and masks the cluster secret. */
 final class LogLines {
-    /** So many characters of the secret in a row are hidden too: a log may be cut or wrapped within it. */
+    /** Fragments of the secret of this length are masked too, because the log may be truncated or wrapped inside it. */
     private static final int FRAGMENT = 8;
 
     private static final byte[] HIDDEN = "***".getBytes(StandardCharsets.US_ASCII);
@@ -20,9 +20,9 @@ final class LogLines {
     private LogLines() {}
 
     /**
-     * The last lines between two indexes.
+     * Returns the last lines between two offsets.
      *
-     * @param log also has what comes before {@code from}, where the secret may begin
+     * @param log also includes the bytes before {@code from}, because the secret may start there
      */
     static List<String> last(int lines, byte[] log, int from, int to, String secret) {
         BitSet hidden = occurrences(log, secret);

@@ -7,30 +7,30 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A command that comes to an end by itself, or is killed after a while. */
+/** A command that runs to completion, or is killed when it times out. */
 final class OneShotCommand implements Closeable {
-    private static final long MOST_OUTPUT = 1 << 20; // bytes
-    private static final long POLL_PAUSE = 50; // ms
+    private static final long MAX_OUTPUT = 1 << 20; // bytes
+    private static final long POLL_INTERVAL = 50; // ms
 
     private final PreparedCommand command;
     private final ProcessOutputFile output;
     private final String secret;
     private final Path record;
     private final DetachedProcess process;
-    private final long end;
+    private final long deadline;
 
     /**
-     * How it ended.
+     * The result of the command.
      *
-     * @param message for people: why it failed, or the last line that it wrote
+     * @param message the cause of the failure, or the last line of output on success
      */
     record Outcome(boolean success, String message) {}
 
     /**
      * Starts a command.
      *
-     * @param name of its files, while no other has it
-     * @param secret must not be shown from what it writes
+     * @param name the base name of its files; must be unique among running commands
+     * @param secret the value to mask in its output
      */
     OneShotCommand(PreparedCommand command, Path folder, ProcessRecords records, String name, String secret)
             throws IOException {
@@ -39,20 +39,20 @@ final class OneShotCommand implements Closeable {
         output = new ProcessOutputFile(records.output(name));
         record = records.ofCommand(name);
         Files.deleteIfExists(output.file());
-        end = System.nanoTime() + command.within().toNanos();
+        deadline = System.nanoTime() + command.within().toNanos();
         process = DetachedProcess.start(
                 command, folder, output.redirect(), fingerprint -> records.write(record, fingerprint));
     }
 
-    /** How it ended; empty while it runs. What it has left running is killed then. */
+    /** Returns the result, or empty if the command is still running. Kills leftover child processes once it exits. */
     Optional<Outcome> poll() throws IOException {
-        if (output.size() > MOST_OUTPUT) {
-            return Optional.of(killed("wrote more than " + (MOST_OUTPUT >> 20) + " MiB"));
+        if (output.size() > MAX_OUTPUT) {
+            return Optional.of(killed("wrote more than " + (MAX_OUTPUT >> 20) + " MiB"));
         }
         if (process.alive()) {
-            return System.nanoTime() - end < 0
+            return System.nanoTime() - deadline < 0
                     ? Optional.empty()
-                    : Optional.of(killed("took longer than " + command.within().toSeconds() + " s"));
+                    : Optional.of(killed("timed out after " + command.within().toSeconds() + " s"));
         }
         String last = output.lastLine(0, secret);
         close();
@@ -60,35 +60,35 @@ final class OneShotCommand implements Closeable {
         return Optional.of(
                 code == 0
                         ? new Outcome(true, last)
-                        : new Outcome(false, ended(code) + (last.isEmpty() ? "" : ": " + last)));
+                        : new Outcome(false, describeExit(code) + (last.isEmpty() ? "" : ": " + last)));
     }
 
-    private Outcome killed(String why) throws IOException {
+    private Outcome killed(String reason) throws IOException {
         close();
-        return new Outcome(false, why);
+        return new Outcome(false, reason);
     }
 
-    /** An exit code in words: a shell tells a signal by adding 128. */
-    static String ended(int code) {
-        return code > 128 && code <= 128 + 64 ? "was ended by signal " + (code - 128) : "ended with exit code " + code;
+    /** Describes an exit code. Shells report termination by a signal as 128 plus the signal number. */
+    static String describeExit(int code) {
+        return code > 128 && code <= 128 + 64 ? "was killed by signal " + (code - 128) : "exited with code " + code;
     }
 
-    /** Waits for its end. */
+    /** Blocks until the command has finished. */
     Outcome await() throws IOException {
         try (this) {
             Optional<Outcome> outcome = poll();
             while (outcome.isEmpty()) {
-                TimeUnit.MILLISECONDS.sleep(POLL_PAUSE);
+                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL);
                 outcome = poll();
             }
             return outcome.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + command.words().get(0) + " ran", e);
+            throw new IOException("interrupted while running " + command.words().get(0), e);
         }
     }
 
-    /** Kills it if it still runs, with all that it started. */
+    /** Kills the command and its descendants if they are still running. */
     @Override
     public void close() throws IOException {
         process.kill();

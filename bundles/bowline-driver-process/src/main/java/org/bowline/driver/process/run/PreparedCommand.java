@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A command with nothing left to be filled in.
+ * A command whose variables have been expanded.
  *
- * @param words the program and its arguments, as every user of the host can see them
- * @param environment for its owner's eyes alone; besides PATH, HOME and LANG it is all there is
- * @param within how long it may take; for a process that is to stay it says nothing
+ * @param words the program and its arguments, which are visible to all users of the host
+ * @param environment the complete environment apart from PATH, HOME and LANG; visible only to the process owner
+ * @param within the timeout; ignored for the long-running main process
  */
 public record PreparedCommand(List<String> words, Map<String, String> environment, Duration within) {
-    /** Where programs are looked for, unless the environment of a command says otherwise. */
+    /** The search path for programs, unless the command's environment overrides it. */
     public static final String PATH =
             System.getenv().getOrDefault("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
 
@@ -21,7 +21,7 @@ public record PreparedCommand(List<String> words, Map<String, String> environmen
         environment = Map.copyOf(environment);
     }
 
-    /** Without the environment: there are secrets in it. */
+    /** Omits the environment, because it contains secrets. */
     @Override
     public String toString() {
         return String.join(" ", words);

@@ -9,19 +9,19 @@ import org.bowline.base.process.ProcessTable;
 import org.bowline.base.process.ProcessTable.Row;
 
 /**
- * By what a process is found again, also by another agent. Its number alone may belong to somebody else by then.
+ * Identifies a process across agent restarts. The PID alone is not enough, because PIDs are reused.
  *
- * @param pid its number
- * @param boot names the start of the machine after which it was started
- * @param started clock ticks between the two
- * @param mark is in the environment of all that it started, also of what left its session
+ * @param pid the process id
+ * @param boot the boot id of the machine when the process started
+ * @param started the start time, in clock ticks since boot
+ * @param mark a unique value in the environment of all descendants, including those that left the session
  */
 record ProcessFingerprint(long pid, String boot, long started, String mark) {
-    /** The variable whose value is the mark. */
+    /** The environment variable that holds the mark. */
     static final String VARIABLE = "BOWLINE_PROCESS";
 
     static ProcessFingerprint of(long pid, String mark) throws IOException {
-        Row row = ProcessTable.row(pid).orElseThrow(() -> new IOException("process " + pid + " ended at once"));
+        Row row = ProcessTable.row(pid).orElseThrow(() -> new IOException("process " + pid + " exited immediately"));
         return new ProcessFingerprint(pid, ProcessTable.boot(), row.started(), mark);
     }
 
@@ -36,13 +36,14 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
         try {
             return boot.equals(ProcessTable.boot());
         } catch (IOException e) {
-            return false; // a machine without /proc has nothing of ours either
+            return false; // without /proc, the agent cannot have started any process
         }
     }
 
     /**
-     * The process and all that it started and still lives: what is in its session, also without it, what has its mark,
-     * and what descends from those. The number of a session is not given away while anything is in it.
+     * Returns the live processes that belong to this one: the process itself, the members of its session (even after it
+     * has exited), processes with its mark, and all their descendants. A session id is not reused while the session has
+     * members.
      */
     List<Long> descendants() throws IOException {
         if (!thisBoot()) {
@@ -50,7 +51,7 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
         }
         List<Row> all = ProcessTable.all();
         Set<Long> descendants = new HashSet<>(ProcessTable.with(VARIABLE + "=" + mark, all));
-        boolean reused = // its number is somebody else's by now, so its session is over
+        boolean reused = // if the PID was reused, the original session has ended
                 all.stream().anyMatch(row -> row.pid() == pid && row.started() != started);
         boolean grown = true;
         while (grown) {

@@ -12,19 +12,19 @@ import java.util.regex.Pattern;
 import org.bowline.api.cluster.LogPage;
 
 /**
- * The log of the process: never longer than it may be, however much is written. {@link #read} is for any thread.
+ * The size-limited log of the process. {@link #read} is thread-safe.
  *
- * <p>A cursor counts all bytes that were written, so it stays valid when the file is cut. It names its counter, because
- * the next agent counts anew.
+ * <p>A cursor counts all bytes ever written, so it stays valid when the file is rotated. It includes a counter id,
+ * because counting starts over when the agent restarts.
  */
 final class ProcessLog {
-    private static final int WINDOW = 1 << 20; // bytes at its end that a page is made of
-    private static final int OF_COMMAND = 16 << 10; // bytes that are taken over from a command that failed
+    private static final int WINDOW = 1 << 20; // a page is read from at most this many trailing bytes
+    private static final int MAX_COMMAND_OUTPUT = 16 << 10; // bytes copied from a failed command
     private static final Pattern CURSOR = Pattern.compile("([0-9a-f]{8})\\.(-?\\d{1,18})");
 
     private final ProcessOutputFile output;
     private final SupervisionPolicy limits;
-    private Optional<Long> cut = Optional.empty(); // when, by System.nanoTime
+    private Optional<Long> rotatedAt = Optional.empty(); // System.nanoTime of the last rotation
     private Optional<Long> flooded = Optional.empty();
     // Guarded by this.
     private String counter = newCounter();
@@ -43,23 +43,24 @@ final class ProcessLog {
         return UUID.randomUUID().toString().substring(0, 8);
     }
 
-    /** Its files were deleted. */
+    /** Invalidates all cursors after the log files were deleted. */
     synchronized void erased() {
         counter = newCounter();
     }
 
-    /** Adds the end of what a command wrote. */
+    /** Appends the tail of a command's output. */
     void append(Path other) throws IOException {
         ProcessOutputFile command = new ProcessOutputFile(other);
         long size = command.size();
         if (size > 0) {
-            String text = new String(command.read(Math.max(0, size - OF_COMMAND), size), StandardCharsets.UTF_8);
+            String text =
+                    new String(command.read(Math.max(0, size - MAX_COMMAND_OUTPUT), size), StandardCharsets.UTF_8);
             Files.writeString(
                     output.file(), text.stripTrailing() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
     }
 
-    /** The last lines that follow the cursor, without the secret. */
+    /** Returns the last lines after the cursor, with the secret masked. */
     synchronized LogPage read(int lines, String after, String secret) throws IOException {
         long end = output.size();
         long first = -output.olderSize();
@@ -68,7 +69,7 @@ final class ProcessLog {
         byte[] bytes = output.read(context, end);
         int begin = (int) (from - context);
         int whole = bytes.length;
-        if (!isQuiet()) { // the rest of the last line may follow
+        if (!isQuiet()) { // the last line may still be incomplete
             while (whole > begin && bytes[whole - 1] != '\n') {
                 whole--;
             }
@@ -78,7 +79,7 @@ final class ProcessLog {
                 counter + "." + (start + context + whole));
     }
 
-    /** Where a cursor points to, counted from the file's first byte; empty if it makes no sense. */
+    /** Returns the cursor's offset from the start of the file, or empty if the cursor is invalid. */
     private Optional<Long> position(String cursor, long end) {
         Matcher parts = CURSOR.matcher(cursor);
         return parts.matches() && parts.group(1).equals(counter)
@@ -86,24 +87,24 @@ final class ProcessLog {
                 : Optional.empty();
     }
 
-    /** Whether nothing was written for the time of two looks. */
+    /** Whether nothing was written for two polling intervals. */
     private boolean isQuiet() {
-        long silence =
+        long idleMillis =
                 Math.abs(System.currentTimeMillis() - output.file().toFile().lastModified());
-        return silence >= 2 * limits.look().toMillis();
+        return idleMillis >= 2 * limits.pollInterval().toMillis();
     }
 
-    synchronized void keepShort() throws IOException {
-        long moved = output.cut(limits.log());
+    synchronized void rotateIfFull() throws IOException {
+        long moved = output.rotate(limits.log());
         if (moved > 0) {
             start += moved;
-            flooded = isRecent(cut) ? Optional.of(System.nanoTime()) : flooded;
-            cut = Optional.of(System.nanoTime());
+            flooded = isRecent(rotatedAt) ? Optional.of(System.nanoTime()) : flooded;
+            rotatedAt = Optional.of(System.nanoTime());
         }
     }
 
-    /** Whether it was filled twice within a minute, not longer than a minute ago. */
-    boolean floods() {
+    /** Whether the log recently filled up twice in quick succession (within a minute, by default). */
+    boolean isFlooded() {
         return isRecent(flooded);
     }
 

@@ -12,12 +12,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * The file that processes write their output to. They hold it open and go on writing at its end, so that no agent has
- * to be there, and it is cut where it lies.
+ * The file that a process writes its output to. The process holds the file open and appends to it directly, so that
+ * logging works without an agent. The file is therefore rotated by copying and truncating it.
  */
 final class ProcessOutputFile {
-    private static final int WINDOW = 4096; // bytes in which the last line is looked for
-    private static final int LONGEST_LINE = 200; // characters that are shown of it
+    private static final int WINDOW = 4096; // trailing bytes that are searched for the last line
+    private static final int MAX_LINE_LENGTH = 200; // characters
 
     private final Path file;
     private final Path older;
@@ -35,12 +35,12 @@ final class ProcessOutputFile {
         return Redirect.appendTo(file.toFile());
     }
 
-    /** Bytes in it. */
+    /** Returns the size of the current file in bytes. */
     long size() throws IOException {
         return size(file);
     }
 
-    /** Bytes in the older file. */
+    /** Returns the size of the rotated file in bytes. */
     long olderSize() throws IOException {
         return size(older);
     }
@@ -50,9 +50,9 @@ final class ProcessOutputFile {
     }
 
     /**
-     * The bytes between two positions.
+     * Returns the bytes between two offsets.
      *
-     * @param from is negative for the last bytes of the older file
+     * @param from the start offset; negative values count back from the end of the rotated file
      */
     byte[] read(long from, long to) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate((int) (to - from));
@@ -73,19 +73,19 @@ final class ProcessOutputFile {
     }
 
     /**
-     * Moves its last bytes into the older file if there are more than that. What is written at that very moment may be
-     * lost, and all of it if it cannot be moved: it may be what fills the disk.
+     * Rotates the file if it exceeds the limit, keeping only its tail. Output written during the rotation may be lost.
+     * The file is truncated even if the copy fails, because it may be what is filling the disk.
      *
-     * @return how many bytes it had; zero if it was not cut
+     * @return the size of the file before the rotation; zero if it was not rotated
      */
-    long cut(long most) throws IOException {
+    long rotate(long maxBytes) throws IOException {
         long size = size();
-        if (size <= most) {
+        if (size <= maxBytes) {
             return 0;
         }
         try (FileChannel full = FileChannel.open(file, StandardOpenOption.WRITE)) {
             try {
-                keep(size - most, most);
+                copyTail(size - maxBytes, maxBytes);
             } finally {
                 full.truncate(0);
             }
@@ -93,7 +93,7 @@ final class ProcessOutputFile {
         return size;
     }
 
-    private void keep(long from, long bytes) throws IOException {
+    private void copyTail(long from, long bytes) throws IOException {
         try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ);
                 FileChannel to = FileChannel.open(
                         older,
@@ -105,10 +105,10 @@ final class ProcessOutputFile {
     }
 
     /**
-     * The last line that says anything, for people.
+     * Returns the last non-blank line, for display.
      *
-     * @param since only what follows that many bytes counts
-     * @param secret is not shown, nor is a part of it
+     * @param since the offset at which to start searching
+     * @param secret the value to mask, including partial occurrences
      */
     String lastLine(long since, String secret) throws IOException {
         if (size() == 0) {
@@ -120,12 +120,12 @@ final class ProcessOutputFile {
             ByteBuffer bytes = ByteBuffer.allocate((int) (size - from));
             in.read(bytes, from);
             String text = new String(bytes.array(), StandardCharsets.UTF_8);
-            return lastLine(from == since ? text : withoutItsBegin(text, secret), secret);
+            return lastLine(from == since ? text : withoutPartialLine(text, secret), secret);
         }
     }
 
-    /** The window may begin within a line, and within a secret. */
-    private static String withoutItsBegin(String text, String secret) {
+    /** Drops the first line, because the window may start in the middle of a line or of the secret. */
+    private static String withoutPartialLine(String text, String secret) {
         int line = text.indexOf('\n');
         return text.substring(line >= 0 ? line : Math.min(secret.length(), text.length()));
     }
@@ -137,6 +137,6 @@ final class ProcessOutputFile {
                 .filter(line -> !line.isEmpty())
                 .toList();
         String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
-        return last.length() <= LONGEST_LINE ? last : last.substring(0, LONGEST_LINE) + "…";
+        return last.length() <= MAX_LINE_LENGTH ? last : last.substring(0, MAX_LINE_LENGTH) + "…";
     }
 }

@@ -11,25 +11,25 @@ import org.bowline.api.peers.HealthCheck.Complaint;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.thread.Backoff;
 import org.bowline.driver.process.run.OneShotCommand.Outcome;
-import org.bowline.driver.process.run.ProcessRecords.Kept;
+import org.bowline.driver.process.run.ProcessRecords.SavedProcess;
 import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
 import org.bowline.driver.process.run.ProcessStatus.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings one process to what its spec says. Each step does what can be done without waiting:
+ * Reconciles one process with its spec. Each step does as much as it can without blocking:
  *
  * <pre>
- * nothing -> prepared -> running -> snapshot, in an upgrade -> ending -> nothing
- *    ^ a pause, if it ended by itself                            |
+ * stopped -> prepared -> running -> snapshot (upgrades only) -> stopping -> stopped
+ *    ^ backoff, if the process exited unexpectedly                            |
  * </pre>
  *
- * <p>For one thread; {@link #status} is for all.
+ * <p>Not thread-safe, except for {@link #status}.
  */
 final class ProcessReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessReconciler.class);
-    private static final Duration SOON = Duration.ofMillis(50);
+    private static final Duration SHORT_INTERVAL = Duration.ofMillis(50);
     private static final String PREPARE = "prepare";
 
     private final ProcessRecords records;
@@ -40,30 +40,30 @@ final class ProcessReconciler {
     private Optional<RunningProcess> running;
     private Optional<OneShotCommand> preparing = Optional.empty();
     private Optional<ProcessSpec> current = Optional.empty();
-    private boolean written; // whether its files are as they should be
-    private Optional<Failure> failure = Optional.empty(); // until it runs well again
+    private boolean written; // whether the spec's files are up to date
+    private Optional<Failure> failure = Optional.empty(); // cleared once the process is healthy again
     private boolean stepFailed; // logged once, until a step succeeds again
     private volatile ProcessStatus status = ProcessStatus.NOTHING;
 
-    /** Finds what an agent before this one kept running, and leaves it alone. */
+    /** Adopts the process that a previous agent left running, without restarting it. */
     ProcessReconciler(ProcessRecords records, ProcessLog log, SupervisionPolicy limits) throws IOException {
         this.records = records;
         this.limits = limits;
         this.log = log;
-        this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.longestPause());
+        this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.maxPause());
         this.snapshot = new UpgradeSnapshot(records, limits);
-        Optional<Kept> kept = records.read();
-        running = kept.isPresent() && !kept.get().fingerprint().descendants().isEmpty()
-                ? Optional.of(found(kept.get()))
+        Optional<SavedProcess> saved = records.read();
+        running = saved.isPresent() && !saved.get().fingerprint().descendants().isEmpty()
+                ? Optional.of(adopt(saved.get()))
                 : Optional.empty();
     }
 
-    private RunningProcess found(Kept kept) {
-        LOG.info("Process {} still runs", kept.fingerprint().pid());
+    private RunningProcess adopt(SavedProcess saved) {
+        LOG.info("Process {} is still running", saved.fingerprint().pid());
         return new RunningProcess(
-                new DetachedProcess(kept.fingerprint(), Optional.empty()),
-                kept,
-                new LivenessProbe(records, limits.pause(), kept.ready()),
+                new DetachedProcess(saved.fingerprint(), Optional.empty()),
+                saved,
+                new LivenessProbe(records, limits.pause(), saved.ready()),
                 0);
     }
 
@@ -71,48 +71,48 @@ final class ProcessReconciler {
         return status;
     }
 
-    /** How long there is nothing to do after a step. */
+    /** Returns the delay until the next step. */
     Duration pause() {
         boolean changing = preparing.isPresent()
-                || running.filter(RunningProcess::isEnding).isPresent();
-        return changing || log.floods() ? SOON : limits.look();
+                || running.filter(RunningProcess::isStopping).isPresent();
+        return changing || log.isFlooded() ? SHORT_INTERVAL : limits.pollInterval();
     }
 
-    /** Whether there is a process, or is to be one. */
+    /** Whether a process is running or should be running. */
     boolean isBusy() {
         return running.isPresent() || current.isPresent();
     }
 
-    /** Does what is next. */
-    void step(Optional<ProcessSpec> wanted) throws IOException {
-        log.keepShort();
-        if (!wanted.equals(current)) {
-            replaceSpec(wanted);
+    /** Performs the next step towards the desired spec. */
+    void step(Optional<ProcessSpec> desired) throws IOException {
+        log.rotateIfFull();
+        if (!desired.equals(current)) {
+            replaceSpec(desired);
         }
         if (running.isPresent()) {
-            supervise(running.get(), wanted);
-        } else if (wanted.isPresent() && restarts.isDue()) {
+            supervise(running.get(), desired);
+        } else if (desired.isPresent() && restarts.isDue()) {
             try {
-                start(wanted.get());
+                start(desired.get());
             } catch (IOException e) {
                 failed("cannot start: " + e.getMessage(), log.output().file(), Duration.ZERO);
             }
         }
-        status = wanted.map(this::statusOf).orElse(ProcessStatus.NOTHING);
+        status = desired.map(this::statusOf).orElse(ProcessStatus.NOTHING);
         stepFailed = false;
     }
 
-    private void replaceSpec(Optional<ProcessSpec> wanted) throws IOException {
+    private void replaceSpec(Optional<ProcessSpec> desired) throws IOException {
         detach();
-        if (!wanted.map(ProcessSpec::mark).equals(current.map(ProcessSpec::mark))) {
+        if (!desired.map(ProcessSpec::mark).equals(current.map(ProcessSpec::mark))) {
             restarts.reset();
             failure = Optional.empty();
         }
         written = false;
-        current = wanted;
+        current = desired;
     }
 
-    /** Writes the files of the spec that are not there as they should be, each as a whole. */
+    /** Atomically writes each of the spec's files that is missing or out of date. */
     private void writeFiles(ProcessSpec spec) throws IOException {
         if (written) {
             return;
@@ -128,7 +128,7 @@ final class ProcessReconciler {
         written = true;
     }
 
-    /** Ends the commands that are under way; the process goes on. */
+    /** Kills any running helper commands, but leaves the main process running. */
     void detach() throws IOException {
         snapshot.close();
         if (preparing.isPresent()) {
@@ -140,26 +140,26 @@ final class ProcessReconciler {
         }
     }
 
-    private void supervise(RunningProcess now, Optional<ProcessSpec> wanted) throws IOException {
-        if (!now.isEnding() && wanted.filter(now::isReplacedBy).isPresent()) {
-            upgrade(now, wanted.get());
-        } else if (now.isEnding() || wanted.filter(now::matches).isEmpty()) {
-            end(now);
-        } else if (!now.process().alive()) {
-            String last = log.output().lastLine(now.logged(), wanted.get().secret());
-            int code = now.process().exitCode().orElse(-1);
+    private void supervise(RunningProcess process, Optional<ProcessSpec> desired) throws IOException {
+        if (!process.isStopping() && desired.filter(process::isReplacedBy).isPresent()) {
+            upgrade(process, desired.get());
+        } else if (process.isStopping() || desired.filter(process::matches).isEmpty()) {
+            end(process);
+        } else if (!process.process().alive()) {
+            String last = log.output().lastLine(process.logged(), desired.get().secret());
+            int code = process.process().exitCode().orElse(-1);
             failed(
-                    (code < 0 ? "ended" : OneShotCommand.ended(code)) + (last.isEmpty() ? "" : ": " + last),
+                    (code < 0 ? "exited" : OneShotCommand.describeExit(code)) + (last.isEmpty() ? "" : ": " + last),
                     log.output().file(),
-                    now.age());
-            end(now);
+                    process.age());
+            end(process);
         } else {
-            checkHealth(now, wanted.get());
-            writeFiles(wanted.get());
+            checkHealth(process, desired.get());
+            writeFiles(desired.get());
         }
     }
 
-    /** Only a healthy process is kept for want of a snapshot: a broken version must not block a good one. */
+    /** A failed snapshot blocks the upgrade only if the old process is healthy, so a broken version can be replaced. */
     private void upgrade(RunningProcess old, ProcessSpec next) throws IOException {
         if (!old.process().alive() || snapshot.step(next)) {
             end(old);
@@ -167,32 +167,34 @@ final class ProcessReconciler {
         }
         old.probe().poll(old.health(), next.folder(), next.secret());
         if (snapshot.failure().isPresent() && !old.probe().isHealthy()) {
-            LOG.warn("{} starts without a snapshot: that failed, and the old version is not healthy", next.title());
+            LOG.warn(
+                    "Starting {} without a snapshot: the snapshot failed and the old version is unhealthy",
+                    next.title());
             end(old);
         }
     }
 
-    private void end(RunningProcess now) throws IOException {
+    private void end(RunningProcess process) throws IOException {
         snapshot.close();
-        if (now.end()) {
-            Files.deleteIfExists(records.kept());
+        if (process.end()) {
+            Files.deleteIfExists(records.processFile());
             running = Optional.empty();
         }
     }
 
-    private void checkHealth(RunningProcess now, ProcessSpec spec) throws IOException {
-        LivenessProbe probe = now.probe();
+    private void checkHealth(RunningProcess process, ProcessSpec spec) throws IOException {
+        LivenessProbe probe = process.probe();
         probe.poll(spec.health(), spec.folder(), spec.secret());
         Duration patience = spec.health().map(HealthProbe::patience).orElse(Duration.ZERO);
         if (probe.isHealthy()) {
-            now.markReady(spec, records);
+            process.markReady(spec, records);
             failure = Optional.empty();
         } else if (!patience.isZero() && probe.isUnhealthyFor(patience)) {
             failed(
-                    "was not well for " + patience.toSeconds() + " s: " + probe.message(),
+                    "was unhealthy for " + patience.toSeconds() + " s: " + probe.message(),
                     records.output(LivenessProbe.NAME),
-                    now.age());
-            end(now);
+                    process.age());
+            end(process);
         }
     }
 
@@ -211,7 +213,7 @@ final class ProcessReconciler {
             preparing = Optional.empty();
             if (!outcome.get().success()) {
                 failed(
-                        "cannot start, its preparation " + outcome.get().message(),
+                        "cannot start: its prepare command " + outcome.get().message(),
                         records.output(PREPARE),
                         Duration.ZERO);
                 log.append(records.output(PREPARE));
@@ -227,65 +229,66 @@ final class ProcessReconciler {
                 spec.start(),
                 spec.folder(),
                 log.output().redirect(),
-                fingerprint -> records.write(records.kept(), Kept.of(fingerprint, spec, false)));
-        LOG.info("{} runs as process {}", spec.title(), process.fingerprint().pid());
+                fingerprint -> records.write(records.processFile(), SavedProcess.of(fingerprint, spec, false)));
+        LOG.info("Started {} as process {}", spec.title(), process.fingerprint().pid());
         LivenessProbe probe = new LivenessProbe(records, restarts.next(), false);
-        running = Optional.of(new RunningProcess(process, Kept.of(process.fingerprint(), spec, false), probe, logged));
+        running = Optional.of(
+                new RunningProcess(process, SavedProcess.of(process.fingerprint(), spec, false), probe, logged));
     }
 
     /**
-     * The process, or what had to come before it, ended by itself.
+     * Records a failure of the process or of its preparation, and schedules a restart.
      *
-     * @param where more about it can be read
-     * @param age for how long it had run; after a while it counts as one that did not fail before
+     * @param logFile the log file with the details
+     * @param age how long the process ran; a long enough run resets the backoff
      */
-    private void failed(String what, Path where, Duration age) {
+    private void failed(String description, Path logFile, Duration age) {
         if (age.compareTo(limits.steady()) >= 0) {
             restarts.reset();
         }
         Duration pause = restarts.failed();
-        String title = current.map(ProcessSpec::title).orElse("It");
-        String reason = "%s %s; it is started again in %d s".formatted(title, what, pause.toSeconds());
-        failure = Optional.of(new Failure(reason, where));
+        String title = current.map(ProcessSpec::title).orElse("The process");
+        String reason = "%s %s; restarting in %d s".formatted(title, description, pause.toSeconds());
+        failure = Optional.of(new Failure(reason, logFile));
         LOG.warn("{}", reason);
     }
 
-    /** A step could not be made. */
-    void stepFailed(Optional<ProcessSpec> wanted, IOException why) {
+    /** Records that a step failed with an I/O error. */
+    void stepFailed(Optional<ProcessSpec> desired, IOException cause) {
         if (!stepFailed) {
-            LOG.warn("The process cannot be supervised now; trying again", why);
+            LOG.warn("Cannot supervise the provider's process; retrying", cause);
         }
         stepFailed = true;
-        wanted.ifPresent(spec -> status = ProcessStatus.failed(
+        desired.ifPresent(spec -> status = ProcessStatus.failed(
                 spec,
                 new Failure(
-                        spec.title() + " cannot be supervised: " + why.getMessage(),
+                        spec.title() + " cannot be supervised: " + cause.getMessage(),
                         log.output().file())));
     }
 
     private ProcessStatus statusOf(ProcessSpec spec) {
-        Optional<Failure> wrong = failure.or(snapshot::failure);
-        if (wrong.isPresent()) {
-            return ProcessStatus.failed(spec, wrong.get());
+        Optional<Failure> problem = failure.or(snapshot::failure);
+        if (problem.isPresent()) {
+            return ProcessStatus.failed(spec, problem.get());
         }
-        Optional<LivenessProbe> probe =
-                running.filter(now -> !now.isEnding() && now.matches(spec)).map(RunningProcess::probe);
+        Optional<LivenessProbe> probe = running.filter(process -> !process.isStopping() && process.matches(spec))
+                .map(RunningProcess::probe);
         if (probe.filter(LivenessProbe::isHealthy).isPresent()) {
             return ProcessStatus.running(spec, flood(spec));
         }
         String message = probe.map(LivenessProbe::message).orElse("");
         if (probe.filter(one -> one.isFailing(limits.steady())).isPresent()) {
-            String reason = spec.title() + " is not well: " + message;
+            String reason = spec.title() + " is unhealthy: " + message;
             return ProcessStatus.failed(spec, new Failure(reason, records.output(LivenessProbe.NAME)));
         }
-        return ProcessStatus.starting(spec, spec.title() + " starts" + (message.isEmpty() ? "" : "; " + message));
+        return ProcessStatus.starting(spec, spec.title() + " is starting" + (message.isEmpty() ? "" : "; " + message));
     }
 
     private Optional<Complaint> flood(ProcessSpec spec) {
-        return log.floods()
+        return log.isFlooded()
                 ? Optional.of(new Complaint(
-                        spec.title() + " floods its log; most of it is thrown away",
-                        "Have it write less: " + log.output().file() + " shows what."))
+                        spec.title() + " is flooding its log; most of the output is discarded",
+                        "Check " + log.output().file() + " and reduce the amount of output."))
                 : Optional.empty();
     }
 }

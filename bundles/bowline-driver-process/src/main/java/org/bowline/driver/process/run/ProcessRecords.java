@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What was started and is not known to have ended, in files: the next agent reads them. */
+/** Records on disk which processes may still be running, so that the agent can find them after a restart. */
 final class ProcessRecords {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRecords.class);
-    private static final String KIND = ".json";
+    private static final String SUFFIX = ".json";
 
     private final Path folder;
     private final Path commands;
@@ -30,21 +30,21 @@ final class ProcessRecords {
     }
 
     /**
-     * The process that is kept running, with what is needed of its spec once another one is wanted.
+     * The supervised process, with the parts of its spec that are still needed after the desired spec has changed.
      *
-     * @param mark of that spec
+     * @param mark the {@link ProcessSpec#mark} of its spec
      * @param content the digest of its provider
-     * @param ready whether it has been healthy since it was started
+     * @param ready whether it has been healthy at any time since it started
      */
-    record Kept(
+    record SavedProcess(
             ProcessFingerprint fingerprint,
             String mark,
             String content,
             Stop stop,
             @Nullable HealthProbe health,
             boolean ready) {
-        static Kept of(ProcessFingerprint fingerprint, ProcessSpec spec, boolean ready) {
-            return new Kept(
+        static SavedProcess of(ProcessFingerprint fingerprint, ProcessSpec spec, boolean ready) {
+            return new SavedProcess(
                     fingerprint,
                     spec.mark(),
                     spec.content().value(),
@@ -54,38 +54,38 @@ final class ProcessRecords {
         }
     }
 
-    Path kept() {
-        return folder.resolve("process" + KIND);
+    Path processFile() {
+        return folder.resolve("process" + SUFFIX);
     }
 
     Path ofCommand(String command) {
-        return commands.resolve(command + KIND);
+        return commands.resolve(command + SUFFIX);
     }
 
     Path output(String command) {
         return commands.resolve(command + ".log");
     }
 
-    /** Replaces a record as a whole. It need not survive the machine: nor does the process. */
+    /** Replaces a record atomically. No fsync is needed, because the process does not survive a reboot either. */
     void write(Path record, Object value) throws IOException {
         Path written = record.resolveSibling(record.getFileName() + ".new");
         Json.MAPPER.writeValue(written.toFile(), value);
         Files.move(written, record, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** The process that an earlier agent, or this one, was to keep running. */
-    Optional<Kept> read() throws IOException {
-        return read(kept(), Kept.class);
+    /** Returns the record of the supervised process, which a previous agent may have written. */
+    Optional<SavedProcess> read() throws IOException {
+        return read(processFile(), SavedProcess.class);
     }
 
-    /** A record that a power cut damaged is about a process that went with the machine. */
+    /** Reads a record. A corrupt one is deleted: the power cut that damaged it also ended its process. */
     private static <T> Optional<T> read(Path record, Class<T> type) throws IOException {
         try {
             return Optional.of(Json.MAPPER.readValue(Files.readAllBytes(record), type));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JsonProcessingException e) {
-            LOG.info("{} is damaged: the machine went down while it was written", record);
+            LOG.info("Deleting {}, which was corrupted by an unclean shutdown", record);
             Files.delete(record);
             return Optional.empty();
         }
@@ -96,14 +96,14 @@ final class ProcessRecords {
         Files.createDirectories(commands);
     }
 
-    /** Ends what an agent that died was waiting for: nobody will read its outcome. */
+    /** Kills the commands that a crashed agent left behind, because nothing will read their results. */
     void endCommands() throws IOException {
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(commands, "*" + KIND)) {
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(commands, "*" + SUFFIX)) {
             for (Path record : left) {
                 Optional<ProcessFingerprint> fingerprint = read(record, ProcessFingerprint.class);
                 if (fingerprint.isPresent()) {
                     LOG.info(
-                            "Ending a command of an agent that died: {}",
+                            "Killing process {}, a command left behind by a previous agent",
                             fingerprint.get().pid());
                     new DetachedProcess(fingerprint.get(), Optional.empty()).kill();
                     Files.delete(record);

@@ -10,19 +10,19 @@ import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 
 /**
- * What is to run on this host.
+ * The process that should run on this host.
  *
- * @param title for people
- * @param content the provider that it comes from
- * @param folder where it runs, and where its data is
- * @param texts files to be written there, by their names; they are kept up to date while it runs
- * @param snapshot what runs before a process of another content is ended for this one
- * @param prepare what has to succeed before each start
- * @param start the process
- * @param health what tells whether the process does its work
- * @param stop how it ends
- * @param facts what it publishes once it runs
- * @param secret what must not be shown from its log
+ * @param title the display name
+ * @param content the digest of its provider
+ * @param folder the working and data directory
+ * @param texts the contents of files to write to that directory, by name; kept up to date while the process runs
+ * @param snapshot the command to run before the process of another provider version is stopped
+ * @param prepare the command that must succeed before each start
+ * @param start the command that starts the process
+ * @param health the health check
+ * @param stop how to stop the process
+ * @param facts the values to publish once the process is running
+ * @param secret the value to mask in its log
  */
 public record ProcessSpec(
         String title,
@@ -42,32 +42,32 @@ public record ProcessSpec(
     }
 
     /**
-     * How a process is asked whether it does its work.
+     * The health check of a process.
      *
-     * @param every pause between two times
-     * @param patience for how long it may say no, before the process is started again; zero: for ever
+     * @param every the interval between checks
+     * @param patience how long the check may fail before the process is restarted; zero for no limit
      */
     public record HealthProbe(PreparedCommand command, Duration every, Duration patience) {}
 
     /**
-     * How a process is ended.
+     * How to stop a process.
      *
-     * @param signal its name, such as {@code TERM}
-     * @param within how long it may take before it is killed, at most {@link #LONGEST}
-     * @param childrenStay whether what it started is left running, as the containers of an engine are
+     * @param signal the signal name, such as {@code TERM}
+     * @param within the grace period before the process is killed, at most {@link #MAX_TIMEOUT}
+     * @param childrenStay whether to leave child processes running, such as the containers of a container engine
      */
     public record Stop(String signal, Duration within, boolean childrenStay) {
-        /** An agent that is stopped waits for it, and systemd waits 90 s for the agent. */
-        public static final Duration LONGEST = Duration.ofMinutes(1);
+        /** The agent waits for the process during shutdown, and systemd gives the agent only 90 seconds to stop. */
+        public static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
     }
 
-    /** Two specs with the same mark are fulfilled by the same process. */
+    /** Returns a hash of the fields whose change requires a restart of the process. */
     String mark() {
         String all = content.hex() + "\n" + folder + "\n" + start.words() + "\n" + new TreeMap<>(start.environment());
         return Sha256.hex(all.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Without what may hold secrets. */
+    /** Omits the fields that may contain secrets. */
     @Override
     public String toString() {
         return title + " in " + folder;

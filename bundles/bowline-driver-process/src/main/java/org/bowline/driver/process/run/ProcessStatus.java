@@ -6,23 +6,23 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.peers.HealthCheck.Complaint;
 
 /**
- * How the process was at the last look.
+ * The status of the process at the last check.
  *
- * @param spec that it is to fulfil
+ * @param spec the spec that the status refers to
  */
 record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Complaint> complaint) {
     static final ProcessStatus NOTHING = new ProcessStatus(Optional.empty(), RoleState.starting(""), Optional.empty());
 
     /**
-     * Something that went wrong.
+     * A failure of the process or one of its commands.
      *
-     * @param reason a sentence for people
-     * @param where more of it can be read
+     * @param reason the message for the user
+     * @param logFile the log file with the details
      */
-    record Failure(String reason, Path where) {}
+    record Failure(String reason, Path logFile) {}
 
     static ProcessStatus failed(ProcessSpec spec, Failure failure) {
-        String fix = "Read " + failure.where() + " on this host, and mend what it names.";
+        String fix = "Check " + failure.logFile() + " on this host and fix the reported problem.";
         return new ProcessStatus(
                 Optional.of(spec),
                 RoleState.failed(failure.reason(), fix),
@@ -37,8 +37,8 @@ record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Compl
         return new ProcessStatus(Optional.of(spec), RoleState.running(spec.facts()), complaint);
     }
 
-    /** Whether it is about that spec, or one that the same process fulfils. */
-    boolean isOf(ProcessSpec wanted) {
-        return spec.filter(seen -> seen.mark().equals(wanted.mark())).isPresent();
+    /** Whether this status refers to the given spec, or to one that needs the same process. */
+    boolean isOf(ProcessSpec desired) {
+        return spec.filter(seen -> seen.mark().equals(desired.mark())).isPresent();
     }
 }

@@ -18,29 +18,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the one process of this host running as its spec says. The process does not end with the supervisor: the next
- * one of the same folder finds it again.
+ * Keeps this host's process running according to its spec. The process outlives the supervisor, and the next supervisor
+ * that uses the same directory adopts it.
  *
- * <p>Safe for use by any thread. Owns the thread {@code bowline-process} while there is a process, or is to be one.
+ * <p>Thread-safe. Owns the {@code bowline-process} thread while a process is running or should be running.
  */
 public final class ProcessSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessSupervisor.class);
-    private static final Duration LAST = Duration.ofSeconds(10); // for what is killed to be gone
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10); // for killed processes to exit
 
     private final ProcessRecords records;
     private final ProcessLog log;
-    private final ProcessReconciler reconciler; // steps are made by the thread alone
+    private final ProcessReconciler reconciler; // only the supervisor thread runs its steps
     // Guarded by this.
-    private Optional<ProcessSpec> wanted = Optional.empty();
+    private Optional<ProcessSpec> desired = Optional.empty();
     private boolean woken;
-    private boolean retired; // nothing is started any more
-    private boolean closed; // and the thread ends
+    private boolean retired; // no more processes may be started
+    private boolean closed; // the supervisor thread should exit
     private @Nullable Thread thread;
 
     /**
-     * Leaves alone what runs, until {@link #run} or {@link #stop} is called.
+     * Creates a supervisor. An existing process is left untouched until {@link #run} or {@link #stop} is called.
      *
-     * @param folder of its own: {@code log}, {@code process.json}, {@code commands}
+     * @param folder a dedicated directory for {@code log}, {@code process.json} and {@code commands}
      */
     public ProcessSupervisor(Path folder, SupervisionPolicy limits) throws IOException {
         records = new ProcessRecords(folder);
@@ -50,97 +50,97 @@ public final class ProcessSupervisor {
     }
 
     /**
-     * Runs that from now on.
+     * Sets the desired spec and blocks briefly until the first step has run.
      *
-     * @return how far it is after the first step, which takes a moment
-     * @throws IOException if this supervisor was ended: the next one runs it
+     * @return the state after that step
+     * @throws IOException if this supervisor has been shut down; its successor will run the process
      */
     public synchronized RoleState run(ProcessSpec spec) throws IOException {
         if (retired) {
-            throw new IOException("this part of the agent is being replaced");
+            throw new IOException("the process driver is being replaced");
         }
-        wanted = Optional.of(spec);
+        desired = Optional.of(spec);
         wake();
-        await(() -> reconciler.status().isOf(spec), LAST);
+        await(() -> reconciler.status().isOf(spec), EXIT_TIMEOUT);
         return reconciler.status().state();
     }
 
-    /** What is wrong now. */
+    /** Returns the current health problem, if any. */
     public Optional<Complaint> complaint() {
         return reconciler.status().complaint();
     }
 
-    /** The provider of the process that was started last; empty if that is known to have ended. */
+    /** Returns the provider of the most recently started process, or empty if that process is known to have exited. */
     public Optional<Digest> runningContent() throws IOException {
-        return records.read().map(kept -> new Digest(kept.content()));
+        return records.read().map(saved -> new Digest(saved.content()));
     }
 
-    /** The last lines of the log that follow the cursor, without the secret. */
+    /** Returns the last log lines after the cursor, with the secret masked. */
     public LogPage logs(int lines, String after, String secret) throws IOException {
         return log.read(lines, after, secret);
     }
 
     /**
-     * Runs a command beside the process, and waits for its end.
+     * Runs a command alongside the main process and blocks until it finishes.
      *
-     * @param name of its files: no other with the same name may run
-     * @param secret is not shown from what it says
-     * @throws IOException if it fails, with what it said
+     * @param name the base name of its files; must be unique among running commands
+     * @param secret the value to mask in its output
+     * @throws IOException if the command fails; the message includes its last line of output
      */
     public void runCommand(PreparedCommand command, Path folder, String name, String secret) throws IOException {
         Files.createDirectories(folder);
         Outcome outcome = new OneShotCommand(command, folder, records, name, secret).await();
         if (!outcome.success()) {
-            throw new IOException("its command " + outcome.message());
+            throw new IOException("the command " + outcome.message());
         }
     }
 
     /**
-     * Ends the process, and waits until nothing of it is left.
+     * Stops the process and blocks until it has exited completely.
      *
-     * @throws IOException if something cannot be ended
+     * @throws IOException if the process cannot be stopped
      */
     public synchronized void stop() throws IOException {
-        wanted = Optional.empty();
+        desired = Optional.empty();
         if (thread == null && !reconciler.isBusy()) {
             return;
         }
         wake();
-        await(() -> thread == null, Stop.LONGEST.plus(LAST));
+        await(() -> thread == null, Stop.MAX_TIMEOUT.plus(EXIT_TIMEOUT));
         if (reconciler.isBusy()) {
-            throw new IOException("this part of the agent was replaced before all had ended");
+            throw new IOException("the process driver was replaced before the process had stopped");
         }
     }
 
-    /** The same, and nothing can be started any more. */
+    /** Stops the process and prevents any further starts. */
     public synchronized void end() throws IOException {
         retired = true;
         stop();
     }
 
-    /** Deletes its log, and what commands have said; nothing runs any more. */
+    /** Deletes the log and the output of all commands. The process must already be stopped. */
     public void erase() throws IOException {
         records.erase();
         log.erased();
     }
 
-    /** Ends the thread; the process runs on. */
+    /** Stops the supervisor thread but leaves the process running. */
     public synchronized void detach() throws IOException {
         retired = true;
         closed = true;
         notifyAll();
-        await(() -> thread == null, LAST);
+        await(() -> thread == null, EXIT_TIMEOUT);
         reconciler.detach();
     }
 
-    /** Waits until the thread has come that far. */
-    private void await(BooleanSupplier reached, Duration longest) throws IOException {
-        long end = System.nanoTime() + longest.toNanos();
+    /** Blocks until the supervisor thread has made the condition true. */
+    private void await(BooleanSupplier reached, Duration timeout) throws IOException {
+        long end = System.nanoTime() + timeout.toNanos();
         try {
             while (!reached.getAsBoolean()) {
                 long left = (end - System.nanoTime()) / 1_000_000;
                 if (left <= 0) {
-                    throw new IOException("the process cannot be supervised in time");
+                    throw new IOException("timed out waiting for the process supervisor");
                 }
                 wait(left);
             }
@@ -161,26 +161,26 @@ public final class ProcessSupervisor {
     private void supervise() {
         boolean more = true;
         while (more) {
-            Optional<ProcessSpec> spec = takeWanted();
+            Optional<ProcessSpec> spec = takeDesired();
             try {
                 reconciler.step(spec);
             } catch (IOException e) {
                 reconciler.stepFailed(spec, e);
             } catch (RuntimeException e) {
-                LOG.error("A round of supervising the process failed; the next follows", e);
+                LOG.error("Unexpected error while supervising the process; retrying", e);
             }
-            more = rest(spec);
+            more = awaitNextStep(spec);
         }
     }
 
-    private synchronized Optional<ProcessSpec> takeWanted() {
+    private synchronized Optional<ProcessSpec> takeDesired() {
         woken = false;
-        return wanted;
+        return desired;
     }
 
-    /** Waits until there is something to do; whether there will ever be. */
-    private synchronized boolean rest(Optional<ProcessSpec> seen) {
-        notifyAll(); // whoever waits for this step
+    /** Blocks until the next step is due. Returns false if the thread should exit. */
+    private synchronized boolean awaitNextStep(Optional<ProcessSpec> seen) {
+        notifyAll(); // wake the callers that are waiting for this step
         try {
             if (!woken && !closed && reconciler.isBusy()) {
                 wait(reconciler.pause().toMillis());
@@ -188,7 +188,7 @@ public final class ProcessSupervisor {
         } catch (InterruptedException e) {
             closed = true;
         }
-        boolean more = !closed && (reconciler.isBusy() || !wanted.equals(seen));
+        boolean more = !closed && (reconciler.isBusy() || !desired.equals(seen));
         if (!more) {
             thread = null;
             notifyAll();

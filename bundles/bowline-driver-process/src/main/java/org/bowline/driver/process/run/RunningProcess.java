@@ -4,24 +4,24 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bowline.driver.process.run.ProcessRecords.Kept;
+import org.bowline.driver.process.run.ProcessRecords.SavedProcess;
 import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
 import org.bowline.driver.process.run.ProcessSpec.Stop;
 
-/** The process that is kept running, from its start, or from when it was found again. */
+/** The supervised process, either started by this agent or adopted from a previous one. */
 final class RunningProcess {
     private final DetachedProcess process;
     private final LivenessProbe probe;
     private final long logged;
     private final long since = System.nanoTime();
-    private Kept kept;
-    private boolean ending;
-    private long killAt; // by System.nanoTime
+    private SavedProcess saved;
+    private boolean stopping;
+    private long killAt; // a System.nanoTime value
 
-    /** @param logged bytes that were in its log before it wrote anything */
-    RunningProcess(DetachedProcess process, Kept kept, LivenessProbe probe, long logged) {
+    /** @param logged the size of the log in bytes when the process started */
+    RunningProcess(DetachedProcess process, SavedProcess saved, LivenessProbe probe, long logged) {
         this.process = process;
-        this.kept = kept;
+        this.saved = saved;
         this.probe = probe;
         this.logged = logged;
     }
@@ -43,69 +43,69 @@ final class RunningProcess {
     }
 
     boolean matches(ProcessSpec spec) {
-        return spec.mark().equals(kept.mark());
+        return spec.mark().equals(saved.mark());
     }
 
-    /** Whether that spec is of another version of the provider. */
+    /** Whether the spec belongs to a different version of the provider. */
     boolean isReplacedBy(ProcessSpec spec) {
-        return !spec.content().value().equals(kept.content());
+        return !spec.content().value().equals(saved.content());
     }
 
-    /** How its own version is asked whether it does its work. */
+    /** Returns the health check of the version that is running. */
     Optional<HealthProbe> health() {
-        return Optional.ofNullable(kept.health());
+        return Optional.ofNullable(saved.health());
     }
 
-    /** Notes that it has become healthy. Until then, the next agent must not say that it runs. */
+    /** Persists that the process has become healthy. Until then, a restarted agent must not report it as running. */
     void markReady(ProcessSpec spec, ProcessRecords records) throws IOException {
-        if (!kept.ready()) {
-            Kept ready = Kept.of(process.fingerprint(), spec, true);
-            records.write(records.kept(), ready);
-            kept = ready;
+        if (!saved.ready()) {
+            SavedProcess ready = SavedProcess.of(process.fingerprint(), spec, true);
+            records.write(records.processFile(), ready);
+            saved = ready;
         }
     }
 
-    boolean isEnding() {
-        return ending;
+    boolean isStopping() {
+        return stopping;
     }
 
     /**
-     * Sends its signal to it and, unless they stay, to its children, and kills what is left after a while. Does what is
-     * next each time.
+     * Stops the process without blocking; call this repeatedly. The first call sends the stop signal to the process
+     * and, unless they should stay, to its children. Later calls kill whatever remains after the grace period.
      *
-     * @return whether all of these have ended
+     * @return whether all of these processes have exited
      */
     boolean end() throws IOException {
-        Stop stop = kept.stop();
-        boolean first = !ending;
+        Stop stop = saved.stop();
+        boolean first = !stopping;
         if (first) {
-            ending = true;
+            stopping = true;
             killAt = System.nanoTime() + stop.within().toNanos();
             probe.close();
         }
-        List<Long> left = left();
-        if (!process.alive() && left.isEmpty()) {
+        List<Long> remaining = remaining();
+        if (!process.alive() && remaining.isEmpty()) {
             return true;
         }
         if (first) {
-            DetachedProcess.signal(stop.signal(), left);
+            DetachedProcess.signal(stop.signal(), remaining);
         } else if (System.nanoTime() - killAt >= 0) {
-            kill(left);
+            kill(remaining);
         }
         return false;
     }
 
-    private List<Long> left() throws IOException {
+    private List<Long> remaining() throws IOException {
         ProcessFingerprint main = process.fingerprint();
-        if (kept.stop().childrenStay()) {
+        if (saved.stop().childrenStay()) {
             return main.alive() ? List.of(main.pid()) : List.of();
         }
         return main.descendants();
     }
 
-    private void kill(List<Long> left) throws IOException {
-        if (kept.stop().childrenStay()) {
-            left.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+    private void kill(List<Long> remaining) throws IOException {
+        if (saved.stop().childrenStay()) {
+            remaining.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
         } else {
             process.kill();
         }

@@ -7,7 +7,7 @@ import org.bowline.base.thread.Backoff;
 import org.bowline.driver.process.run.OneShotCommand.Outcome;
 import org.bowline.driver.process.run.ProcessStatus.Failure;
 
-/** The command that saves the data before an upgrade ends the old process. It is tried until it succeeds. */
+/** Runs the command that backs up the data before an upgrade stops the old process. Retries until it succeeds. */
 final class UpgradeSnapshot implements Closeable {
     private static final String NAME = "snapshot";
 
@@ -18,10 +18,10 @@ final class UpgradeSnapshot implements Closeable {
 
     UpgradeSnapshot(ProcessRecords records, SupervisionPolicy limits) {
         this.records = records;
-        this.retries = new Backoff(System::nanoTime, limits.pause(), limits.longestPause());
+        this.retries = new Backoff(System::nanoTime, limits.pause(), limits.maxPause());
     }
 
-    /** Does what is next; answers whether the snapshot is taken, or the spec asks for none. */
+    /** Performs the next step. Returns true once the snapshot has been taken, or if the spec needs none. */
     boolean step(ProcessSpec spec) throws IOException {
         if (spec.snapshot().isEmpty()) {
             return true;
@@ -40,19 +40,19 @@ final class UpgradeSnapshot implements Closeable {
         command = Optional.empty();
         if (!outcome.get().success()) {
             retries.failed();
-            String reason = "The old version keeps running, because the snapshot before %s %s"
+            String reason = "The old version is still running because the snapshot command of %s %s"
                     .formatted(spec.title(), outcome.get().message());
             failure = Optional.of(new Failure(reason, records.output(NAME)));
         }
         return outcome.get().success();
     }
 
-    /** Why the last try failed; empty if none has. */
+    /** Returns the failure of the last attempt, if any. */
     Optional<Failure> failure() {
         return failure;
     }
 
-    /** Ends the command if it runs, and forgets its failures. */
+    /** Kills the command if it is running, and clears its failures. */
     @Override
     public void close() throws IOException {
         if (command.isPresent()) {

@@ -1,4 +1,4 @@
-/** Keeps one process running, whoever started it: an agent may die and be replaced meanwhile. */
+/** Keeps one process running, even across crashes and updates of the agent. */
 @NullMarked
 package org.bowline.driver.process.run;
 

@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Makes tar archives, good and bad ones. */
+/** Builds valid and invalid tar archives. */
 public final class Archive {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-    /** One that begins as a provider does. */
+    /** Starts an archive whose first entry is the given provider.yaml. */
     public static Archive of(String manifest) {
         return new Archive().file("provider.yaml", manifest);
     }
@@ -43,16 +43,16 @@ public final class Archive {
     }
 
     private static void put(byte[] header, int at, String text) {
-        byte[] some = text.getBytes(StandardCharsets.ISO_8859_1);
-        System.arraycopy(some, 0, header, at, some.length);
+        byte[] data = text.getBytes(StandardCharsets.ISO_8859_1);
+        System.arraycopy(data, 0, header, at, data.length);
     }
 
-    public Archive raw(byte[] some) {
-        bytes.writeBytes(some);
+    public Archive raw(byte[] data) {
+        bytes.writeBytes(data);
         return this;
     }
 
-    /** All of it, with its end. */
+    /** Returns the complete archive, including the end-of-archive marker. */
     public byte[] bytes() {
         return raw(new byte[1024]).unfinished();
     }
@@ -61,7 +61,7 @@ public final class Archive {
         return bytes.toByteArray();
     }
 
-    /** Without its last bytes. */
+    /** Returns the archive with the given number of bytes removed from its end. */
     byte[] cut(int last) {
         return Arrays.copyOf(unfinished(), bytes.size() - last);
     }

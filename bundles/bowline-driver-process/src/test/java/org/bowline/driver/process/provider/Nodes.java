@@ -9,7 +9,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 
-/** The nodes of a cluster that tests speak of. */
+/** Test fixtures for the nodes of a cluster. */
 public final class Nodes {
     public static final String SECRET = "5ec2e7".repeat(10) + "5ec2";
     public static final Peer A = node("a", "10.0.0.1", NodeRole.CONTROL_PLANE);
@@ -22,7 +22,7 @@ public final class Nodes {
         return new Peer(new HostId(name.repeat(26)), "edge-" + name, address, role);
     }
 
-    /** What that host is to run in the cluster {@code c1}, beside the other two. */
+    /** Returns the host's assignment in the three-node cluster {@code c1}. */
     public static Assignment assign(Optional<Digest> content, Peer self) {
         return assign("c1", content, self, List.of(A, B, C));
     }

@@ -43,9 +43,9 @@ class ProviderStoreTest {
         providers = new ProviderStore(store, folder.resolve("providers"));
     }
 
-    /** With GNU tar, as docs/providers.md says. */
+    /** Uses GNU tar, as the provider documentation recommends. */
     @Test
-    void unpacksWhatTarMakes() throws Exception {
+    void unpacksAnArchiveCreatedByTar() throws Exception {
         Path made = Files.createDirectories(folder.resolve("made/" + LONG).getParent())
                 .getParent();
         Path top = folder.resolve("made");
@@ -135,20 +135,20 @@ class ProviderStoreTest {
                 Arguments.of(
                         "trailing data", good().raw(new byte[1024]).raw(good).bytes()),
                 Arguments.of(
-                        "more than 256 KiB", Archive.of("#".repeat(300 << 10)).bytes()),
+                        "larger than 256 KiB", Archive.of("#".repeat(300 << 10)).bytes()),
                 Arguments.of(
                         "line 1: provider.yaml: name", Archive.of("version: 1").bytes()));
     }
 
     @ParameterizedTest
     @MethodSource("bad")
-    void refusesAnArchiveThatIsNotPlain(String why, byte[] archive) {
+    void rejectsAMalformedOrUnsafeArchive(String expected, byte[] archive) {
         Digest content = store.put(archive);
 
         for (Call command : List.<Call>of(providers::read, providers::unpacked)) {
             assertThatThrownBy(() -> command.with(content)).isInstanceOfSatisfying(RefusedException.class, e -> {
                 assertThat(e.refusal()).isEqualTo(Refusal.PROVIDER_INVALID);
-                assertThat(e.detail()).contains(why);
+                assertThat(e.detail()).contains(expected);
             });
         }
         assertThat(folder.resolve("providers").resolve(content.hex())).doesNotExist();
@@ -159,7 +159,7 @@ class ProviderStoreTest {
     }
 
     @Test
-    void contentThatIsRemovedWhileItIsReadIsNotHere() {
+    void contentRemovedDuringAReadIsReportedAsMissing() {
         Digest content = store.put(good().bytes());
 
         assertThatThrownBy(() -> new ProviderStore(new Swept(), folder).read(content))
@@ -167,7 +167,7 @@ class ProviderStoreTest {
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.CONTENT_NOT_HERE));
     }
 
-    /** Opened everything a moment ago, and has nothing any more. */
+    /** A store whose content is removed right after it was opened. */
     private record Swept() implements ContentStore {
         @Override
         public Set<Digest> held() {
@@ -201,11 +201,11 @@ class ProviderStoreTest {
     }
 
     @Test
-    void refusesOtherBytesThanThoseThatWereNamed() throws Exception {
+    void rejectsContentThatDoesNotMatchItsDigest() throws Exception {
         Digest content = store.put(good().bytes());
         store.spoil(content, good().file("evil", "").bytes());
 
-        assertThatThrownBy(() -> providers.unpacked(content)).hasMessageContaining("other bytes");
+        assertThatThrownBy(() -> providers.unpacked(content)).hasMessageContaining("does not match");
         store.spoil(content, good().bytes());
         assertThat(providers.unpacked(content).files()).isDirectoryNotContaining("glob:**evil");
     }

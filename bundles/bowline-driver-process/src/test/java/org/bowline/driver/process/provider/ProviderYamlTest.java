@@ -82,12 +82,12 @@ class ProviderYamlTest {
     void amplifiedFilesStayWithinTheMemoryBudget() {
         Fuzz.amplify(
                 yaml -> ProviderYaml.parse(yaml).spec(on(Nodes.A), CONTEXT).isPresent(),
-                seed -> YamlAmplifier.amplify(seed, FULL, ProviderYaml.LONGEST),
+                seed -> YamlAmplifier.amplify(seed, FULL, ProviderYaml.MAX_BYTES),
                 32 << 20);
     }
 
     @Test
-    void saysWhatAControlPlaneNodeRuns() throws Exception {
+    void buildsTheProcessSpecOfAControlPlaneNode() throws Exception {
         Provider provider = parse(FULL);
 
         ProcessSpec spec = provider.spec(on(Nodes.B), CONTEXT).orElseThrow();
@@ -103,9 +103,9 @@ class ProviderYamlTest {
         assertThat(spec.facts()).isEqualTo(Map.of("url", "http://[fd00::2]:2379"));
     }
 
-    /** A host may be called {@code $(reboot)}. */
+    /** Prevents shell injection, for example through a host named {@code $(reboot)}. */
     @Test
-    void aShellFindsValuesInItsEnvironmentAndNeverParsesThem() throws Exception {
+    void shellCommandsReceiveValuesThroughTheEnvironment() throws Exception {
         PreparedCommand prepare =
                 parse(FULL).spec(on(Nodes.A), CONTEXT).orElseThrow().prepare().orElseThrow();
 
@@ -115,7 +115,7 @@ class ProviderYamlTest {
     }
 
     @Test
-    void whatIsDoneForAnotherNodeStandsUnderItsRole() throws Exception {
+    void admitAndExpelCommandsComeFromThePeersRole() throws Exception {
         Provider provider = parse(FULL);
 
         assertThat(provider.admission(on(Nodes.A), Nodes.B, CONTEXT)
@@ -131,7 +131,7 @@ class ProviderYamlTest {
     }
 
     @Test
-    void everyNodeMayDoTheSame() throws Exception {
+    void theEveryNodeSectionAppliesToAllRoles() throws Exception {
         Provider provider = parse("name: x\nversion: 1\nevery-node:\n  start: run ${node.role}\n");
 
         assertThat(provider.spec(on(Nodes.C), CONTEXT).orElseThrow().start().environment())
@@ -139,7 +139,7 @@ class ProviderYamlTest {
     }
 
     @Test
-    void theDocumentsShowOneThatCanBeRead() throws Exception {
+    void theExampleInTheDocumentationIsValid() throws Exception {
         String text = Files.readString(Path.of("../../docs/providers.md"));
         int begin = text.indexOf("name: files\n");
 
@@ -157,36 +157,36 @@ class ProviderYamlTest {
                 .allSatisfy(name -> assertThat(values.value(name)).isNotBlank());
     }
 
-    /** Two lines come before each: {@code name} and {@code version}. */
+    /** Each case is preceded by two lines, {@code name} and {@code version}. */
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
                     every-node: {strat: x} ~ line 3: every-node: start is missing
                     every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; valid keys are env, files, snapshot
                     every-node: {start: } ~ line 3: start has no value
                     every-node:\\n  start: x\\n  start: y ~ line 5: start is defined twice
-                    every-node:\\n  start: [x, "${nod.name}"] ~ line 4: no variable nod.name here; there are cluster.id
-                    every-node:\\n  start: |\\n    cd\\n    x ${HOME} ~ line 6: no variable HOME here
-                    every-node:\\n  start: x ${node.name ~ line 4: ${node.name has no end
-                    every-node:\\n  start: x ${peer.name} ~ line 4: no variable peer.name here
-                    every-node:\\n  start: [x, "${cluster.secret}"] ~ line 4: every user of the host sees the words
-                    every-node:\\n  start: x ${cluster.secret} ~ line 4: every user of the host sees the words
-                    every-node: {start: x, facts: {a: "${cluster.secret}"}} ~ line 3: no variable cluster.secret here
-                    every-node: {start: []} ~ line 3: start: expected a line for the shell, or a list
-                    every-node: {start: {run: {a: b}}} ~ line 3: start: expected a line for the shell, or a list
+                    every-node:\\n  start: [x, "${nod.name}"] ~ line 4: unknown variable nod.name; available variables: cluster.id
+                    every-node:\\n  start: |\\n    cd\\n    x ${HOME} ~ line 6: unknown variable HOME
+                    every-node:\\n  start: x ${node.name ~ line 4: ${node.name has no closing brace
+                    every-node:\\n  start: x ${peer.name} ~ line 4: unknown variable peer.name
+                    every-node:\\n  start: [x, "${cluster.secret}"] ~ line 4: command arguments are visible
+                    every-node:\\n  start: x ${cluster.secret} ~ line 4: command arguments are visible
+                    every-node: {start: x, facts: {a: "${cluster.secret}"}} ~ line 3: unknown variable cluster.secret
+                    every-node: {start: []} ~ line 3: start: expected a shell command or a list
+                    every-node: {start: {run: {a: b}}} ~ line 3: start: expected a shell command or a list
                     every-node: {start: {run: x, within: 5s}} ~ line 3: start: unknown key within; valid keys are run, env
-                    every-node: {start: x, health: {run: x, every: 5}} ~ line 3: every: expected a time such as 10s or 2m
-                    every-node: {start: x, health: {run: x, within: 2m}} ~ line 3: within: expected a time such as 10s or 2m, up to 60s
+                    every-node: {start: x, health: {run: x, every: 5}} ~ line 3: every: expected a duration
+                    every-node: {start: x, health: {run: x, within: 2m}} ~ line 3: within: expected a duration such as 10s or 2m, up to 60s
                     every-node: {start: x, stop: {signal: KILL}} ~ line 3: signal: expected one of TERM|INT
                     every-node: {start: x, files: {../a: b}} ~ line 3: files: invalid name: ../a
                     every-node: {start: x, credentials: {key: ../host.key}} ~ line 3: key: expected a file below
                     every-node: {start: x, env: {A-B: b}} ~ line 3: env: invalid name: A-B
                     every-node: {start: x, env: {BOWLINE_PROCESS: b}} ~ line 3: env: invalid name: BOWLINE_PROCESS
                     every-node: {start: x, facts: [a]} ~ line 3: facts: expected lines of the form key: value
-                    every-node: {start: x}\\nworker: {start: x} ~ line 4: worker: every-node says it already
+                    every-node: {start: x}\\nworker: {start: x} ~ line 4: worker: cannot be combined with every-node
                     lists: {first: {of: worker, each: x}} ~ line 3: lists: invalid name: first
                     lists: {process: {of: worker, each: x}} ~ line 3: lists: invalid name: process
                     lists: {a: {of: workers, each: x}} ~ line 3: of: expected one of every-node|control-plane|worker
-                    lists: {a: {of: worker, each: "${node.name}"}} ~ line 3: no variable node.name here; there are each.address
+                    lists: {a: {of: worker, each: "${node.name}"}} ~ line 3: unknown variable node.name; available variables: each.
                     needs: {ports: {tcp: 80}} ~ line 3: ports: expected a single value
                     needs:\\n  ports:\\n  - 80\\n  - 65536 ~ line 6: ports: expected a port such as 80 or 53/udp
                     needs: {programs: [../sh]} ~ line 3: programs: expected the name of a program
@@ -199,7 +199,7 @@ class ProviderYamlTest {
                     every-node: &a {start: x, env: *a} ~ invalid YAML
                     - a ~ line 3: invalid YAML
                     """)
-    void namesAMistakeWithItsLine(String lines, String expected) {
+    void reportsAnErrorWithItsLineNumber(String lines, String expected) {
         String text = "name: x\nversion: 1\n" + lines.replace("\\n", "\n") + "\n";
 
         assertThatThrownBy(() -> parse(text)).isInstanceOfSatisfying(RefusedException.class, e -> {
@@ -215,7 +215,7 @@ class ProviderYamlTest {
         "'name: X', 'line 1: name: expected lower-case letters'",
         "'just text', 'line 1: provider.yaml: expected lines of the form key: value'"
     })
-    void namesWhatIsMissing(String text, String expected) {
+    void reportsAMissingOrInvalidHeader(String text, String expected) {
         assertThatThrownBy(() -> parse(text)).hasMessageContaining(expected);
     }
 }

@@ -17,7 +17,7 @@ class OneShotCommandTest {
     Path folder;
 
     @Test
-    void anAgentThatDiesLeavesNoCommandBehind() throws Exception {
+    void theNextAgentKillsLeftoverCommands() throws Exception {
         PreparedCommand hangs = new PreparedCommand(List.of("sh", "-c", "sleep 1000; :"), Map.of(), HOUR);
         OneShotCommand running = new OneShotCommand(hangs, folder, new ProcessRecords(folder), "hangs", "");
         assertThat(running.poll()).isEmpty();
@@ -28,16 +28,16 @@ class OneShotCommandTest {
         assertThat(folder.resolve("commands/hangs.json")).doesNotExist();
     }
 
-    /** The environment of an agent is for the agent. */
+    /** The agent's own environment must not leak to a command. */
     @Test
-    void aCommandFindsWhatItWasGivenAndLittleElse() throws Exception {
+    void aCommandGetsOnlyItsOwnVariablesAndAFewDefaults() throws Exception {
         PreparedCommand env = new PreparedCommand(List.of("env"), Map.of("A", "b"), HOUR);
 
         new OneShotCommand(env, folder, new ProcessRecords(folder), "env", "").await();
 
         assertThat(folder.resolve("commands/env.log"))
                 .content()
-                .satisfies(said -> assertThat(said.lines().map(line -> line.replaceFirst("=.*", "")))
+                .satisfies(output -> assertThat(output.lines().map(line -> line.replaceFirst("=.*", "")))
                         .containsExactlyInAnyOrder("A", "BOWLINE_PROCESS", "HOME", "LANG", "PATH", "PWD"));
     }
 }

@@ -38,7 +38,7 @@ class ProcessLogTest {
     }
 
     @Test
-    void givesTheLastLinesAndThenOnlyWhatIsNew() throws Exception {
+    void returnsTheLastLinesAndThenOnlyNewOnes() throws Exception {
         assertThat(after("").lines()).isEmpty();
         write("one\n\ntwo\r\n\u001b[31mthree\u001b[0m\u0007é\n");
 
@@ -51,11 +51,11 @@ class ProcessLogTest {
     }
 
     @Test
-    void aCursorSurvivesACutOfTheFile() throws Exception {
+    void aCursorSurvivesLogRotation() throws Exception {
         write("dropped line\nseen\n");
         String cursor = after("").cursor();
         write("before\nthe ");
-        log.keepShort();
+        log.rotateIfFull();
         write("cut\nafter\n");
 
         assertThat(after(cursor).lines()).containsExactly("before", "the cut", "after");
@@ -63,7 +63,7 @@ class ProcessLogTest {
     }
 
     @Test
-    void aCursorThatMakesNoSenseAsksForTheLastLines() throws Exception {
+    void anInvalidCursorReturnsTheLastLines() throws Exception {
         write("one\n");
         String cursor = after("").cursor();
 
@@ -76,7 +76,7 @@ class ProcessLogTest {
     }
 
     @Test
-    void aLineWithoutAnEndIsShownOnceNothingMoreComes() throws Exception {
+    void anUnterminatedLineIsShownOnceTheLogIsIdle() throws Exception {
         write("one\ntw");
         LogPage page = after("");
         assertThat(page.lines()).containsExactly("one");
@@ -87,7 +87,7 @@ class ProcessLogTest {
     }
 
     @Test
-    void noCursorShowsAPartOfTheSecret() throws Exception {
+    void noCursorRevealsPartOfTheSecret() throws Exception {
         String counter = after("").cursor().replaceFirst("0$", "");
         write(SECRET + "\n");
 
@@ -97,9 +97,9 @@ class ProcessLogTest {
     }
 
     @Test
-    void theSecretIsHiddenWhereALineOrTheFileIsCut() throws Exception {
+    void theSecretIsMaskedEvenIfItIsWrappedOrTruncated() throws Exception {
         write(SECRET + "\n");
-        log.keepShort();
+        log.rotateIfFull();
         write(SECRET.substring(0, 30) + "\n" + SECRET.substring(30) + "\n");
         write("x".repeat(LogPage.MAX_LINE - 10) + SECRET + "\n");
 

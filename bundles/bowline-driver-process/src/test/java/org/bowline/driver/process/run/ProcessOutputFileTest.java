@@ -14,11 +14,11 @@ class ProcessOutputFileTest {
     Path folder;
 
     @Test
-    void whatIsTooLongIsCutThoughItCannotBeKept() throws IOException {
+    void anOversizedFileIsTruncatedEvenIfItCannotBeCopied() throws IOException {
         ProcessOutputFile output = new ProcessOutputFile(Files.writeString(folder.resolve("log"), "0123456789"));
         Files.createDirectories(folder.resolve("log.1"));
 
-        assertThatThrownBy(() -> output.cut(5)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> output.rotate(5)).isInstanceOf(IOException.class);
 
         assertThat(output.size()).isZero();
     }
