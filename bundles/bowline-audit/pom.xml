@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-audit</artifactId>
   <name>Bowline :: audit</name>
-  <description>What was done and refused on this host, in a chain of hashes that other hosts watch.</description>
+  <description>A hash-chained log of actions and refusals on this host, which other hosts can verify.</description>
 
   <dependencies>
     <dependency>

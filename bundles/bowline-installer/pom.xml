@@ -10,10 +10,10 @@
   </parent>
   <artifactId>bowline-installer</artifactId>
   <name>Bowline :: installer</name>
-  <description>Replaces modules while the agent runs, and puts them back. Uses no class of theirs.</description>
+  <description>Replaces modules at runtime and rolls them back on failure, without depending on them.</description>
 
   <dependencies>
-    <!-- Of Karaf it sees the features service alone. -->
+    <!-- The installer uses only the features service from Karaf. -->
     <dependency>
       <groupId>org.apache.karaf.features</groupId>
       <artifactId>org.apache.karaf.features.core</artifactId>

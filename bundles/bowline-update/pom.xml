@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-update</artifactId>
   <name>Bowline :: update</name>
-  <description>Brings every host to the release that the group wants: plans, verifies, stages.</description>
+  <description>Plans, verifies and stages releases, and rolls them out to the hosts of a group.</description>
 
   <dependencies>
     <dependency>

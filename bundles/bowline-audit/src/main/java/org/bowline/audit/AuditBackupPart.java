@@ -3,7 +3,7 @@ package org.bowline.audit;
 import org.bowline.api.identity.BackupPart;
 import org.osgi.service.component.annotations.Component;
 
-/** The audit log in a backup. */
+/** Includes the audit log in backups. */
 @Component
 public final class AuditBackupPart implements BackupPart {
     @Override

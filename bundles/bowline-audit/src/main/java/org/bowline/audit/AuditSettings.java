@@ -3,17 +3,17 @@ package org.bowline.audit;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/** How much of the audit log this host keeps: PID {@value #PID}, optional. */
-@ObjectClassDefinition(name = "Bowline audit", description = "How much of the audit log this host keeps")
+/** Retention limits for this host's audit log. The configuration has the PID {@value #PID} and is optional. */
+@ObjectClassDefinition(name = "Bowline audit", description = "Retention limits for this host's audit log")
 public @interface AuditSettings {
     String PID = "bowline.audit";
 
-    @AttributeDefinition(name = "Bytes of one file", min = "65536")
+    @AttributeDefinition(name = "Maximum file size (bytes)", min = "65536")
     long file_bytes() default 8 << 20;
 
     @AttributeDefinition(
-            name = "Files that are kept",
-            description = "The oldest is deleted when a new one is begun, and a line says so.",
+            name = "Number of files to keep",
+            description = "When the log is rotated, the oldest file is deleted and the deletion is logged.",
             min = "2")
     int files() default 16;
 }

@@ -52,15 +52,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The audit log in {@code audit/}: a chain of lines on this disk (see {@link org.bowline.audit.log.LineCodec}), whose
- * newest hash is said in presence. The heads that others say are remembered, and each must be in its host's log when
- * that is checked. Members may read the log over {@code audit/1}.
+ * The audit log in {@code audit/}. It is a hash chain of lines (see {@link org.bowline.audit.log.LineCodec}) whose
+ * newest hash, the head, is published in presence. This host records the heads that other hosts publish, and
+ * verification checks that each head is still in its host's log. Members can read the log over {@code audit/1}.
  *
- * <p>One line is written for each event, before {@link #record} returns; only what was refused or failed again within
- * ten seconds, or too often in an hour, is counted instead (see {@link RepeatFilter}).
+ * <p>Each event is written before {@link #record} returns. Refusals and failures that repeat within ten seconds, or too
+ * often within an hour, are counted instead (see {@link RepeatFilter}).
  *
- * <p>Owns the thread {@code bowline-audit}, which once a second writes what was counted, says the newest head and
- * listens for those of others. While nothing is recorded and presence does not change, it does so less often.
+ * <p>Owns the {@code bowline-audit} thread, which once a second writes the repeat counts, publishes this host's head
+ * and collects the heads of other hosts. It runs less often while the host is idle.
  */
 @Component(
         service = {Audit.class, HealthCheck.class, ProtocolHandler.class},
@@ -68,13 +68,13 @@ import org.slf4j.LoggerFactory;
 @Designate(ocd = AuditSettings.class)
 public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ChainedAudit.class);
-    private static final int MOST = 1000; // lines of a page
-    private static final long SMALLEST_FILE = 64 << 10; // bytes
-    private static final int SAVE_EVERY = 5; // beats
-    private static final Duration BEAT = Duration.ofSeconds(1);
-    private static final Duration IDLE_BEAT = Duration.ofSeconds(10);
+    private static final int MAX_PAGE_LINES = 1000; // lines per page
+    private static final long MIN_FILE_SIZE = 64 << 10; // bytes
+    private static final int SAVE_EVERY = 5; // ticks
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IDLE_TICK_INTERVAL = Duration.ofSeconds(10);
     private static final String FIX =
-            "Free space on the disk of the data directory, and check that the agent's user may write there.";
+            "Free up space on the disk of the data directory, and check that the agent's user can write to it.";
 
     private final HostId self;
     private final Trust trust;
@@ -90,10 +90,10 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private final ReconcileLoop timer = new ReconcileLoop("bowline-audit", this::round);
     private final IdleDetector activity = new IdleDetector(Duration.ofSeconds(15), System::nanoTime);
     private Subscription presenceWatch = () -> {};
-    private long said; // number of the head that was said last; the timer's
-    private int beats; // the timer's
+    private long publishedNumber; // the line number of the last published head; used only by the timer thread
+    private int ticks; // used only by the timer thread
 
-    @Activate // wiring only; no thread runs before start
+    @Activate // no thread runs until start is called
     public ChainedAudit(
             @Reference Identity identity,
             @Reference Host host,
@@ -126,7 +126,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     }
 
     private static ChainLog.Limits limits(AuditSettings settings) {
-        return new ChainLog.Limits(Math.max(SMALLEST_FILE, settings.file_bytes()), Math.max(2, settings.files()));
+        return new ChainLog.Limits(Math.max(MIN_FILE_SIZE, settings.file_bytes()), Math.max(2, settings.files()));
     }
 
     @Activate
@@ -136,9 +136,9 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
         timer.start();
     }
 
-    /** All of the start but the timer: a test beats when its story says so. */
+    /** Opens the log without starting the timer, so that tests can call {@link #tick} themselves. */
     void open() {
-        log.mend();
+        log.repair();
         heads.load();
     }
 
@@ -182,9 +182,9 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     @Override
     public Optional<Complaint> complaint() {
         return log.gap()
-                .map(gap -> "The audit log cannot be written since %s, lines missing: %d (%s)"
+                .map(gap -> "Writing the audit log has been failing since %s; lines lost: %d (%s)"
                         .formatted(gap.from(), gap.lines(), gap.cause()))
-                .or(() -> log.trouble().map(cause -> "The audit log cannot be opened: " + cause))
+                .or(() -> log.lastError().map(cause -> "The audit log cannot be opened: " + cause))
                 .map(reason -> new Complaint(reason, FIX));
     }
 
@@ -198,56 +198,56 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     }
 
     @Override
-    public AuditPage own(int most, Optional<Instant> before) throws IOException {
-        PageMerge merge = new PageMerge(most(most));
-        addOwn(most, before, merge);
+    public AuditPage own(int maxLines, Optional<Instant> before) throws IOException {
+        PageMerge merge = new PageMerge(checkLimit(maxLines));
+        addOwn(maxLines, before, merge);
         return merge.page();
     }
 
-    private void addOwn(int most, Optional<Instant> before, PageMerge into) throws IOException {
+    private void addOwn(int maxLines, Optional<Instant> before, PageMerge into) throws IOException {
         long limit = before.map(time -> PagePosition.before(self, time)).orElse(Long.MAX_VALUE);
-        AuditLogReader.Page page = reader.page(most, limit, Long.MIN_VALUE);
+        AuditLogReader.Page page = reader.page(maxLines, limit, Long.MIN_VALUE);
         List<AuditLine> lines =
                 page.lines().stream().map(found -> found.parsed()).toList();
         into.add(lines, page.more(), page.cut());
     }
 
     @Override
-    public AuditPage merged(int most, Optional<Instant> before) {
-        PageMerge merge = new PageMerge(most(most));
+    public AuditPage merged(int maxLines, Optional<Instant> before) {
+        PageMerge merge = new PageMerge(checkLimit(maxLines));
         try {
-            addOwn(most, before, merge);
+            addOwn(maxLines, before, merge);
         } catch (IOException e) {
-            LOG.debug("The own log cannot be read", e);
-            merge.missing(self, "its log cannot be read: " + e.getMessage());
+            LOG.debug("Cannot read this host's audit log", e);
+            merge.missing(self, "the host's audit log cannot be read: " + e.getMessage());
         }
-        Map<HostId, PresenceReport> heard = presence.heard();
+        Map<HostId, PresenceReport> reports = presence.heard();
         List<HostId> reachable = new ArrayList<>();
         for (HostId member : members()) {
-            PresenceReport report = heard.get(member);
+            PresenceReport report = reports.get(member);
             if (member.equals(self)) {
                 continue;
             }
             if (report != null && !report.reachable()) {
-                merge.missing(member, "not reachable since " + report.age().toSeconds() + " s");
+                merge.missing(member, "unreachable for " + report.age().toSeconds() + " s");
             } else {
                 reachable.add(member);
             }
         }
-        groupPages.ask(reachable, most, before, merge);
+        groupPages.request(reachable, maxLines, before, merge);
         return merge.page();
     }
 
-    private static int most(int most) {
-        if (most < 1 || most > MOST) {
-            throw new IllegalArgumentException(most + " lines, expected 1 to " + MOST);
+    private static int checkLimit(int maxLines) {
+        if (maxLines < 1 || maxLines > MAX_PAGE_LINES) {
+            throw new IllegalArgumentException("The page size must be between 1 and " + MAX_PAGE_LINES + ", but is " + maxLines);
         }
-        return most;
+        return maxLines;
     }
 
     @Override
     public AuditVerdict verify(HostId host) throws IOException {
-        listen();
+        collectHeads();
         ChainCheck check = new ChainCheck(host, heads.of(host));
         if (host.equals(self)) {
             reader.all(check::line);
@@ -269,42 +269,42 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     }
 
     private Duration round() {
-        beat();
-        return activity.isIdle() ? IDLE_BEAT : BEAT;
+        tick();
+        return activity.isIdle() ? IDLE_TICK_INTERVAL : TICK_INTERVAL;
     }
 
-    /** What is done once a second. */
-    void beat() {
+    /** Performs the periodic work. Called once a second. */
+    void tick() {
         try {
             repeats.due().forEach(log::append);
-            log.mend();
-            say();
-            listen();
-            if (++beats % SAVE_EVERY == 0) {
+            log.repair();
+            publishHead();
+            collectHeads();
+            if (++ticks % SAVE_EVERY == 0) {
                 save();
             }
         } catch (RuntimeException e) {
-            LOG.warn("A beat of the audit log failed; the next one follows", e);
+            LOG.warn("Periodic audit log maintenance failed; retrying", e);
         }
     }
 
-    private void say() {
+    private void publishHead() {
         ChainLog.Newest newest = log.newest();
-        if (newest.number() != said) {
-            presence.say(AuditHeads.KEY, AuditHeads.said(newest.number(), newest.hash()));
-            said = newest.number();
+        if (newest.number() != publishedNumber) {
+            presence.say(AuditHeads.KEY, AuditHeads.encode(newest.number(), newest.hash()));
+            publishedNumber = newest.number();
         }
     }
 
-    private void listen() {
-        heads.hear(presence.heard(), members(), clock.instant().truncatedTo(ChronoUnit.MILLIS));
+    private void collectHeads() {
+        heads.collect(presence.heard(), members(), clock.instant().truncatedTo(ChronoUnit.MILLIS));
     }
 
     private void save() {
         try {
             heads.save();
         } catch (IOException e) {
-            LOG.debug("What others say of their logs cannot be saved; tried again soon", e);
+            LOG.debug("Could not save the audit heads of other hosts; retrying", e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** What was done and refused on this host, and what the others say of theirs. */
+/** A tamper-evident log of the actions that were performed or refused on this host. */
 @NullMarked
 package org.bowline.audit;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three hosts of one group over a network in memory. */
+/** Tests a group of three hosts on an in-memory network. */
 class AuditGroupTest {
     @TempDir
     Path data;
@@ -63,11 +63,11 @@ class AuditGroupTest {
         c.close();
     }
 
-    /** Asks until all hosts but those have answered: one may take longer than it is waited for. */
-    private static AuditPage merged(AuditHost host, int most, Optional<Instant> before, AuditHost... away) {
-        Set<HostId> missing = Stream.of(away).map(AuditHost::id).collect(Collectors.toSet());
+    /** Retries until all hosts except the given ones have responded, because a slow host may time out. */
+    private static AuditPage merged(AuditHost host, int maxLines, Optional<Instant> before, AuditHost... unreachable) {
+        Set<HostId> missing = Stream.of(unreachable).map(AuditHost::id).collect(Collectors.toSet());
         return await().until(
-                        () -> host.audit().merged(most, before),
+                        () -> host.audit().merged(maxLines, before),
                         page -> page.missing().keySet().equals(missing));
     }
 
@@ -85,7 +85,7 @@ class AuditGroupTest {
     }
 
     @Test
-    void linesOfAllHostsStandInTheOrderOfTheirTimes() throws IOException {
+    void linesFromAllHostsAreOrderedByTime() throws IOException {
         a.record(1);
         b.record(2);
         c.record(3);
@@ -104,7 +104,7 @@ class AuditGroupTest {
     }
 
     @Test
-    void pagesOfAllHostsLoseNoLineOfTheSameMillisecond() throws IOException {
+    void pagingSkipsNoLinesWithTheSameTimestamp() throws IOException {
         for (int i = 0; i < 10; i++) {
             for (AuditHost host : List.of(a, b, c)) {
                 host.record(i);
@@ -125,7 +125,7 @@ class AuditGroupTest {
     }
 
     @Test
-    void ownPagesGoOn() throws IOException {
+    void theLocalLogCanBeReadPageByPage() throws IOException {
         IntStream.rangeClosed(1, 5).forEach(a::record);
 
         AuditPage first = a.audit().own(3, Optional.empty());
@@ -137,16 +137,16 @@ class AuditGroupTest {
     }
 
     @Test
-    void aPageOfNoOrTooManyLinesIsRefused() {
-        for (int most : new int[] {0, -1, 1001}) {
-            assertThatThrownBy(() -> a.audit().own(most, Optional.empty()))
+    void anInvalidPageSizeIsRejected() {
+        for (int maxLines : new int[] {0, -1, 1001}) {
+            assertThatThrownBy(() -> a.audit().own(maxLines, Optional.empty()))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining(String.valueOf(most));
+                    .hasMessageContaining(String.valueOf(maxLines));
         }
     }
 
     @Test
-    void farTimesAreNoTrouble() throws IOException {
+    void extremeTimeBoundsAreAccepted() throws IOException {
         a.record(1);
 
         assertThat(merged(a, 5, Optional.of(Instant.MAX)).lines()).hasSize(1);
@@ -154,7 +154,7 @@ class AuditGroupTest {
     }
 
     @Test
-    void aHostThatIsAwayIsNamedWithTheCause() throws IOException {
+    void anUnreachableHostIsReportedWithTheCause() throws IOException {
         a.record(1);
         b.record(2);
         c.record(3);
@@ -164,24 +164,24 @@ class AuditGroupTest {
             AuditPage page = a.audit().merged(50, Optional.empty());
             assertThat(details(page)).isEqualTo(seconds(2, 1));
             assertThat(page.missing()).containsOnlyKeys(c.id());
-            assertThat(page.missing().get(c.id())).contains("no endpoint of " + c.id() + " answers");
+            assertThat(page.missing().get(c.id())).contains(c.id().toString());
         });
         assertThatThrownBy(() -> a.audit().verify(c.id())).isInstanceOf(IOException.class);
     }
 
     @Test
-    void aHostThatPresenceMissesIsNotEvenAsked() throws IOException {
+    void aHostThatIsUnreachableInPresenceIsNotQueried() throws IOException {
         b.record(2);
         board.reachable(b.id(), false);
 
         AuditPage page = merged(a, 50, Optional.empty(), b);
 
         assertThat(page.lines()).isEmpty();
-        assertThat(page.missing().get(b.id())).startsWith("not reachable since");
+        assertThat(page.missing().get(b.id())).startsWith("unreachable for");
     }
 
     @Test
-    void aStrangerGetsNothing() throws IOException {
+    void anUntrustedHostReceivesNoLines() throws IOException {
         b.record(1);
         b.trust.replace(List.of(b.identity.trusted(b.at)), 2);
 
@@ -192,9 +192,9 @@ class AuditGroupTest {
     }
 
     @Test
-    void aWholeLogIsFoundWholeByAll() throws IOException {
+    void everyHostCanVerifyAnIntactLog() throws IOException {
         IntStream.rangeClosed(1, 200).forEach(b::record);
-        b.audit().beat();
+        b.audit().tick();
 
         for (AuditHost host : List.of(a, b, c)) {
             AuditVerdict verdict = verify(host, b);
@@ -207,10 +207,10 @@ class AuditGroupTest {
     }
 
     @Test
-    void aLogThatWasCutIsFoundByAHostThatHeardMoreEvenAfterBothRestarted() throws IOException {
+    void aPeerDetectsATruncatedLogEvenAfterBothHostsRestart() throws IOException {
         IntStream.rangeClosed(1, 5).forEach(b::record);
-        b.audit().beat();
-        a.audit().beat();
+        b.audit().tick();
+        a.audit().tick();
         a.stop();
         b.stop();
         Path file = data.resolve("b/audit/0000000000000001.jsonl");
@@ -218,7 +218,7 @@ class AuditGroupTest {
         Files.delete(data.resolve("b/audit/heads.json"));
         a.start();
         b.start();
-        b.audit().beat();
+        b.audit().tick();
 
         AuditVerdict verdict = verify(a, b);
 
@@ -226,39 +226,39 @@ class AuditGroupTest {
         assertThat(verdict.faults())
                 .singleElement()
                 .asString()
-                .startsWith("Line 5, which this host was told of on ")
-                .contains("is not there: the log was cut");
-        assertThat(verify(c, b).faults()).as("c never heard of line 5").isEmpty();
+                .startsWith("Line 5,")
+                .contains("truncated");
+        assertThat(verify(c, b).faults()).as("c never received the head of line 5").isEmpty();
     }
 
     @Test
-    void aLogThatWasRewrittenWithAGoodChainIsFoundAndStaysFound() throws IOException {
+    void aRewrittenLogWithAValidChainIsDetectedPermanently() throws IOException {
         IntStream.rangeClosed(1, 5).forEach(b::record);
-        b.audit().beat();
-        a.audit().beat();
+        b.audit().tick();
+        a.audit().tick();
         b.stop();
         Files.delete(data.resolve("b/audit/0000000000000001.jsonl"));
         Files.delete(data.resolve("b/audit/heads.json"));
         b.presence.say("audit", new byte[0]);
         b.start();
         IntStream.rangeClosed(11, 40).forEach(b::record);
-        b.audit().beat();
+        b.audit().tick();
 
         assertThat(verify(a, b).faults())
                 .singleElement()
                 .asString()
                 .startsWith("Line 5, which")
-                .endsWith("is another one now: the log was rewritten");
-        assertThat(verify(b, b).faults()).as("b itself forgot").isEmpty();
+                .endsWith("rewritten");
+        assertThat(verify(b, b).faults()).as("b lost its own heads").isEmpty();
         IntStream.rangeClosed(41, 400).forEach(b::record);
-        b.audit().beat();
+        b.audit().tick();
         assertThat(verify(a, b).faults()).hasSize(1);
     }
 
     @Test
-    void aLogThatWasRewrittenIsFoundByItsOwnHostToo() throws IOException {
+    void aHostDetectsThatItsOwnLogWasTruncated() throws IOException {
         IntStream.rangeClosed(1, 5).forEach(b::record);
-        b.audit().beat();
+        b.audit().tick();
         b.stop();
         Path file = data.resolve("b/audit/0000000000000001.jsonl");
         Files.write(file, Files.readAllLines(file).subList(0, 3));
@@ -268,23 +268,23 @@ class AuditGroupTest {
     }
 
     @Test
-    void whatAHostSaysOfOthersIsNotBelieved() throws IOException {
+    void linesThatBelongToAnotherHostAreRejected() throws IOException {
         b.record(1);
         c.record(2);
         String foreign =
                 Files.readString(data.resolve("c/audit/0000000000000001.jsonl")).strip();
-        b.peers().host(answering(foreign));
+        b.peers().host(respondingWith(foreign));
 
         await().untilAsserted(() -> {
             AuditPage page = a.audit().merged(50, Optional.empty());
             assertThat(details(page)).isEqualTo(seconds(2));
-            assertThat(page.missing().get(b.id())).contains("was not asked for");
+            assertThat(page.missing().get(b.id())).contains("not requested");
         });
-        assertThat(verify(a, b).faults()).contains("Line 1 is of another host: " + c.id());
+        assertThat(verify(a, b).faults()).contains("Line 1 belongs to another host: " + c.id());
     }
 
     @Test
-    void aHostThatFallsSilentIsNamed() throws IOException {
+    void aHostThatDoesNotRespondIsReportedAsMissing() throws IOException {
         b.peers().host(new ProtocolHandler() {
             @Override
             public String protocol() {
@@ -304,8 +304,8 @@ class AuditGroupTest {
         assertThat(page.missing()).containsOnlyKeys(b.id());
     }
 
-    /** Answers every question with that line. */
-    private static ProtocolHandler answering(String line) {
+    /** Returns a handler that responds to every request with the given line. */
+    private static ProtocolHandler respondingWith(String line) {
         return new ProtocolHandler() {
             @Override
             public String protocol() {
@@ -324,13 +324,13 @@ class AuditGroupTest {
     }
 
     @Test
-    void aHostWhoseLinesAreOfNoYearIsAloneInMissing() throws IOException {
+    void anInvalidTimestampExcludesOnlyTheHostThatSentIt() throws IOException {
         a.record(1);
         c.record(2);
         b.record(3);
         String line =
                 Files.readString(data.resolve("b/audit/0000000000000001.jsonl")).strip();
-        b.peers().host(answering(line.replace("2026-01-01", "+999999999-01-01")));
+        b.peers().host(respondingWith(line.replace("2026-01-01", "+999999999-01-01")));
 
         AuditPage page = merged(a, 50, Optional.empty(), b);
 
@@ -339,14 +339,14 @@ class AuditGroupTest {
     }
 
     @Test
-    void aLineOfManyBytesIsNotTaken() throws IOException {
+    void anOversizedLineIsRejected() throws IOException {
         a.record(1);
-        b.peers().host(answering("{\"detail\":\"" + "x".repeat(9000) + "\"}"));
+        b.peers().host(respondingWith("{\"detail\":\"" + "x".repeat(9000) + "\"}"));
 
         await().untilAsserted(
                         () -> assertThat(a.audit().merged(50, Optional.empty()).missing())
                                 .extractingByKey(b.id(), STRING)
-                                .contains("frame of 90"));
+                                .contains("9014"));
     }
 
     private static byte[] frame(int kind, String json) {

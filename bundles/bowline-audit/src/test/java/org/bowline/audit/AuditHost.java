@@ -17,8 +17,8 @@ import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestIdentity;
 
 /**
- * A host with an audit log on a disk and a network in memory; it can be stopped and started. No timer runs: it says and
- * hears heads when a test calls {@link ChainedAudit#beat}.
+ * A restartable host with an audit log on disk and an in-memory network. No timer runs: the host publishes and collects
+ * heads when a test calls {@link ChainedAudit#tick}.
  */
 final class AuditHost implements Closeable, InstantSource {
     static final ChainLog.Limits WIDE = new ChainLog.Limits(8 << 20, 16);
@@ -54,7 +54,7 @@ final class AuditHost implements Closeable, InstantSource {
         audit.stop();
     }
 
-    /** Serves that instead of its audit log. */
+    /** Returns the host's peers, so that a test can replace the protocol handler. */
     LoopbackPeers peers() {
         return peers;
     }
@@ -67,7 +67,7 @@ final class AuditHost implements Closeable, InstantSource {
         return identity.id();
     }
 
-    /** Records an event at that second of the day. */
+    /** Records an event at the given second of the day. */
     void record(int second) {
         now = Instant.parse("2026-01-01T00:00:00Z").plusSeconds(second);
         audit.record(AuditEvent.done(new Actor("anna", "rest"), "content.upload", "", "second " + second));

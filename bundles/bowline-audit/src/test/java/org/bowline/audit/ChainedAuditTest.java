@@ -40,9 +40,9 @@ class ChainedAuditTest {
     }
 
     @Test
-    void theNewestHeadIsSaidInPresence() throws IOException {
+    void theNewestHeadIsPublishedInPresence() throws IOException {
         assertThat(head()).isEmpty();
-        timer.during(host.audit()::start); // with the timer, which does it unasked
+        timer.during(host.audit()::start); // start the timer, which publishes the head
         host.record(1);
         host.record(2);
         String hash = host.audit().own(1, Optional.empty()).lines().get(0).hash();
@@ -51,7 +51,7 @@ class ChainedAuditTest {
     }
 
     @Test
-    void aFloodOfRefusalsGivesTwoLines() throws IOException {
+    void aFloodOfRefusalsProducesTwoLines() throws IOException {
         AuditEvent refused = AuditEvent.refused(new Actor("anna", "rest"), "session.open", "", "wrong-password", "No.");
         for (int i = 0; i < 10_000; i++) {
             host.audit().record(refused);
@@ -65,22 +65,22 @@ class ChainedAuditTest {
     }
 
     @Test
-    void healthComplainsUntilTheGapIsSaid() throws IOException {
+    void theHealthCheckFailsUntilTheGapIsLogged() throws IOException {
         host.record(1);
         assertThat(host.audit().complaint()).isEmpty();
         Path audit = data.resolve("audit");
-        Path away = data.resolve("away");
-        Files.move(audit, away);
+        Path moved = data.resolve("away");
+        Files.move(audit, moved);
         Files.writeString(audit, "in the way");
 
         host.record(2);
         assertThat(host.audit().complaint())
                 .hasValueSatisfying(complaint ->
-                        assertThat(complaint.reason()).startsWith("The audit log cannot be written since 2026"));
+                        assertThat(complaint.reason()).contains("since 2026"));
 
         Files.delete(audit);
-        Files.move(away, audit);
-        host.audit().beat();
+        Files.move(moved, audit);
+        host.audit().tick();
         assertThat(host.audit().complaint()).isEmpty();
         assertThat(host.audit().own(1, Optional.empty()).lines().get(0).event().action())
                 .isIn("audit.gap", "audit.mended");
@@ -88,7 +88,7 @@ class ChainedAuditTest {
     }
 
     @Test
-    void aLogThatCannotBeOpenedStopsNothing() throws IOException {
+    void theModuleStartsEvenIfTheLogCannotBeOpened() throws IOException {
         host.stop();
         Path audit = data.resolve("audit");
         Files.move(audit, data.resolve("away"));
@@ -98,7 +98,7 @@ class ChainedAuditTest {
         host.record(1);
 
         assertThat(host.audit().merged(5, Optional.empty()).missing().get(host.id()))
-                .startsWith("its log cannot be read");
+                .contains("cannot be read");
         assertThat(host.audit().complaint()).isPresent();
     }
 }

@@ -12,9 +12,9 @@ import org.bowline.base.file.AtomicFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The homes from which this agent may run: the one that its operator unpacked, called {@value #OWN}, and those of
- * releases under {@code <data>/releases}. The launcher starts them; it reads and writes files of one line, which begins
- * with the id of an order. What is written is on the disk when a call returns. One thread at a time uses it.
+ * Selects the installation directory ("home") that the agent runs from: either the one that the operator unpacked,
+ * called {@value #OWN}, or a release under {@code <data>/releases}. Communicates with the launcher through single-line
+ * files that start with a request ID. Writes are synced to disk before a call returns. Not thread-safe.
  */
 final class AgentHomes {
     static final String OWN = "own";
@@ -30,8 +30,8 @@ final class AgentHomes {
     private final String trial;
 
     /**
-     * @param running what the launcher started; null if it was none that knows of homes
-     * @param trial the order by which it is on trial; null or empty if it is not
+     * @param running the installation that the launcher started; null if the launcher cannot switch installations
+     * @param trial the ID of the request for which this agent is on trial; null or empty if there is none
      */
     AgentHomes(Path folder, @Nullable String running, @Nullable String trial) {
         this.folder = folder;
@@ -39,49 +39,49 @@ final class AgentHomes {
         this.trial = trial == null ? "" : trial;
     }
 
-    /** Whether this JVM runs that home; an empty name is any home. */
+    /** Returns whether this JVM runs from the given installation directory. An empty name matches any. */
     boolean runs(String home) {
         return home.isEmpty() || home.equals(running);
     }
 
-    /** Whether this JVM is on trial by that order. */
+    /** Returns whether this JVM is on trial for the given request. */
     boolean onTrial(String order) {
         return !trial.isEmpty() && trial.equals(order);
     }
 
-    /** Why that home could not be started; empty if it can. */
+    /** Returns why the agent cannot start from the given installation directory, or empty if it can. */
     Optional<String> problem(String home) {
         if (running.isEmpty()) {
-            return Optional.of("this agent was started by a launcher that starts no other home");
+            return Optional.of("this agent's launcher cannot switch to another installation directory");
         }
-        boolean there =
+        boolean exists =
                 home.equals(OWN) || Files.isDirectory(folder.resolve(home).resolve("home"));
-        return there ? Optional.empty() : Optional.of("there is no home of release " + home);
+        return exists ? Optional.empty() : Optional.of("there is no installation directory for release " + home);
     }
 
-    /** Has that home started on trial when this JVM ends with {@link AgentProcess#START_AGAIN}. */
-    void ask(String order, String home, Duration limit) {
+    /** Requests a trial start of the installation when this JVM exits with {@link AgentProcess#START_AGAIN}. */
+    void requestTrial(String order, String home, Duration limit) {
         write(NEXT, "%s %s %d".formatted(order, home, limit.toSeconds()));
     }
 
-    /** All is well so far: the launcher's clock may stop. */
+    /** Reports that the agent is healthy so far, so that the launcher can cancel its trial timeout. */
     void healthy(String order) {
         if (!line(HEALTHY).equals(Optional.of(order))) {
             write(HEALTHY, order);
         }
     }
 
-    /** What is on trial stays. */
+    /** Tells the launcher to keep the agent that is on trial. */
     void kept(String order) {
         write(KEPT, order);
     }
 
-    /** What is on trial goes back when this JVM ends. */
-    void unwell(String order, String reason) {
+    /** Tells the launcher to roll back the agent that is on trial when this JVM exits. */
+    void unhealthy(String order, String reason) {
         write(UNWELL, order + " " + reason);
     }
 
-    /** Why the trial of that order went back; empty if it did not. */
+    /** Returns why the launcher rolled back the trial for the given request, or empty if it did not. */
     Optional<String> returned(String order) {
         return line(RETURNED)
                 .filter(line -> line.startsWith(order + " "))

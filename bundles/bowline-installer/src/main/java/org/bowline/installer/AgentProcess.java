@@ -1,16 +1,16 @@
 package org.bowline.installer;
 
-/** This agent's process, as the installer sees it. */
+/** Controls the agent's process. */
 interface AgentProcess {
-    /** The launcher starts the agent again after this code. */
+    /** The exit code that makes the launcher restart the agent. */
     int START_AGAIN = 75;
 
-    /** Ends the process at once; the launcher starts it again. A module may hang, so nobody is asked. */
+    /** Halts the process immediately, without stopping modules, since one may hang. The launcher restarts it. */
     void killForRestart();
 
-    /** Ends the process in order, and soon; the launcher starts it again from the home it chooses. */
+    /** Starts an orderly shutdown. The launcher then restarts the agent from the installation that it selects. */
     void shutDownForRestart();
 
-    /** Ends the process here if a test wants that, as a power cut would. */
+    /** Halts the process at this step if a test has requested it, to simulate a power failure. */
     void at(String step);
 }

@@ -11,14 +11,14 @@ import org.bowline.base.installer.InstallRequest;
 import org.bowline.base.installer.InstallerState;
 
 /**
- * One start of the agent: what the last one left, and whether this one comes up. A module may hang in its activation,
- * or end the JVM there, at every start and before all else. One thread calls it.
+ * Recovers the state of the previous run and checks that the current startup completes. A faulty module may hang or
+ * crash the JVM during activation on every start. Not thread-safe.
  */
 final class AgentStart {
-    private static final Duration USUAL = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Without Karaf's cache all modules are installed first. */
-    static final Duration LONGEST = Duration.ofSeconds(180);
+    /** The startup timeout without Karaf's cache, when all modules must be installed first. */
+    static final Duration MAX_TIMEOUT = Duration.ofSeconds(180);
 
     private final InstalledFeatures karaf;
     private final FeatureInstaller changes;
@@ -26,10 +26,10 @@ final class AgentStart {
     private final AgentHomes homes;
     private final InstallerClock time;
     private final String product;
-    private final Duration born;
-    private boolean counted; // on the disk
+    private final Duration startedAt;
+    private boolean counted; // whether this start has been recorded on disk
 
-    /** @param product version of the product: of another one nothing is kept */
+    /** @param product the agent version; state saved by another version is discarded */
     AgentStart(
             InstalledFeatures karaf,
             FeatureInstaller changes,
@@ -43,58 +43,58 @@ final class AgentStart {
         this.homes = homes;
         this.time = time;
         this.product = product;
-        this.born = time.elapsed();
+        this.startedAt = time.elapsed();
     }
 
     /**
-     * Looks after an order that was open when the agent ended; counts this start.
+     * Monitors startup while a request from the previous run is unfinished, and counts this start as an attempt.
      *
-     * @throws RestartRequiredException if it takes too long, or if too many such starts ended early
+     * @throws RestartRequiredException if startup takes too long, or too many starts have crashed
      */
     void check(InstallerState open) throws RestartRequiredException {
-        Duration limit = open.features().isEmpty() ? LONGEST : USUAL;
+        Duration limit = open.features().isEmpty() ? MAX_TIMEOUT : DEFAULT_TIMEOUT;
         if (isPast(limit)) {
             throw new RestartRequiredException(
-                    "the agent did not come up with it in " + limit.toSeconds() + " s", false);
+                    "the updated agent did not start within " + limit.toSeconds() + " s", false);
         }
         if (counted || homes.onTrial(open.order())) {
             return;
         }
-        if (open.tries() > InstallerStateMachine.TRIES) {
-            throw new RestartRequiredException("the agent ended again and again before it came up with it", false);
+        if (open.tries() > InstallerStateMachine.MAX_TRIES) {
+            throw new RestartRequiredException("the updated agent crashed repeatedly during startup", false);
         }
         folder.write(open.tried(open.tries() + 1));
         counted = true;
     }
 
     boolean isPast(Duration limit) {
-        return time.elapsed().minus(born).compareTo(limit) > 0;
+        return time.elapsed().minus(startedAt).compareTo(limit) > 0;
     }
 
-    /** Without this start in the number of tries, because going on with the order counts it. */
+    /** Returns the state without this start in its attempt count, because resuming the request counts it again. */
     InstallerState uncounted(InstallerState now) {
         return counted ? now.tried(now.tries() - 1) : now;
     }
 
     /**
-     * The state that the last agent left, also in another home if that was to start this one. Otherwise, as after
-     * another product, a new state of what is installed.
+     * Returns the state saved by the previous run, if that run used the same agent version or requested the switch to
+     * this one. Otherwise returns a new state based on the installed features.
      *
-     * @param id of the order in the folder
-     * @param file that order
+     * @param id the ID of the current request
+     * @param file the contents of the request file
      */
-    InstallerState recall(String id, Properties file) {
+    InstallerState loadState(String id, Properties file) {
         Optional<InstallerState> read = folder.state();
-        if (read.isPresent() && (ofThisProduct(read.get()) || movedHere(read.get(), id, file))) {
+        if (read.isPresent() && (isSameVersion(read.get()) || movedHere(read.get(), id, file))) {
             return read.get();
         }
         FeatureVersions features = changes.installed(FeatureVersions.NONE);
-        FeatureVersions active = karaf.look(Set.of()).active(Set.of());
+        FeatureVersions active = karaf.snapshot(Set.of()).active(Set.of());
         FallbackSet kept = new FallbackSet(product, features, active, Set.of());
         return new InstallerState(id, InstallPhase.IDLE, "", time.now(), features, kept, 0);
     }
 
-    boolean ofThisProduct(InstallerState one) {
+    boolean isSameVersion(InstallerState one) {
         return one.kept().product().equals(product);
     }
 

@@ -12,17 +12,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The classes of this JVM, kept ready to map: a start with them takes two thirds of the time. The JVM would write the
- * file by itself whenever it ends ({@code -XX:ArchiveClassesAtExit}), also where the next one is waited for, so it only
- * notes what belongs in there ({@code -XX:+RecordDynamicDumpInfo}, <a href="https://openjdk.org/jeps/350">JEP 350</a>).
+ * A class data sharing archive, which reduces the startup time by a third. With {@code -XX:ArchiveClassesAtExit}, the
+ * JVM would write the archive on every exit and delay restarts. Instead, the JVM only records the loaded classes
+ * ({@code -XX:+RecordDynamicDumpInfo}, <a href="https://openjdk.org/jeps/350">JEP 350</a>), and this class writes it.
  */
 record ClassArchive(Path file) {
     private static final Logger LOG = LoggerFactory.getLogger(ClassArchive.class);
     private static final String COMMANDS = "com.sun.management:type=DiagnosticCommand";
 
     /**
-     * Writes the file if it is not there. Nothing else runs in this JVM meanwhile, for some seconds. Without the file
-     * the next start takes longer, that is all.
+     * Writes the archive unless it exists, which pauses the whole JVM for a few seconds. A failure only makes the next
+     * start slower.
      */
     void write() {
         if (Files.exists(file)) {
@@ -32,20 +32,20 @@ record ClassArchive(Path file) {
         try {
             Files.deleteIfExists(part);
             String[] command = {"dynamic_dump", '"' + part.toString() + '"'};
-            Object answer = ManagementFactory.getPlatformMBeanServer()
+            Object result = ManagementFactory.getPlatformMBeanServer()
                     .invoke(new ObjectName(COMMANDS), "vmCds", new Object[] {command}, new String[] {
                         String[].class.getName()
                     });
             if (Files.exists(part)) {
-                // the JVM made it read-only, which binds everybody but root
-                AtomicFiles.force(part); // a JVM does not start with one that a power cut tore
+                // the JVM creates the file read-only, so only root could open it for writing
+                AtomicFiles.force(part); // a JVM cannot start with an archive truncated by a power failure
 
                 Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             } else {
-                LOG.info("This JVM keeps no classes for the next start: {}", answer);
+                LOG.info("Could not write the class data sharing archive: {}", result);
             }
         } catch (JMException | IOException e) {
-            LOG.info("This JVM keeps no classes for the next start", e);
+            LOG.info("Could not write the class data sharing archive", e);
         }
     }
 }

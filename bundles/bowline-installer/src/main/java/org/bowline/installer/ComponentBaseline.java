@@ -5,10 +5,10 @@ import java.util.Set;
 import org.bowline.base.installer.BlankSeparatedList;
 
 /**
- * The components of the modules when an order began, each as {@code bundle/component}.
+ * The components that existed when an install request started, each named {@code bundle/component}.
  *
- * @param known all that there were
- * @param satisfied those that could do their work
+ * @param known all components
+ * @param satisfied the components that were satisfied
  */
 record ComponentBaseline(Set<String> known, Set<String> satisfied) {
     static final ComponentBaseline NOTHING = new ComponentBaseline(Set.of(), Set.of());

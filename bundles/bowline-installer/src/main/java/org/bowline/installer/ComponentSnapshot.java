@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import org.bowline.base.installer.FeatureVersions;
 
 /**
- * The state of the OSGi bundles and their components at one moment.
+ * A snapshot of the OSGi bundles and their components.
  *
- * @param bundles all bundles, whatever their state
- * @param components of each module and of each bundle asked for, as {@code bundle/component}
+ * @param bundles all OSGi bundles, in any state
+ * @param components the components of all modules and of the requested OSGi bundles, by {@code bundle/component}
  */
 record ComponentSnapshot(List<BundleStatus> bundles, Map<String, ComponentStatus> components) {
     static final String STOPPING = "stopping";
 
-    /** The state of a bundle; {@code state} is for people. */
+    /** The status of an OSGi bundle; {@code state} is human-readable. */
     record BundleStatus(String name, String version, boolean active, String state) {}
 
     /** The state of a component; {@code failure} is empty unless its activation failed. */
@@ -36,13 +36,13 @@ record ComponentSnapshot(List<BundleStatus> bundles, Map<String, ComponentStatus
         return bundles.stream().filter(each -> each.name().equals(name)).toList();
     }
 
-    /** A bundle that is stopping. */
+    /** Returns any OSGi bundle that is stopping. */
     Optional<BundleStatus> stopping() {
         return bundles.stream().filter(each -> each.state().equals(STOPPING)).findAny();
     }
 
-    /** The first of those that is not even installed. */
-    Optional<String> firstWithout(FeatureVersions wanted) {
+    /** Returns the name of the first of the given OSGi bundles that is not installed. */
+    Optional<String> firstMissing(FeatureVersions wanted) {
         return wanted.versions().keySet().stream()
                 .filter(name -> named(name).isEmpty())
                 .findFirst();
@@ -54,7 +54,7 @@ record ComponentSnapshot(List<BundleStatus> bundles, Map<String, ComponentStatus
         return new ComponentBaseline(components.keySet(), satisfied);
     }
 
-    /** The active bundles, of the modules and of those names. */
+    /** Returns the versions of the active modules and of the active OSGi bundles with the given names. */
     FeatureVersions active(Set<String> names) {
         Map<String, String> active = new TreeMap<>();
         for (BundleStatus bundle : bundles) {

@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Declarative Services never starts a component again whose activation failed, such as on a full disk. This restarts it
- * with growing pauses, and says why it fails. One thread calls it.
+ * Restarts components whose activation failed, for example on a full disk, and reports the cause. Declarative Services
+ * never retries them itself. Retries use exponential backoff. Not thread-safe.
  */
 final class FailedComponentRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(FailedComponentRestarter.class);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(15);
 
-    /** The failure of a component that only waits for another failed one. */
+    /** The error of a component that failed only because one of its dependencies failed. */
     private static final String CONSEQUENCE = "Unable to get service for reference";
 
     private final InstalledFeatures karaf;
@@ -26,22 +26,22 @@ final class FailedComponentRestarter {
     private final Backoff backoff;
     private String logged = "";
 
-    /** @param base the agent's folder, for advice about its disk */
+    /** @param base the base directory, which is named in suggested fixes */
     FailedComponentRestarter(InstalledFeatures karaf, InstallerClock time, Path base) {
         this.karaf = karaf;
-        this.backoff = new Backoff(() -> time.elapsed().toNanos(), FIRST_PAUSE, LONGEST_PAUSE);
+        this.backoff = new Backoff(() -> time.elapsed().toNanos(), INITIAL_DELAY, MAX_DELAY);
         this.base = base;
     }
 
     /**
-     * Has those try again that are due.
+     * Restarts the failed components if the backoff delay has elapsed.
      *
-     * @param look at the modules
-     * @return why, for people; empty if nothing failed
+     * @param snapshot the current state of the modules
+     * @return the human-readable causes; empty if no component has failed
      */
-    String retry(ComponentSnapshot look) {
+    String retry(ComponentSnapshot snapshot) {
         Map<String, String> failed = new TreeMap<>();
-        look.components().forEach((name, componentStatus) -> {
+        snapshot.components().forEach((name, componentStatus) -> {
             if (componentStatus.failed()) {
                 failed.put(name, componentStatus.failure());
             }
@@ -65,10 +65,10 @@ final class FailedComponentRestarter {
             return;
         }
         if (!reasons.isEmpty()) {
-            LOG.error("The agent is not whole: {}. Mended, it goes on by itself", reasons);
+            LOG.error("Some components failed to start: {}. They restart automatically once the cause is fixed", reasons);
             causes.keySet().forEach(name -> LOG.warn("{}: {}", name, karaf.causes(name)));
         } else {
-            LOG.info("What failed before works now");
+            LOG.info("All previously failed components have recovered");
         }
         logged = reasons;
     }

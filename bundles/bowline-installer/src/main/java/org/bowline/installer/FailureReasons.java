@@ -4,19 +4,19 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What went wrong, in one line for people. */
+/** Summarises failures as single human-readable lines. */
 final class FailureReasons {
-    private static final int LONGEST = 400;
+    private static final int MAX_LENGTH = 400;
     private static final Pattern OWN_NAMES = Pattern.compile("(java\\.io\\.IO|org\\.bowline\\.[\\w.$]+)Exception: ");
     private static final String CAUSED = "Caused by: ";
     private static final String REFLECTION = "java.lang.reflect.InvocationTargetException";
     private static final String SPACE = ". Free some space on the disk of ";
-    private static final String OWNER = ". Another user owns files; run as root: ";
+    private static final String OWNER = ". Some files belong to another user; run as root: ";
     private static final String UNRESOLVED = "Unable to resolve ";
 
     private FailureReasons() {}
 
-    /** Of a resolver's chain of causes the innermost one, which names what is missing. */
+    /** Summarises the root cause. For a resolver error, uses the innermost message, which names what is missing. */
     static String of(Throwable thrown) {
         Throwable root = thrown;
         while (root.getCause() != null && root.getCause() != root) {
@@ -33,7 +33,7 @@ final class FailureReasons {
         return oneLine(whole);
     }
 
-    /** Of a stack trace, past the frames of reflection, the line that says what was thrown. */
+    /** Returns the line of a stack trace that describes the exception, skipping reflection wrappers. */
     static String firstLine(@Nullable String trace) {
         if (trace == null || trace.isBlank()) {
             return "its activation failed";
@@ -46,7 +46,7 @@ final class FailureReasons {
                 .orElse("its activation failed");
     }
 
-    /** Of a stack trace each cause and where it was thrown, past the frames of reflection. */
+    /** Returns each cause in a stack trace and the frame that threw it, skipping reflection wrappers. */
     static String causes(String trace) {
         StringBuilder causes = new StringBuilder();
         boolean place = false;
@@ -62,9 +62,9 @@ final class FailureReasons {
     }
 
     /**
-     * Adds what to do about a full disk or a wrong owner, which the failed component does not know.
+     * Appends a suggested fix for a full disk or wrong file ownership.
      *
-     * @param base the agent's folder
+     * @param base the base directory
      */
     static String withFix(String reasons, Path base) {
         String text = OWN_NAMES.matcher(reasons).replaceAll("");
@@ -80,6 +80,6 @@ final class FailureReasons {
 
     private static String oneLine(String text) {
         String line = text.replaceAll("\\s+", " ").strip();
-        return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
+        return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "...";
     }
 }

@@ -14,16 +14,16 @@ import org.bowline.base.installer.InstallerTimeouts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Installs a set of features, and waits until it works. One thread calls it. */
+/** Installs a set of features and waits until it works. Not thread-safe. */
 final class FeatureInstaller {
     private static final Logger LOG = LoggerFactory.getLogger(FeatureInstaller.class);
 
-    /** The installer cannot change itself: that takes another product. */
-    private static final String ITSELF = "bowline-installer";
+    /** The installer's own feature, which only a new agent version can replace. */
+    private static final String INSTALLER_FEATURE = "bowline-installer";
 
-    private static final String OURS = "bowline-";
-    private static final Duration OFTEN = Duration.ofMillis(100);
-    private static final Duration SECOND_TRY = Duration.ofSeconds(60);
+    private static final String MODULE_PREFIX = "bowline-";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(60);
 
     private final InstalledFeatures karaf;
     private final FeatureServiceCalls calls;
@@ -38,12 +38,12 @@ final class FeatureInstaller {
         this.time = time;
     }
 
-    /** Whether a set is being installed at this moment. */
+    /** Returns whether a call to the features service is in progress. */
     boolean calling() {
         return calling;
     }
 
-    /** What is installed of what the installer looks after: every module, and every plug-in that it knows of. */
+    /** Returns the installed features that the installer manages: all modules, and the known plug-ins. */
     FeatureVersions installed(FeatureVersions known) {
         Map<String, String> found = new TreeMap<>(karaf.features().versions());
         found.keySet().removeIf(name -> !managed(name, known.versions().keySet()));
@@ -51,42 +51,42 @@ final class FeatureInstaller {
     }
 
     private static boolean managed(String name, Set<String> known) {
-        return !name.equals(ITSELF) && (name.startsWith(OURS) || known.contains(name));
+        return !name.equals(INSTALLER_FEATURE) && (name.startsWith(MODULE_PREFIX) || known.contains(name));
     }
 
-    /** Whether the features are there, and the bundles active in their versions. */
+    /** Returns whether the features are installed and their OSGi bundles are active in the expected versions. */
     private boolean isInstalled(FeatureVersions features, FeatureVersions known, PostInstallCheck verifier) {
         return installed(known).equals(features)
-                && verifier.bundleProblem(look(verifier)).isEmpty();
+                && verifier.bundleProblem(snapshot(verifier)).isEmpty();
     }
 
-    /** The state of the modules, and of the bundles that the verifier checks. */
-    ComponentSnapshot look(PostInstallCheck verifier) {
-        return karaf.look(verifier.bundles().versions().keySet());
+    /** Returns the state of the modules and of the OSGi bundles that the verifier checks. */
+    ComponentSnapshot snapshot(PostInstallCheck verifier) {
+        return karaf.snapshot(verifier.bundles().versions().keySet());
     }
 
     /**
-     * Asks the features service for the set, unless it is installed, until its bundles are there; a features service
-     * that was killed in the middle may have to be asked twice for the same.
+     * Installs the set unless it is already installed, retrying until its OSGi bundles are active. A features service
+     * that was killed during an installation may need the same request twice.
      *
-     * @param known features that may be given up besides the modules
-     * @return what is wrong after the last call; empty if the bundles are there
+     * @param known the features that may be uninstalled, in addition to the modules
+     * @return the problem after the last attempt; empty on success
      */
-    Optional<String> bring(FallbackSet set, FeatureVersions known, PostInstallCheck verifier, Duration limit, int times)
+    Optional<String> ensureInstalled(FallbackSet set, FeatureVersions known, PostInstallCheck verifier, Duration limit, int times)
             throws RestartRequiredException, InterruptedException {
         if (isInstalled(set.features(), known, verifier)) {
             return Optional.empty();
         }
         Set<String> names = new HashSet<>(set.features().versions().keySet());
         names.addAll(installed(known).versions().keySet());
-        Optional<String> wrong = Optional.empty();
+        Optional<String> problem = Optional.empty();
         for (int i = 0; i < times; i++) {
-            wrong = call(set, names, limit).or(() -> verifier.bundleProblem(look(verifier)));
-            if (wrong.isEmpty()) {
+            problem = call(set, names, limit).or(() -> verifier.bundleProblem(snapshot(verifier)));
+            if (problem.isEmpty()) {
                 break;
             }
         }
-        return wrong;
+        return problem;
     }
 
     private Optional<String> call(FallbackSet set, Set<String> names, Duration limit)
@@ -100,12 +100,12 @@ final class FeatureInstaller {
             });
             return Optional.empty();
         } catch (TimeoutException e) {
-            stopIfEnding();
+            abortIfStopping();
             throw hang(limit);
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // whatever the features service throws, the set was not taken
-            stopIfEnding();
+        } catch (Exception e) { // any exception means that the set was not applied
+            abortIfStopping();
             return Optional.of(FailureReasons.of(e));
         } finally {
             calling = false;
@@ -113,54 +113,54 @@ final class FeatureInstaller {
     }
 
     private RestartRequiredException hang(Duration limit) {
-        Optional<ComponentSnapshot.BundleStatus> stopping = karaf.look(Set.of()).stopping();
+        Optional<ComponentSnapshot.BundleStatus> stopping = karaf.snapshot(Set.of()).stopping();
         return new RestartRequiredException(
-                "the features service did not answer in %d s: %s"
+                "the features service did not respond within %d s: %s"
                         .formatted(
                                 limit.toSeconds(),
                                 stopping.map(one -> one.name() + " " + one.version())
-                                        .map(one -> one + " hangs in its stop")
-                                        .orElse("a module hangs in its start or its stop")),
+                                        .map(one -> one + " hangs while stopping")
+                                        .orElse("a module hangs while starting or stopping")),
                 stopping.isPresent());
     }
 
     /**
-     * Waits until all has been well for long enough.
+     * Waits until all modules have been healthy for the stabilisation period.
      *
-     * @return what is wrong; empty if all is well
+     * @return the problem; empty if all modules are healthy
      */
-    Optional<String> prove(PostInstallCheck verifier, InstallerTimeouts limits) throws InterruptedException {
+    Optional<String> awaitHealthy(PostInstallCheck verifier, InstallerTimeouts limits) throws InterruptedException {
         Duration deadline = time.elapsed().plus(limits.install());
-        StableCondition well = new StableCondition();
-        StableCondition hopeless = new StableCondition();
+        StableCondition healthy = new StableCondition();
+        StableCondition permanentFailure = new StableCondition();
         while (true) {
-            ComponentSnapshot look = look(verifier);
-            stopIfEnding();
-            Optional<String> wrong = verifier.problem(look);
+            ComponentSnapshot snapshot = snapshot(verifier);
+            abortIfStopping();
+            Optional<String> problem = verifier.problem(snapshot);
             Duration now = time.elapsed();
-            if (well.holds(wrong.isEmpty(), now, limits.steady())) {
+            if (healthy.holds(problem.isEmpty(), now, limits.steady())) {
                 return Optional.empty();
             }
             boolean late = now.compareTo(deadline) > 0;
-            if (hopeless.holds(verifier.hopeless(look), now, limits.steady()) || late && wrong.isPresent()) {
-                return wrong;
+            if (permanentFailure.holds(verifier.permanentFailure(snapshot), now, limits.steady()) || late && problem.isPresent()) {
+                return problem;
             }
-            time.pause(OFTEN);
+            time.pause(POLL_INTERVAL);
         }
     }
 
-    /** Gives the bundles that did not resolve when the agent started a second try. */
+    /** Retries the OSGi bundles that did not resolve when the agent started. */
     void startUnresolved() throws InterruptedException {
         try {
-            calls.within(SECOND_TRY, Executors.callable(karaf::startUnresolved));
+            calls.within(RETRY_TIMEOUT, Executors.callable(karaf::startUnresolved));
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // whoever looks at the modules next finds what is missing
-            LOG.warn("A bundle that was not resolved could not be started", e);
+        } catch (Exception e) { // the next check of the modules reports what is missing
+            LOG.warn("Could not start an unresolved OSGi bundle", e);
         }
     }
 
-    /** Forgets those repositories, but for the ones that are needed. */
+    /** Removes the given feature repositories, except those that are still needed. */
     void forget(Set<String> repositories, Set<String> needed, Duration limit) throws InterruptedException {
         Set<String> others = new HashSet<>(repositories);
         others.removeAll(needed);
@@ -171,15 +171,15 @@ final class FeatureInstaller {
             });
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // one too many does no harm
-            LOG.warn("Repositories of features that are gone stay known", e);
+        } catch (Exception e) { // a leftover repository is harmless
+            LOG.warn("Could not remove unused feature repositories", e);
         }
     }
 
-    /** While an agent ends, its components say nothing about a set: the next start checks it. */
-    void stopIfEnding() throws InterruptedException {
+    /** Aborts during shutdown, when component states are meaningless. The next start checks the installation. */
+    void abortIfStopping() throws InterruptedException {
         if (karaf.ending()) {
-            throw new InterruptedException("the agent is ending");
+            throw new InterruptedException("the agent is shutting down");
         }
     }
 }

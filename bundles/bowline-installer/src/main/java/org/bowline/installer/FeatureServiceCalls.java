@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bowline.base.thread.NamedThreads;
 
-/** Calls to the features service, on a thread of their own: a module that hangs in its activation hangs them too. */
+/** Calls the features service on a separate thread, because a module that hangs on activation blocks the call. */
 final class FeatureServiceCalls implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(new NamedThreads("bowline-installer", 0));
 
-    /** @throws TimeoutException if it did not return in time; it may still be at it, and later calls wait behind it */
+    /** @throws TimeoutException if the call does not return in time; it may still be running and block later calls */
     <T> T within(Duration limit, Callable<T> call) throws Exception {
         Future<T> future = thread.submit(call);
         try {

@@ -3,51 +3,51 @@ package org.bowline.installer;
 import java.util.Set;
 import org.bowline.base.installer.FeatureVersions;
 
-/** What is installed in this agent, and changing it. */
+/** Queries and changes the features that are installed in this agent. */
 interface InstalledFeatures {
-    /** The features that are asked for, Karaf's own among them. */
+    /** Returns the required features, including Karaf's own. */
     FeatureVersions features();
 
     /**
-     * Makes the features of those names be exactly that set, in one go; all others stay. Returns when the features
-     * service is done, whatever the bundles make of it.
+     * Replaces the managed features with the given set in one operation, and leaves all others unchanged. Returns when
+     * the features service has finished, whether or not the OSGi bundles have started.
      *
-     * @param managed names that are given up where the set does not have them
-     * @param repositories feature repositories to know besides those that are known
-     * @throws Exception if the set was not taken, and why
+     * @param managed the names of the features to uninstall if they are not in the set
+     * @param repositories the feature repositories to add
+     * @throws Exception if the set was not applied
      */
     void apply(FeatureVersions set, Set<String> managed, Set<String> repositories) throws Exception;
 
-    /** Drops repositories that no feature needs any more. */
+    /** Removes feature repositories that are no longer needed. */
     void forget(Set<String> repositories) throws Exception;
 
     /**
-     * Never waits for a module.
+     * Returns the current state without blocking on any module.
      *
-     * @param more names of bundles to look into besides the modules
+     * @param more the names of OSGi bundles whose components are included in addition to those of the modules
      */
-    ComponentSnapshot look(Set<String> more);
+    ComponentSnapshot snapshot(Set<String> more);
 
-    /** What a component threw that failed, and where; empty if it did not. */
+    /** Returns the exceptions that a failed component threw and their locations, or an empty string. */
     String causes(String name);
 
     /**
-     * Has components that failed be made anew; does not wait for it.
+     * Restarts failed components asynchronously.
      *
-     * @param names as in {@link ComponentSnapshot#components}
+     * @param names the component names, as in {@link ComponentSnapshot#components}
      */
     void restart(Set<String> names);
 
     /**
-     * Starts the bundles that should run and are not resolved; waits for their activation. At its first start Karaf's
-     * features service refills its table of regions while the framework starts bundles, and a bundle that is resolved
-     * in that moment sees no packages. Neither of them tries again.
+     * Starts the unresolved OSGi bundles that should be running, and waits for their activation. On first start,
+     * Karaf's features service rebuilds its region table while the framework is starting bundles. A bundle that is
+     * resolved at that moment sees no packages, and neither Karaf nor the framework retries it.
      */
     void startUnresolved();
 
-    /** Whether the agent has started all that it starts at its start. */
+    /** Returns whether the agent has finished starting. */
     boolean started();
 
-    /** Whether the agent is shutting down: then a stopped component is no fault. */
+    /** Returns whether the agent is shutting down, in which case stopped components are expected. */
     boolean ending();
 }

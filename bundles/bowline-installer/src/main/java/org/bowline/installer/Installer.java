@@ -23,21 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the orders in {@code <data>/update}. The service wakes it when there is something new; it looks by itself
- * once a second, and less often after a minute in which no service came or went. Owns two threads:
- * {@code bowline-installer-watch}, which decides, and {@code bowline-installer}, on which the features service is
- * called.
+ * Executes the install requests in {@code <data>/update}. Running this service wakes the installer. It also polls once
+ * a second, or less often when no service has changed for a minute. Owns two threads: {@code bowline-installer-watch}
+ * runs the state machine, and {@code bowline-installer} calls the features service.
  *
- * <p>Its bundle starts at level 20: after the features service (15), before every module (30), so that it is there when
- * a module hangs at the start of the agent.
+ * <p>This OSGi bundle has start level 20, after the features service (15) and before all modules (30), so that it is
+ * already running if a module hangs during startup.
  */
 @Component(service = Runnable.class, immediate = true, property = "bowline.installer=wake")
 public final class Installer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Installer.class);
     private static final Duration STOP = Duration.ofSeconds(5);
-    private static final Duration AFTER_TROUBLE = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(10);
-    private static final int IDLE_ROUNDS = 12; // from one look at all components to the next; a look takes 5 ms
+    private static final int IDLE_ROUNDS = 12; // rounds between component checks while idle; each takes 5 ms
 
     private final BundleContext context;
     private final FeaturesService service;
@@ -51,10 +50,10 @@ public final class Installer implements Runnable {
     private final StartupProblems problems;
     private final Semaphore wakes = new Semaphore(0);
     private final Thread thread = new NamedThreads("bowline-installer-watch", 0).newThread(this::watch);
-    private final DeploymentListener killer = this::killIfWanted;
+    private final DeploymentListener killer = this::haltIfRequested;
     private final ServiceListener services = event -> endIdling();
     private final IdleDetector activity = new IdleDetector(Duration.ofMinutes(1), System::nanoTime);
-    private String trouble = ""; // as it was logged last; only the watching thread uses it
+    private String lastError = ""; // the last logged error; used only by the watch thread
 
     @Activate
     public Installer(
@@ -63,7 +62,7 @@ public final class Installer implements Runnable {
         this.service = service;
         String data = context.getProperty("bowline.data");
         if (data == null) {
-            throw new IllegalStateException("bowline.data is not set: the launcher sets it");
+            throw new IllegalStateException("bowline.data is not set; start the agent with its launcher");
         }
         this.jvm = new JvmAgentProcess(
                 context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION),
@@ -107,19 +106,19 @@ public final class Installer implements Runnable {
         thread.interrupt();
         thread.join(STOP.toMillis());
         calls.close();
-        if (karaf.ending() && machine.rests()) {
+        if (karaf.ending() && machine.isIdle()) {
             classes.ifPresent(ClassArchive::write);
         }
     }
 
-    /** There is something new in the folder. Returns at once. */
+    /** Signals that the update directory has changed. Does not block. */
     @Override
     public void run() {
         activity.touch();
         wakes.release();
     }
 
-    /** A component that was started or stopped may have failed. */
+    /** Resumes frequent polling after a service event, because a component may have failed. */
     private void endIdling() {
         if (activity.touch()) {
             wakes.release();
@@ -130,47 +129,47 @@ public final class Installer implements Runnable {
         try {
             for (long round = 0; !Thread.interrupted(); round++) {
                 Duration pause = step();
-                if (!activity.isIdle() || !machine.rests() || round % IDLE_ROUNDS == 0) {
+                if (!activity.isIdle() || !machine.isIdle() || round % IDLE_ROUNDS == 0) {
                     problems.set(machine.phase().open() ? "" : retryFailed());
                 }
-                if (machine.rests()) {
+                if (machine.isIdle()) {
                     problems.started();
                 }
-                jvm.endWithoutLauncher();
-                if (!machine.rests() || !trouble.isEmpty() || problems.any()) {
+                jvm.exitIfOrphaned();
+                if (!machine.isIdle() || !lastError.isEmpty() || problems.any()) {
                     activity.touch();
                 }
                 wakes.tryAcquire((activity.isIdle() ? IDLE : pause).toMillis(), TimeUnit.MILLISECONDS);
                 wakes.drainPermits();
             }
         } catch (InterruptedException e) {
-            LOG.debug("The installer ends", e);
+            LOG.debug("The installer is stopping", e);
         }
     }
 
-    /** What fails decides about an order: until then, nothing is tried again. */
+    /** Restarts failed components. Not called during a request, where a failure must cause a rollback instead. */
     private String retryFailed() {
-        return karaf.ending() ? "" : failed.retry(karaf.look(Set.of()));
+        return karaf.ending() ? "" : failed.retry(karaf.snapshot(Set.of()));
     }
 
-    /** Does what there is to do now; answers how long to wait after it. */
+    /** Performs one step and returns the delay until the next one. */
     private Duration step() throws InterruptedException {
         try {
             machine.step();
-            trouble = "";
+            lastError = "";
             return machine.pause();
         } catch (RuntimeException e) {
             String reason = FailureReasons.of(e);
-            if (!reason.equals(trouble)) { // a full disk is full for hours
-                LOG.error("The installer could not go on, and tries again", e);
+            if (!reason.equals(lastError)) { // log a persistent error, such as a full disk, only once
+                LOG.error("An installer step failed; retrying", e);
             }
-            trouble = reason;
-            return AFTER_TROUBLE;
+            lastError = reason;
+            return RETRY_DELAY;
         }
     }
 
-    /** Only while an order is installed: at the start of the agent the product's own features are installed too. */
-    private void killIfWanted(DeploymentEvent event) {
+    /** Halts for tests, but only during a request: the same event also occurs when the agent's own features install. */
+    private void haltIfRequested(DeploymentEvent event) {
         if (event == DeploymentEvent.BUNDLES_INSTALLED && changes.calling()) {
             jvm.at("in-call");
         }

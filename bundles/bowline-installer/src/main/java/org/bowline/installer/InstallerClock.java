@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/** The time, durations and pauses; a test replaces it. */
+/** The installer's source of time, which tests can replace. */
 interface InstallerClock {
-    /** For people alone: clocks of these hosts may be years off, and jump. */
+    /** Returns the wall-clock time. Use it for display only, because host clocks may be years off and may jump. */
     Instant now();
 
-    /** A time that never jumps. */
+    /** Returns a monotonic time. */
     Duration elapsed();
 
     void pause(Duration pause) throws InterruptedException;

@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes each order from one {@link InstallPhase} to the next, and what was open when the agent ended to its end. Every
- * phase is on the disk before what it names is done. One thread calls it.
+ * Advances each install request through the {@link InstallPhase}s, and resumes an unfinished request after a restart.
+ * Each phase is written to disk before it is executed. Only one thread may call {@link #step}.
  */
 final class InstallerStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(InstallerStateMachine.class);
 
-    static final int TRIES = 3;
-    private static final Duration OFTEN = Duration.ofMillis(250);
-    private static final Duration SELDOM = Duration.ofSeconds(1);
+    static final int MAX_TRIES = 3;
+    private static final Duration BUSY_INTERVAL = Duration.ofMillis(250);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
     private final InstalledFeatures karaf;
     private final FeatureInstaller changes;
@@ -36,14 +36,14 @@ final class InstallerStateMachine {
     private final InstallerClock time;
     private final String product;
 
-    private volatile @Nullable InstallerState state; // none until the agent has started
-    private @Nullable InstallRequest order; // none where it was not read since the start
+    private volatile @Nullable InstallerState state; // null until the agent has started
+    private @Nullable InstallRequest request; // null if no request has been read since startup
     private Duration installed = Duration.ZERO;
     private StableCondition failing = new StableCondition();
-    private String trouble = ""; // why a step of this order could not be written down
+    private String lastError = ""; // why a step of this request could not be saved
     private volatile boolean shuttingDown;
 
-    /** @param product version of the product: of another one nothing is kept */
+    /** @param product the agent version; state saved by another version is discarded */
     InstallerStateMachine(
             InstalledFeatures karaf,
             FeatureInstaller changes,
@@ -62,65 +62,65 @@ final class InstallerStateMachine {
         this.product = product;
     }
 
-    /** How long to wait until the next step, unless somebody wakes us. */
+    /** Returns the delay until the next step, unless the installer is woken earlier. */
     Duration pause() {
-        return state == null || state.phase() == InstallPhase.INSTALLED ? OFTEN : SELDOM;
+        return state == null || state.phase() == InstallPhase.INSTALLED ? BUSY_INTERVAL : IDLE_INTERVAL;
     }
 
-    /** Whether no order is open that the next start would continue. */
-    boolean rests() {
+    /** Returns whether there is no unfinished request that the next start would resume. */
+    boolean isIdle() {
         return state != null && !phase().open();
     }
 
-    /** The phase of the last order; a restart for an order counts as installing. Any thread may call this. */
+    /** Returns the phase of the last request. A restart for a request counts as installing. Thread-safe. */
     InstallPhase phase() {
         return shuttingDown ? InstallPhase.INSTALLING : state == null ? InstallPhase.IDLE : state.phase();
     }
 
-    /** Does what there is to do now; a whole installation is one step. */
+    /** Performs the next step. A complete installation counts as one step. */
     void step() throws InterruptedException {
         try {
             InstallerState now = state;
             Properties file = folder.order();
             String id = InstallRequest.idOf(file);
             if (now != null && folder.lacksState()) {
-                folder.write(now); // somebody emptied the folder meanwhile
+                folder.write(now); // the state file was deleted externally
             }
             if (shuttingDown) {
-                LOG.debug("The agent is about to end");
+                LOG.debug("The agent is about to exit");
             } else if (now == null) {
                 recover(id, file);
             } else if (isNew(id, now)) {
                 begin(now, id, file);
-            } else if (now.phase() == InstallPhase.INSTALLED && order != null) {
-                watch(now, order);
+            } else if (now.phase() == InstallPhase.INSTALLED && request != null) {
+                watch(now, request);
             } else if (now.phase().open()) {
                 resume(now, id, file);
             }
         } catch (RestartRequiredException e) {
-            startAnew(e);
+            restartClean(e);
         } catch (UncheckedIOException e) {
-            trouble = FailureReasons.of(e);
+            lastError = FailureReasons.of(e);
             throw e;
         }
     }
 
     private void recover(String id, Properties file) throws RestartRequiredException, InterruptedException {
-        InstallerState found = start.recall(id, file);
+        InstallerState found = start.loadState(id, file);
         if (karaf.started()) {
             changes.startUnresolved();
-            boolean cutOff = found.phase().open() && found.order().equals(id);
-            FeatureVersions ordered = cutOff ? InstallRequest.read(file).features() : FeatureVersions.NONE;
+            boolean interrupted = found.phase().open() && found.order().equals(id);
+            FeatureVersions ordered = interrupted ? InstallRequest.read(file).features() : FeatureVersions.NONE;
             InstallerState now = write(found.with(changes.installed(known(found).and(ordered))));
             state = start.uncounted(now);
             boolean settled = now.phase().open() || now.phase() == InstallPhase.FAILED;
             FeatureVersions kept = now.kept().bundles();
-            Optional<String> lost = karaf.look(kept.versions().keySet()).firstWithout(kept);
+            Optional<String> lost = karaf.snapshot(kept.versions().keySet()).firstMissing(kept);
             if (!settled && !now.features().equals(now.kept().features())) {
                 restoreKept(now);
             } else if (!settled && lost.isPresent() && !found.features().isEmpty()) {
-                // the features service does not notice; features are empty after such a start
-                throw new RestartRequiredException(lost.get() + " is not there any more, as after a power cut", true);
+                // the features service does not detect this; features are empty after a clean start, so it cannot loop
+                throw new RestartRequiredException(lost.get() + " is missing, possibly because of a power failure", true);
             }
         } else if (found.phase().open()) {
             try {
@@ -129,9 +129,9 @@ final class InstallerStateMachine {
                 state = found;
                 throw e;
             }
-        } else if (isNew(id, found) && start.isPast(AgentStart.LONGEST)) {
+        } else if (isNew(id, found) && start.isPast(AgentStart.MAX_TIMEOUT)) {
             take(found.of(id), InstallRequest.read(file));
-            throw new RestartRequiredException("the agent does not come up to begin with it", true);
+            throw new RestartRequiredException("the agent did not finish starting, so the installation cannot begin", true);
         }
     }
 
@@ -139,34 +139,34 @@ final class InstallerStateMachine {
         return !id.isEmpty() && !id.equals(last.order());
     }
 
-    /** A new order while the last one is watched means that the last one is kept. */
+    /** Starts a new request. If the previous one is still being monitored, it is committed first. */
     private void begin(InstallerState last, String id, Properties file)
             throws RestartRequiredException, InterruptedException {
         InstallerState before = last;
-        if (last.phase() == InstallPhase.INSTALLED && order != null) {
-            before = commit(last, order);
+        if (last.phase() == InstallPhase.INSTALLED && request != null) {
+            before = commit(last, request);
         }
         InstallerState now = before.of(id);
         InstallRequest ordered;
         try {
             ordered = InstallRequest.read(file);
         } catch (IllegalArgumentException e) {
-            LOG.warn("Order {} cannot be carried out: {}", id, e.getMessage());
+            LOG.warn("Cannot execute install request {}: {}", id, e.getMessage());
             write(now.to(InstallPhase.RETURNED, e.getMessage(), time.now()));
             return;
         }
-        LOG.info("Order {} begins: {}", id, ordered.features().without(now.features()));
-        carryOut(take(now, ordered), ordered, 1);
+        LOG.info("Starting install request {}: {}", id, ordered.features().without(now.features()));
+        execute(take(now, ordered), ordered, 1);
     }
 
     private InstallerState take(InstallerState last, InstallRequest ordered) {
-        trouble = "";
-        folder.write(changes.look(new PostInstallCheck(ordered.bundles(), ComponentBaseline.NOTHING))
+        lastError = "";
+        folder.write(changes.snapshot(new PostInstallCheck(ordered.bundles(), ComponentBaseline.NOTHING))
                 .before());
         return write(last.to(InstallPhase.INSTALLING, "", time.now()));
     }
 
-    private void carryOut(InstallerState begun, InstallRequest ordered, int times)
+    private void execute(InstallerState begun, InstallRequest ordered, int times)
             throws RestartRequiredException, InterruptedException {
         if (homes.runs(ordered.home())) {
             install(begun, ordered, times);
@@ -176,8 +176,8 @@ final class InstallerStateMachine {
     }
 
     /**
-     * Ends this JVM so that another home is started on trial. What becomes of the order is seen there, or here if it
-     * goes back.
+     * Exits this JVM so that the launcher starts another installation on trial. The new agent completes the request, or
+     * this version does after a rollback.
      */
     private void shutDownForRestart(InstallerState begun, InstallRequest ordered)
             throws RestartRequiredException, InterruptedException {
@@ -187,57 +187,57 @@ final class InstallerStateMachine {
             return;
         }
         jvm.at("before-asking");
-        homes.ask(begun.order(), ordered.home(), ordered.trial());
+        homes.requestTrial(begun.order(), ordered.home(), ordered.trial());
         jvm.at("asked");
         shuttingDown = true;
         jvm.shutDownForRestart();
     }
 
-    /** After a crash, or when the disk could not be written. */
+    /** Resumes a request after a crash or a failed disk write. */
     private void resume(InstallerState now, String id, Properties file)
             throws RestartRequiredException, InterruptedException {
         Optional<String> returned = homes.returned(now.order());
         if (now.phase() == InstallPhase.RETURNING) {
             restoreBefore(now);
         } else if (!id.equals(now.order())) {
-            revert(now, "its order is gone");
-        } else if (!start.ofThisProduct(now) && !homes.onTrial(id)) {
-            commit(now, InstallRequest.read(file)); // or the launcher would not have come back here
+            revert(now, "the install request was withdrawn");
+        } else if (!start.isSameVersion(now) && !homes.onTrial(id)) {
+            commit(now, InstallRequest.read(file)); // the trial passed, or the launcher would have rolled back
         } else if (returned.isPresent() && !homes.onTrial(id)) {
             revert(now, returned.get());
-        } else if (now.tries() >= TRIES) {
-            String ended = "the agent ended " + (TRIES + 1) + " times in the middle of it";
-            revert(now, trouble.isEmpty() ? ended : trouble);
+        } else if (now.tries() >= MAX_TRIES) {
+            String ended = "the agent exited " + (MAX_TRIES + 1) + " times during the installation";
+            revert(now, lastError.isEmpty() ? ended : lastError);
         } else {
             InstallerState again =
                     write(now.to(InstallPhase.INSTALLING, "", time.now()).tried(now.tries() + 1));
-            LOG.info("Order {} goes on", again.order());
-            carryOut(again, InstallRequest.read(file), TRIES);
+            LOG.info("Resuming install request {}", again.order());
+            execute(again, InstallRequest.read(file), MAX_TRIES);
         }
     }
 
     private void install(InstallerState begun, InstallRequest ordered, int times)
             throws RestartRequiredException, InterruptedException {
-        order = ordered;
+        request = ordered;
         PostInstallCheck verifier = verifier(ordered.bundles());
         FallbackSet wanted = new FallbackSet(product, ordered.features(), ordered.bundles(), ordered.repositories());
         FeatureVersions known = known(begun);
-        Optional<String> wrong =
-                changes.bring(wanted, known, verifier, ordered.limits().install(), times);
+        Optional<String> problem =
+                changes.ensureInstalled(wanted, known, verifier, ordered.limits().install(), times);
         jvm.at("after-call");
         InstallerState now = begun.with(changes.installed(known));
-        if (wrong.isEmpty()) {
+        if (problem.isEmpty()) {
             now = write(now.to(InstallPhase.GATE, "", time.now()));
             jvm.at("gate");
-            wrong = changes.prove(verifier, ordered.limits());
+            problem = changes.awaitHealthy(verifier, ordered.limits());
         }
-        if (wrong.isPresent()) {
-            revert(now, wrong.get());
+        if (problem.isPresent()) {
+            revert(now, problem.get());
             return;
         }
         installed = time.elapsed();
         failing = new StableCondition();
-        LOG.info("Order {} is installed", now.order());
+        LOG.info("Install request {} has been applied", now.order());
         write(now.to(InstallPhase.INSTALLED, "", time.now()));
         jvm.at("installed");
     }
@@ -248,19 +248,19 @@ final class InstallerStateMachine {
                 folder.verdict().filter(each -> each.order().equals(now.order()));
         InstallerTimeouts limits = ordered.limits();
         PostInstallCheck verifier = verifier(ordered.bundles());
-        Optional<String> wrong = verifier.problem(changes.look(verifier));
-        changes.stopIfEnding();
-        boolean stays = failing.holds(wrong.isPresent(), time.elapsed(), limits.steady());
+        Optional<String> problem = verifier.problem(changes.snapshot(verifier));
+        changes.abortIfStopping();
+        boolean persistent = failing.holds(problem.isPresent(), time.elapsed(), limits.steady());
         if (verdict.isPresent() && verdict.get().keep() && homes.onTrial(now.order())) {
             homes.healthy(now.order());
         }
         if (verdict.isPresent() && !verdict.get().keep()) {
             revert(now, verdict.get().reason());
-        } else if (wrong.isPresent() && stays) {
-            revert(now, wrong.get());
+        } else if (problem.isPresent() && persistent) {
+            revert(now, problem.get());
         } else if (verdict.isEmpty() && isPast(limits.verdict())) {
-            revert(now, "nobody said in " + limits.verdict().toSeconds() + " s to keep it");
-        } else if (verdict.isPresent() && wrong.isEmpty() && isPast(limits.watch())) {
+            revert(now, "the installation was not confirmed within " + limits.verdict().toSeconds() + " s");
+        } else if (verdict.isPresent() && problem.isEmpty() && isPast(limits.watch())) {
             commit(now, ordered);
         }
     }
@@ -273,8 +273,8 @@ final class InstallerStateMachine {
         Set<String> before = now.kept().repositories();
         changes.forget(before, ordered.repositories(), ordered.limits().install());
         Set<String> names = ordered.bundles().versions().keySet();
-        FeatureVersions active = karaf.look(names).active(names);
-        LOG.info("Order {} is kept", now.order());
+        FeatureVersions active = karaf.snapshot(names).active(names);
+        LOG.info("Install request {} is committed", now.order());
         if (homes.onTrial(now.order())) {
             homes.kept(now.order());
             jvm.at("kept");
@@ -285,9 +285,9 @@ final class InstallerStateMachine {
     }
 
     private void revert(InstallerState now, String reason) throws RestartRequiredException, InterruptedException {
-        LOG.warn("Order {} is given back: {}", now.order(), reason);
-        if (homes.onTrial(now.order())) { // the home before it notes that it is back
-            homes.unwell(now.order(), reason);
+        LOG.warn("Rolling back install request {}: {}", now.order(), reason);
+        if (homes.onTrial(now.order())) { // the previous agent records the rollback when it starts
+            homes.unhealthy(now.order(), reason);
             shuttingDown = true;
             jvm.shutDownForRestart();
             return;
@@ -298,91 +298,91 @@ final class InstallerStateMachine {
         restoreBefore(returning);
     }
 
-    /** Brings back what was kept last. */
+    /** Restores the last committed features. */
     private void restoreBefore(InstallerState begun) throws RestartRequiredException, InterruptedException {
         InstallerState now = begun;
-        Optional<String> wrong = Optional.of("the agent ended in the middle of it");
-        while (now.tries() < TRIES) {
+        Optional<String> problem = Optional.of("the agent exited during the rollback");
+        while (now.tries() < MAX_TRIES) {
             now = write(now.tried(now.tries() + 1));
-            wrong = restore(now);
+            problem = restore(now);
             now = now.with(changes.installed(known(now)));
-            if (wrong.isEmpty()) {
-                // a later release may bring the same feature in the same version, made anew
+            if (problem.isEmpty()) {
+                // a later release may contain a rebuilt feature with the same version
                 Set<String> ordered = InstallRequest.repositoriesOf(folder.order());
                 changes.forget(ordered, now.kept().repositories(), InstallerTimeouts.USUAL.install());
                 write(now.to(InstallPhase.RETURNED, now.reason(), time.now()).tried(0));
-                LOG.info("What was before order {} is there again", now.order());
+                LOG.info("Rolled back install request {}", now.order());
                 return;
             }
         }
         throw new RestartRequiredException(
-                "%s; what was before could not be put back: %s".formatted(now.reason(), wrong.orElseThrow()), false);
+                "%s; the rollback failed: %s".formatted(now.reason(), problem.orElseThrow()), false);
     }
 
-    /** Tries once to restore the kept set; answers what is wrong, or nothing. */
+    /** Tries once to restore the committed features. Returns the problem, or empty on success. */
     private Optional<String> restore(InstallerState now) throws RestartRequiredException, InterruptedException {
         FallbackSet kept = now.kept();
         PostInstallCheck verifier = verifier(kept.bundles());
-        InstallerTimeouts limits = order == null ? InstallerTimeouts.USUAL : order.limits();
-        Optional<String> wrong = changes.bring(kept, known(now), verifier, limits.install(), 1);
-        return wrong.isPresent() ? wrong : changes.prove(verifier, limits);
+        InstallerTimeouts limits = request == null ? InstallerTimeouts.USUAL : request.limits();
+        Optional<String> problem = changes.ensureInstalled(kept, known(now), verifier, limits.install(), 1);
+        return problem.isPresent() ? problem : changes.awaitHealthy(verifier, limits);
     }
 
     /**
-     * After Karaf's cache was lost the product's own features are there, not what was kept. What that needs may have
-     * changed since it was kept, so only its bundles are checked.
+     * Reinstalls the committed features after the loss of Karaf's cache has left only the agent's built-in ones. Only
+     * their OSGi bundles are checked, because the dependencies of their components may have changed since the commit.
      */
     private void restoreKept(InstallerState begun) throws RestartRequiredException, InterruptedException {
         LOG.info(
-                "What was kept is not what is here, and is brought back: {}",
+                "The installed features differ from the committed ones; restoring: {}",
                 begun.kept().features());
         InstallerState now = begun;
-        Optional<String> wrong = Optional.of(now.reason());
-        while (now.tries() < TRIES) {
+        Optional<String> problem = Optional.of(now.reason());
+        while (now.tries() < MAX_TRIES) {
             now = write(now.tried(now.tries() + 1));
             PostInstallCheck verifier = verifier(now.kept().bundles());
-            wrong = changes.bring(now.kept(), known(now), verifier, InstallerTimeouts.USUAL.install(), 1);
+            problem = changes.ensureInstalled(now.kept(), known(now), verifier, InstallerTimeouts.USUAL.install(), 1);
             now = now.with(changes.installed(known(now)));
-            if (wrong.isEmpty()) {
+            if (problem.isEmpty()) {
                 write(now.tried(0));
                 return;
             }
         }
-        String reason = "what was kept could not be brought back: " + wrong.orElseThrow();
-        LOG.error("{}; the agent runs what its product brought", reason);
+        String reason = "the committed features could not be restored: " + problem.orElseThrow();
+        LOG.error("{}; the agent is running with its built-in modules", reason);
         write(now.to(InstallPhase.FAILED, reason, time.now()));
     }
 
     /**
-     * Only a new process without Karaf's cache helps against a module that hangs. If that module was there before the
-     * order, the order goes on in the new process, once.
+     * Restarts the agent without Karaf's cache, which is the only way to recover from a hanging module. If that module
+     * was installed before the request, the new process retries the request once.
      */
-    private void startAnew(RestartRequiredException hang) {
+    private void restartClean(RestartRequiredException hang) {
         String reason = String.valueOf(hang.getMessage());
         InstallerState now = state;
         if (now == null) {
             throw new IllegalStateException(reason);
         }
-        LOG.error("Order {}: {}", now.order(), reason);
+        LOG.error("Install request {} requires a restart: {}", now.order(), reason);
         if (homes.onTrial(now.order()) && now.phase().open()) {
-            homes.unwell(now.order(), reason);
+            homes.unhealthy(now.order(), reason);
             shuttingDown = true;
             jvm.killForRestart();
             return;
         }
-        folder.askForCleanCache(); // first: nobody looks after a start without an open order
-        boolean goesOn = hang.old() && now.phase() == InstallPhase.INSTALLING && now.tries() == 0;
-        boolean returns = now.phase().open() && !goesOn;
+        folder.requestCleanCache(); // do this first: startup is not monitored once the request is closed
+        boolean retries = hang.predatesRequest() && now.phase() == InstallPhase.INSTALLING && now.tries() == 0;
+        boolean returns = now.phase().open() && !retries;
         InstallerState next =
                 returns ? now.to(InstallPhase.RETURNED, reason, time.now()).tried(0) : now;
-        write(next.with(FeatureVersions.NONE)); // so that nobody takes what was kept for back already
+        write(next.with(FeatureVersions.NONE)); // so that the rollback is not reported as complete yet
         jvm.killForRestart();
     }
 
-    /** Features that came by an order, whatever their name. */
+    /** Returns all features that a request has installed, including plug-ins. */
     private FeatureVersions known(InstallerState now) {
         FeatureVersions known = now.kept().features().and(now.features());
-        return order == null ? known : known.and(order.features());
+        return request == null ? known : known.and(request.features());
     }
 
     private PostInstallCheck verifier(FeatureVersions bundles) {

@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process of a packed agent, as its launcher started it.
+ * The process of a packaged agent that was started by the launcher.
  *
- * <p>For tests the system property {@code bowline.installer.halt} names a step at which the process is killed:
- * {@code before-call}, {@code in-call} (bundles are installed, none is started), {@code after-call}, {@code gate},
- * {@code installed}, {@code returning}; for another home {@code before-asking}, {@code asked}, {@code kept}.
+ * <p>Tests can set the system property {@code bowline.installer.halt} to the step at which the process is killed:
+ * {@code before-call}, {@code in-call} (OSGi bundles are installed but not started), {@code after-call}, {@code gate},
+ * {@code installed} or {@code returning}. Agent updates add {@code before-asking}, {@code asked} and {@code kept}.
  */
 final class JvmAgentProcess implements AgentProcess {
     private static final Logger LOG = LoggerFactory.getLogger(JvmAgentProcess.class);
     private static final int KILLED = 137;
-    private static final long LONGEST_STOP = 30; // seconds; a module may hang in its own
+    private static final long STOP_TIMEOUT = 30; // seconds; a module may hang while stopping
 
     private final Bundle framework;
     private final Optional<String> halt;
@@ -27,9 +27,9 @@ final class JvmAgentProcess implements AgentProcess {
     private boolean orphaned;
 
     /**
-     * @param framework the framework: all stops with it
-     * @param halt where a test wants the process to be killed
-     * @param launcher process id of the launcher; none if nobody supervises
+     * @param framework the system bundle; stopping it stops the agent
+     * @param halt the step at which a test kills the process
+     * @param launcher the launcher's process ID; null if the agent is not supervised
      */
     JvmAgentProcess(Bundle framework, @Nullable String halt, @Nullable String launcher) {
         this.framework = framework;
@@ -39,28 +39,28 @@ final class JvmAgentProcess implements AgentProcess {
 
     @Override
     public void killForRestart() {
-        LOG.error("The agent starts again, without Karaf's cache");
+        LOG.error("Restarting the agent without Karaf's cache");
         Runtime.getRuntime().halt(START_AGAIN);
     }
 
     @Override
     public void shutDownForRestart() {
-        LOG.info("The agent ends, and starts again from another home");
-        // Karaf ends the JVM with 0 as soon as its framework has stopped
+        LOG.info("Restarting the agent from another installation directory");
+        // Karaf exits with code 0 when the framework stops, so override the exit code
         Runtime.getRuntime().addShutdownHook(new Thread(JvmAgentProcess::exitForRestart, "bowline-end"));
-        NamedThreads.start("bowline-end", JvmAgentProcess::endAtLast);
+        NamedThreads.start("bowline-end", JvmAgentProcess::exitAfterTimeout);
         try {
-            framework.stop(); // returns at once
+            framework.stop(); // does not block
         } catch (BundleException e) {
             throw new IllegalStateException("The agent cannot be stopped", e);
         }
     }
 
-    private static void endAtLast() {
+    private static void exitAfterTimeout() {
         try {
-            TimeUnit.SECONDS.sleep(LONGEST_STOP);
+            TimeUnit.SECONDS.sleep(STOP_TIMEOUT);
         } catch (InterruptedException e) {
-            LOG.debug("Nobody interrupts it; it ends all the same", e);
+            LOG.debug("Interrupted while waiting for shutdown; exiting now", e);
         }
         exitForRestart();
     }
@@ -76,27 +76,27 @@ final class JvmAgentProcess implements AgentProcess {
         }
     }
 
-    /** Whether a test wants the process to be killed at that step. */
+    /** Returns whether a test has requested that the process be killed at the given step. */
     boolean haltsAt(String step) {
         return halt.filter(step::equals).isPresent();
     }
 
     /**
-     * An agent without its launcher would not come back after an update: it ends. No module stops, as if it had been
-     * killed with the launcher: what a cluster runs outlives that.
+     * Exits if the launcher has died, because the agent could not restart after an update. Modules are not stopped, as
+     * if the agent had been killed too, so cluster workloads keep running.
      */
-    void endWithoutLauncher() {
+    void exitIfOrphaned() {
         if (orphaned || launcher.isEmpty() || !isGone(launcher.get(), parent())) {
             return;
         }
         orphaned = true;
-        LOG.warn("The launcher, process {}, is gone; the agent ends", launcher.get());
+        LOG.warn("The launcher (process {}) has exited; stopping the agent", launcher.get());
         NamedThreads.start("bowline-end", () -> System.exit(0));
     }
 
     /**
-     * @param parent of this process; empty if it is not known, as when no file can be opened. Whose parent ended always
-     *     has another.
+     * @param parent the ID of this process's parent; empty if unknown, for example when no file can be opened. An
+     *     orphaned process always gets a new parent.
      */
     static boolean isGone(long launcher, Optional<Long> parent) {
         return parent.isPresent() && parent.get() != launcher;

@@ -32,14 +32,14 @@ import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The modules as Karaf's features service has them. */
+/** Manages the installed features through Karaf's features service. */
 record KarafFeatures(BundleContext context, FeaturesService service, ServiceComponentRuntime components)
         implements InstalledFeatures {
     private static final Logger LOG = LoggerFactory.getLogger(KarafFeatures.class);
 
     private static final String RESOLVER = "org.ops4j.pax.url.mvn"; // a PID
 
-    /** The start level that Karaf names to bundles is not the one that it comes to. */
+    /** The property with the final start level. The level that Karaf reports to bundles is not the one it reaches. */
     private static final String LAST_LEVEL = "bowline.startlevel";
 
     private static final String ROOT = FeaturesService.ROOT_REGION;
@@ -82,7 +82,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
         return matcher.matches() ? matcher.group(1) : requirement;
     }
 
-    /** All repositories to know, those among them that may have been staged anew read again. */
+    /** Returns all required repositories, and refreshes those that may have been staged again. */
     private Set<URI> known(Set<String> wanted) throws Exception {
         Set<URI> all = new HashSet<>();
         for (Repository repository : service.listRequiredRepositories()) {
@@ -94,7 +94,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
                 service.refreshRepository(uri);
             }
             try {
-                service.createRepository(uri); // a URL in vain would stay known for ever
+                service.createRepository(uri); // check it first: an invalid URL would stay registered forever
             } catch (Exception e) {
                 throw new IOException("the repository " + uri + " cannot be read", e);
             }
@@ -103,22 +103,22 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
     }
 
     /**
-     * The call above does not wait, and its failure is lost: one that changes nothing queues up behind it. It is asked
-     * what would be without any feature, which takes milliseconds to resolve; the whole set takes seconds on a busy
-     * host. (At INFO, Karaf's log then lists all bundles as to be uninstalled. None is.)
+     * Waits for the asynchronous feature update, which does not report failures, by queuing a simulation behind it.
+     * Simulating the removal of all features takes milliseconds, whereas resolving the whole set takes seconds on a
+     * busy host. At INFO level, Karaf then logs all bundles as to be uninstalled, but none is.
      */
     private void awaitFeaturesThread() {
         try {
             service.removeRequirements(service.listRequirements(), EnumSet.of(FeaturesService.Option.Simulate));
         } catch (Exception e) {
-            LOG.debug("An agent without features does not resolve", e);
+            LOG.debug("The simulated removal of all features did not resolve", e);
         }
     }
 
     /**
-     * Pax URL 2.7 keeps some 6 KB for each {@code mvn:} URL that was ever opened, a quarter of a megabyte for each
-     * update (ops4j/org.ops4j.pax.url issue 455). An update of its configuration, also one without a change, has it
-     * begin anew.
+     * Works around a memory leak in Pax URL 2.7, which retains about 6 KB for each {@code mvn:} URL that was ever
+     * opened, or 250 KB per update (ops4j/org.ops4j.pax.url issue 455). Updating its configuration, even without a
+     * change, resets it.
      */
     private void renewResolver() {
         ServiceReference<ConfigurationAdmin> reference = context.getServiceReference(ConfigurationAdmin.class);
@@ -131,7 +131,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
                 resolver.update();
             }
         } catch (IOException e) {
-            LOG.warn("What Pax URL keeps in memory could not be freed", e);
+            LOG.warn("Could not reset the Pax URL resolver to free its memory", e);
         } finally {
             context.ungetService(reference);
         }
@@ -143,7 +143,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
         added.removeAll(before);
         try {
             service.addRequirements(Map.of(ROOT, added), EnumSet.of(FeaturesService.Option.Simulate));
-            return new IOException("the features service did not take it; see the log");
+            return new IOException("the features service did not apply the change; see the log");
         } catch (Exception e) {
             return e;
         }
@@ -157,9 +157,9 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
     }
 
     @Override
-    public ComponentSnapshot look(Set<String> more) {
+    public ComponentSnapshot snapshot(Set<String> more) {
         List<ComponentSnapshot.BundleStatus> bundles = new ArrayList<>();
-        Map<String, ComponentSnapshot.ComponentStatus> works = new HashMap<>();
+        Map<String, ComponentSnapshot.ComponentStatus> statuses = new HashMap<>();
         for (Bundle bundle : context.getBundles()) {
             String name = bundle.getSymbolicName();
             if (name == null) {
@@ -168,18 +168,18 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
             bundles.add(bundleStatus(bundle, name));
             if (name.startsWith("org.bowline.") || more.contains(name)) {
                 for (ComponentDescriptionDTO each : components.getComponentDescriptionDTOs(bundle)) {
-                    works.put(name + "/" + each.name, componentStatus(each));
+                    statuses.put(name + "/" + each.name, componentStatus(each));
                 }
             }
         }
-        return new ComponentSnapshot(bundles, works);
+        return new ComponentSnapshot(bundles, statuses);
     }
 
     @Override
     public void restart(Set<String> names) {
         for (ComponentDescriptionDTO each : components(names)) {
             components.disableComponent(each);
-            components.enableComponent(each); // done in this order, on a thread of its own
+            components.enableComponent(each); // both run asynchronously, in this order
         }
     }
 
@@ -238,9 +238,9 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
                     && bundle.adapt(BundleStartLevel.class).isPersistentlyStarted()) {
                 try {
                     bundle.start(Bundle.START_TRANSIENT);
-                    LOG.info("{} has started at the second try", bundle.getSymbolicName());
+                    LOG.info("{} started on the second attempt", bundle.getSymbolicName());
                 } catch (BundleException e) {
-                    LOG.warn("{} does not start at the second try either", bundle.getSymbolicName(), e);
+                    LOG.warn("{} also failed to start on the second attempt", bundle.getSymbolicName(), e);
                 }
             }
         }

@@ -5,34 +5,34 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.base.installer.FeatureVersions;
 
-/** Whether the modules are those that were ordered, and work as they did before. */
+/** Checks that the requested modules are installed and that components that worked before still work. */
 record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
 
-    /** What is wrong; empty if all is well. */
-    Optional<String> problem(ComponentSnapshot look) {
-        return bundleProblem(look).or(() -> failure(look)).or(() -> unsatisfied(look));
+    /** Returns the first problem found, or empty if there is none. */
+    Optional<String> problem(ComponentSnapshot snapshot) {
+        return bundleProblem(snapshot).or(() -> failure(snapshot)).or(() -> unsatisfied(snapshot));
     }
 
-    /** Whether each bundle is active in its version, and in no other one besides. */
-    Optional<String> bundleProblem(ComponentSnapshot look) {
-        for (Map.Entry<String, String> wanted : bundles.versions().entrySet()) {
-            List<ComponentSnapshot.BundleStatus> found = look.named(wanted.getKey());
+    /** Checks that each OSGi bundle is active in the expected version, and not installed in any other version. */
+    Optional<String> bundleProblem(ComponentSnapshot snapshot) {
+        for (Map.Entry<String, String> expected : bundles.versions().entrySet()) {
+            List<ComponentSnapshot.BundleStatus> found = snapshot.named(expected.getKey());
             if (found.isEmpty()) {
-                return Optional.of(wanted.getKey() + " " + wanted.getValue() + " is not installed");
+                return Optional.of(expected.getKey() + " " + expected.getValue() + " is not installed");
             }
             if (found.size() > 1) {
                 return Optional.of("%s is installed %d times: %s"
                         .formatted(
-                                wanted.getKey(),
+                                expected.getKey(),
                                 found.size(),
                                 found.stream()
                                         .map(ComponentSnapshot.BundleStatus::version)
                                         .toList()));
             }
             ComponentSnapshot.BundleStatus one = found.get(0);
-            if (!one.version().equals(wanted.getValue())) {
+            if (!one.version().equals(expected.getValue())) {
                 return Optional.of(
-                        "%s is there in version %s, not %s".formatted(one.name(), one.version(), wanted.getValue()));
+                        "%s is installed in version %s instead of %s".formatted(one.name(), one.version(), expected.getValue()));
             }
             if (!one.active()) {
                 return Optional.of("%s %s is %s, not active".formatted(one.name(), one.version(), one.state()));
@@ -41,29 +41,29 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
         return Optional.empty();
     }
 
-    /** A failed activation is named first: what waits for a failed component is only its consequence. */
-    private Optional<String> failure(ComponentSnapshot look) {
-        return look.components().entrySet().stream()
+    /** Reports a failed activation. It is checked first, because unsatisfied components are often just a symptom. */
+    private Optional<String> failure(ComponentSnapshot snapshot) {
+        return snapshot.components().entrySet().stream()
                 .filter(each -> each.getValue().failed() && matters(each.getKey()))
                 .min(Map.Entry.comparingByKey())
                 .map(each -> each.getKey() + " failed: " + each.getValue().failure());
     }
 
-    private Optional<String> unsatisfied(ComponentSnapshot look) {
-        return look.components().entrySet().stream()
+    private Optional<String> unsatisfied(ComponentSnapshot snapshot) {
+        return snapshot.components().entrySet().stream()
                 .filter(each ->
                         !each.getValue().satisfied() && before.satisfied().contains(each.getKey()))
                 .min(Map.Entry.comparingByKey())
-                .map(each -> each.getKey() + " lacks what it needs");
+                .map(each -> each.getKey() + " has unsatisfied dependencies");
     }
 
-    /** A component that did not work before the order does not count against it. */
+    /** Returns false for a component that was already unsatisfied before the installation. */
     private boolean matters(String component) {
         return !before.known().contains(component) || before.satisfied().contains(component);
     }
 
-    /** Whether a component failed, which does not heal by waiting. */
-    boolean hopeless(ComponentSnapshot look) {
-        return failure(look).isPresent();
+    /** Returns whether a component has failed, in which case waiting does not help. */
+    boolean permanentFailure(ComponentSnapshot snapshot) {
+        return failure(snapshot).isPresent();
     }
 }

@@ -1,16 +1,16 @@
 package org.bowline.installer;
 
-/** A state that only a restart of the agent ends. */
+/** Thrown when only a restart of the agent can recover from a failure. */
 final class RestartRequiredException extends Exception {
-    private final boolean old;
+    private final boolean predatesRequest;
 
-    /** @param old whether what hangs was there before the order, and goes with Karaf's cache */
-    RestartRequiredException(String message, boolean old) {
+    /** @param predatesRequest whether the problem predates the request and is fixed by clearing Karaf's cache */
+    RestartRequiredException(String message, boolean predatesRequest) {
         super(message);
-        this.old = old;
+        this.predatesRequest = predatesRequest;
     }
 
-    boolean old() {
-        return old;
+    boolean predatesRequest() {
+        return predatesRequest;
     }
 }

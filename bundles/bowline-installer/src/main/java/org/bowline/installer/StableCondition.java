@@ -3,11 +3,11 @@ package org.bowline.installer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a condition has been true without a break for some time. */
+/** Tracks whether a condition has been continuously true for a given duration. */
 final class StableCondition {
     private @Nullable Duration since;
 
-    /** Adds one observation; answers whether the condition has been true for that long. */
+    /** Records an observation and returns whether the condition has been true for the required duration. */
     boolean holds(boolean now, Duration elapsed, Duration needed) {
         if (!now) {
             since = null;

@@ -17,10 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes why the agent does not work: to the other modules by a service, a {@link Supplier} of a map with the
- * property {@code bowline.installer=hindrance}, and to {@code bin/bowline}, for which no shell may be open yet, by the
- * file {@code run/trouble}. A module that starts on a thread of its own says what is in its way by a supplier of text
- * with the property {@code bowline.hindrance}. That has {@code bowline.starting=true} until the module has started.
+ * Publishes the problems that prevent the agent from working. Other modules read them from a service, a {@link
+ * Supplier} of a map with the property {@code bowline.installer=hindrance}. {@code bin/bowline} reads them from the
+ * file {@code run/trouble}, because the shell may not be available yet.
+ *
+ * <p>A module that starts asynchronously reports its own problems by registering a text supplier with the property
+ * {@code bowline.hindrance}. That service has {@code bowline.starting=true} until the module has started.
  */
 final class StartupProblems {
     private static final Logger LOG = LoggerFactory.getLogger(StartupProblems.class);
@@ -32,11 +34,11 @@ final class StartupProblems {
     private final Path file;
     private String written = "";
     private boolean started;
-    private volatile String trouble = "";
+    private volatile String problems = "";
 
     /**
-     * @param context of this bundle
-     * @param base the agent's folder
+     * @param context the installer's bundle context
+     * @param base the base directory
      */
     StartupProblems(BundleContext context, Path base) {
         this.context = context;
@@ -45,34 +47,34 @@ final class StartupProblems {
     }
 
     /**
-     * Offers the service; the framework unregisters it when this bundle stops.
+     * Registers the service. The framework unregisters it when the installer stops.
      *
-     * @param updating whether modules are being replaced; asked at each call, because the installer's thread is busy
-     *     then
+     * @param updating whether modules are being replaced; evaluated on each call, because the installer's thread is
+     *     busy during an update
      */
     void offer(BooleanSupplier updating) {
         Supplier<Map<String, String>> service =
-                () -> Map.of("updating", Boolean.toString(updating.getAsBoolean()), "trouble", trouble);
+                () -> Map.of("updating", Boolean.toString(updating.getAsBoolean()), "trouble", problems);
         context.registerService(Supplier.class, service, new Hashtable<>(Map.of("bowline.installer", "hindrance")));
     }
 
     /**
-     * Takes what is true now.
+     * Updates the published problems.
      *
-     * @param failed why components cannot start; empty if all can
+     * @param failed why components cannot start; empty if none has failed
      */
     void set(String failed) {
         List<String> all = new ArrayList<>(failed.isEmpty() ? List.of() : List.of(failed));
-        all.addAll(ofModules());
-        trouble = FailureReasons.withFix(String.join("; ", all), base);
-        if (!trouble.equals(written)) {
-            write(trouble);
+        all.addAll(moduleProblems());
+        problems = FailureReasons.withFix(String.join("; ", all), base);
+        if (!problems.equals(written)) {
+            write(problems);
         }
     }
 
     /**
-     * All bundles have started. Once their modules have too, or one of them cannot, it tells scripts so by the file
-     * {@code run/started}. The launcher deletes that.
+     * Called once all OSGi bundles have started. Creates the file {@code run/started} for scripts when all modules have
+     * finished starting or one has failed. The launcher deletes the file.
      */
     void started() {
         if (!started && (any() || suppliers(STARTING).isEmpty())) {
@@ -80,17 +82,17 @@ final class StartupProblems {
             try {
                 Files.writeString(base.resolve("run/started"), "");
             } catch (IOException e) {
-                LOG.debug("Scripts do not learn of the start: the disk may be full", e);
+                LOG.debug("Could not write run/started; the disk may be full", e);
             }
         }
     }
 
-    /** Whether something is in the agent's way. */
+    /** Returns whether there are any problems. */
     boolean any() {
-        return !trouble.isEmpty();
+        return !problems.isEmpty();
     }
 
-    private List<String> ofModules() {
+    private List<String> moduleProblems() {
         List<String> reasons = new ArrayList<>();
         for (ServiceReference<?> service : suppliers(MODULES)) {
             if (context.getService(service) instanceof Supplier<?> supplier) {
@@ -110,16 +112,16 @@ final class StartupProblems {
         }
     }
 
-    private void write(String trouble) {
+    private void write(String problems) {
         try {
-            if (trouble.isEmpty()) {
+            if (problems.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                Files.writeString(file, trouble + "\n");
+                Files.writeString(file, problems + "\n");
             }
-            written = trouble;
+            written = problems;
         } catch (IOException e) {
-            LOG.debug("bin/bowline does not learn of it: the disk may be full", e);
+            LOG.debug("Could not update run/trouble; the disk may be full", e);
         }
     }
 }

@@ -15,13 +15,13 @@ import org.bowline.base.installer.TrialVerdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The folder {@code <data>/update}, as the installer reads and writes it. One thread at a time uses it. */
+/** Reads and writes the installer's files in {@code <data>/update}. Not thread-safe. */
 record UpdateFolder(Path folder) {
     private static final String BEFORE = "before.properties";
     private static final String CLEAN_CACHE = "clean-cache";
     private static final Logger LOG = LoggerFactory.getLogger(UpdateFolder.class);
 
-    /** The order's file as it is, whatever it says; without any property if there is none. */
+    /** Returns the request file without validating it, or empty properties if it does not exist. */
     Properties order() {
         return read(InstallRequest.FILE).orElseGet(Properties::new);
     }
@@ -35,7 +35,7 @@ record UpdateFolder(Path folder) {
             return read(InstallerState.FILE).map(InstallerState::read);
         } catch (IllegalArgumentException | DateTimeException e) {
             Path file = folder.resolve(InstallerState.FILE);
-            LOG.warn("{} is damaged; what is installed now counts as kept", file, e);
+            LOG.warn("{} is corrupt; treating the installed features as committed", file, e);
             setAside(file);
             return Optional.empty();
         }
@@ -46,7 +46,7 @@ record UpdateFolder(Path folder) {
             Path aside = file.resolveSibling(file.getFileName() + ".damaged");
             Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " cannot be set aside", e);
+            throw new UncheckedIOException(file + " cannot be renamed", e);
         }
     }
 
@@ -58,7 +58,7 @@ record UpdateFolder(Path folder) {
         write(InstallerState.FILE, state.write());
     }
 
-    /** The components that worked when the order began. */
+    /** Returns the state of the components when the request started. */
     ComponentBaseline before() {
         return read(BEFORE).map(ComponentBaseline::read).orElse(ComponentBaseline.NOTHING);
     }
@@ -67,8 +67,8 @@ record UpdateFolder(Path folder) {
         write(BEFORE, before.write());
     }
 
-    /** Tells the launcher to start the agent without Karaf's cache the next time. */
-    void askForCleanCache() {
+    /** Tells the launcher to clear Karaf's cache before the next start. */
+    void requestCleanCache() {
         write(CLEAN_CACHE, new Properties());
     }
 

@@ -1,6 +1,6 @@
 /**
- * Installs what was ordered, watches whether it works, and otherwise restores what was there. It communicates by files
- * alone and uses no class of another module, so that it works when all modules are gone.
+ * Installs the requested modules, monitors them, and rolls back if they fail. The installer communicates only through
+ * files and uses no classes from other modules, so it keeps working when all of them are down.
  */
 @NullMarked
 package org.bowline.installer;

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With JVMs of its own, since one that writes an archive has to be started for that. */
+/** Runs separate JVMs, because writing an archive requires a startup option. */
 class ClassArchiveTest {
     @TempDir
     private Path folder;
 
-    /** Writes the archive that it is called with. */
+    /** Writes an archive to the path in the first argument. */
     static final class Writer {
         public static void main(String[] args) {
             new ClassArchive(Path.of(args[0])).write();
@@ -39,7 +39,7 @@ class ClassArchiveTest {
                 .waitFor();
     }
 
-    /** This test's class path; an archive takes no classes from folders. */
+    /** Returns the test class path as jars, because classes in directories cannot be archived. */
     private String jars() throws IOException {
         List<String> jars = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
@@ -65,7 +65,7 @@ class ClassArchiveTest {
     }
 
     @Test
-    void theNextJvmStartsFromIt() throws Exception {
+    void theNextJvmStartsFromTheArchive() throws Exception {
         Path archive = folder.resolve("a folder").resolve("classes.jsa");
         Files.createDirectory(archive.getParent());
 
@@ -78,12 +78,12 @@ class ClassArchiveTest {
     }
 
     @Test
-    void whereTheJvmCannotItOnlySaysSo() throws Exception {
+    void aJvmThatCannotWriteTheArchiveOnlyLogsAMessage() throws Exception {
         Path archive = folder.resolve("classes.jsa");
 
         assertThat(java(archive)).isZero();
 
         assertThat(archive).doesNotExist();
-        assertThat(folder.resolve("output")).content().contains("keeps no classes");
+        assertThat(folder.resolve("output")).content().contains("Could not write");
     }
 }

@@ -12,11 +12,11 @@ class FailedComponentRestarterTest {
     private final FailedComponentRestarter failed = new FailedComponentRestarter(karaf, time, Path.of("/srv/agent"));
 
     private String retry() {
-        return failed.retry(karaf.look(Set.of()));
+        return failed.retry(karaf.snapshot(Set.of()));
     }
 
     @Test
-    void restartsWhatFailedAndNotWhatOnlyWaitsForIt() {
+    void restartsAFailedComponentButNotItsDependants() {
         karaf.failures.put("bowline-a/1", "No space left on device");
         karaf.failures.put("bowline-b/1", "Unable to get service for reference $001");
 
@@ -26,7 +26,7 @@ class FailedComponentRestarterTest {
     }
 
     @Test
-    void restartsWhatStillWaitsOnceTheCauseIsGone() {
+    void restartsDependantsOnceTheCauseIsFixed() {
         karaf.failures.put("bowline-b/1", "Unable to get service for reference $001");
 
         assertThat(retry()).isEmpty();
@@ -35,7 +35,7 @@ class FailedComponentRestarterTest {
     }
 
     @Test
-    void triesEverMoreSeldomButNeverGivesUp() {
+    void backsOffButNeverGivesUp() {
         karaf.failures.put("bowline-a/1", "No space left on device");
         for (int second = 0; second < 60; second++) {
             retry();
@@ -50,6 +50,6 @@ class FailedComponentRestarterTest {
         karaf.restarted.clear();
         retry();
 
-        assertThat(karaf.restarted).as("at once after all was well").hasSize(1);
+        assertThat(karaf.restarted).as("the backoff is reset after a recovery").hasSize(1);
     }
 }

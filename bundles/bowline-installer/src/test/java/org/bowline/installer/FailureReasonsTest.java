@@ -21,13 +21,13 @@ class FailureReasonsTest {
             """;
 
     @Test
-    void theReasonIsWhatTheComponentItselfSays() {
+    void theReasonIsTheComponentsOwnException() {
         assertThat(FailureReasons.firstLine(TRACE)).isEqualTo("java.io.IOException: host.key is damaged: restore it");
         assertThat(FailureReasons.firstLine(null)).isEqualTo("its activation failed");
     }
 
     @Test
-    void theCausesTellWhereEachWasThrown() {
+    void eachCauseIncludesItsLocation() {
         assertThat(FailureReasons.causes(TRACE))
                 .startsWith("Caused by: java.io.IOException")
                 .contains("restore it at org.bowline.identity.DiskIdentity.read")
@@ -40,16 +40,16 @@ class FailureReasonsTest {
         "No space left on device, Free some space on the disk of /srv/agent",
         "java.nio.file.AccessDeniedException: /srv/agent/data/ui/users, /srv/agent/data"
     })
-    void whatTheSystemRefusesIsToldWithTheFixOnce(String said, String fix) {
-        String told = FailureReasons.withFix(said, BASE);
+    void aSystemErrorGetsItsFixAppendedOnlyOnce(String message, String fix) {
+        String withFix = FailureReasons.withFix(message, BASE);
 
-        assertThat(told).startsWith(said).endsWith(fix);
-        assertThat(FailureReasons.withFix(told, BASE)).isEqualTo(told);
+        assertThat(withFix).startsWith(message).endsWith(fix);
+        assertThat(FailureReasons.withFix(withFix, BASE)).isEqualTo(withFix);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"java.io.IOException: ", "org.bowline.host.YamlException: "})
-    void whoKnowsTheFixTellsItAlone(String exception) {
+    void aMessageThatAlreadyHasAFixGetsNoOther(String exception) {
         assertThat(FailureReasons.withFix(exception + "a may not; run: chown u a", BASE))
                 .isEqualTo("a may not; run: chown u a");
     }

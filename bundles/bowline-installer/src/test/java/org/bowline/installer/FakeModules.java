@@ -12,37 +12,40 @@ import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import org.bowline.base.installer.FeatureVersions;
 
-/** An agent whose features have one bundle and one component each; {@code bowline-x} is {@code org.bowline.x}. */
+/**
+ * A fake agent in which each feature has one OSGi bundle and one component. The feature {@code bowline-x} contains
+ * {@code org.bowline.x}.
+ */
 final class FakeModules implements InstalledFeatures {
     final Map<String, String> features = new TreeMap<>();
     final Map<String, String> failures = new HashMap<>();
     final Set<String> stopped = new HashSet<>();
 
-    /** Bundles whose files the disk lost. */
+    /** OSGi bundles whose files are missing from the disk. */
     final Set<String> lost = new HashSet<>();
 
-    /** Bundles that did not resolve when the agent started, and would now. */
+    /** OSGi bundles that did not resolve at startup but would resolve on a retry. */
     final Set<String> unresolved = new HashSet<>();
 
     final Set<String> unsatisfied = new HashSet<>();
     final Set<String> repositories = new TreeSet<>();
     final List<String> calls = new ArrayList<>();
 
-    /** Parts and repositories that the features service does not take, such as {@code bowline-a/2}, with the reason. */
+    /** Features (such as {@code bowline-a/2}) and repositories that the features service rejects, with the reason. */
     final Map<String, String> refused = new HashMap<>();
 
-    /** Calls, by number, that take the set and start none of its bundles. */
+    /** The numbers of the calls that apply the set but start none of its OSGi bundles. */
     final Set<Integer> halfDone = new HashSet<>();
 
-    /** A part that hangs in its activation. */
+    /** A feature that hangs during activation. */
     String hanging = "";
 
-    /** A part that hangs in its stop. */
+    /** A feature that hangs while stopping. */
     String stuck = "";
 
-    private String stopping = ""; // the bundle of the one that does
+    private String stopping = ""; // the OSGi bundle that currently hangs while stopping
 
-    /** What was restarted each time. */
+    /** The components that each call restarted. */
     final List<String> restarted = new ArrayList<>();
 
     Runnable onApply = () -> {};
@@ -66,9 +69,9 @@ final class FakeModules implements InstalledFeatures {
     public void apply(FeatureVersions set, Set<String> managed, Set<String> wanted) throws Exception {
         calls.add(set.toString());
         onApply.run();
-        Set<String> asked = new TreeSet<>(wanted);
-        asked.addAll(List.of(set.toString().split(" ")));
-        for (String each : asked) {
+        Set<String> requested = new TreeSet<>(wanted);
+        requested.addAll(List.of(set.toString().split(" ")));
+        for (String each : requested) {
             if (refused.containsKey(each)) {
                 throw new IOException(refused.get(each));
             }
@@ -89,8 +92,8 @@ final class FakeModules implements InstalledFeatures {
         }
     }
 
-    /** As after a start without Karaf's cache: what the product brings is there, and no hang. */
-    void startAnew(String product) {
+    /** Simulates a start without Karaf's cache: the built-in features are installed and nothing hangs. */
+    void restartClean(String product) {
         stuck = "";
         stopping = "";
         hanging = "";
@@ -103,7 +106,7 @@ final class FakeModules implements InstalledFeatures {
     }
 
     @Override
-    public ComponentSnapshot look(Set<String> more) {
+    public ComponentSnapshot snapshot(Set<String> more) {
         List<ComponentSnapshot.BundleStatus> bundles = new ArrayList<>();
         Map<String, ComponentSnapshot.ComponentStatus> components = new HashMap<>();
         features.forEach((feature, version) -> {

@@ -3,12 +3,12 @@ package org.bowline.installer;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Time that passes only where somebody waits. */
+/** A clock that advances only on a pause or when the test advances it. */
 final class FakeTime implements InstallerClock {
     private Duration passed = Duration.ofDays(1);
 
-    /** Run before each pause, as what happens meanwhile. */
-    Runnable meanwhile = () -> {};
+    /** Runs before each pause to simulate concurrent events. */
+    Runnable onPause = () -> {};
 
     void pass(int seconds) {
         passed = passed.plusSeconds(seconds);
@@ -26,7 +26,7 @@ final class FakeTime implements InstallerClock {
 
     @Override
     public void pause(Duration pause) {
-        meanwhile.run();
+        onPause.run();
         passed = passed.plus(pause);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An installer with fake modules, a folder of its own, and a clock that the test moves. */
+/** An installer with fake modules, a temporary directory and a clock that the test controls. */
 abstract class InstallerFixture {
     static final String OLD = "bowline-a/1 bowline-b/1";
     static final String NEW = "bowline-a/2 bowline-b/1";
@@ -44,7 +44,7 @@ abstract class InstallerFixture {
         calls.close();
     }
 
-    /** What a halt of the JVM is to a test. */
+    /** Simulates a halt of the JVM. */
     static final class Killed extends RuntimeException {}
 
     InstallerStateMachine start() {
@@ -55,7 +55,7 @@ abstract class InstallerFixture {
         return start(product, "own", "");
     }
 
-    /** As if the launcher had started that home, by an order on trial unless that is empty. */
+    /** Simulates a start from the given installation directory, on trial unless {@code trial} is empty. */
     InstallerStateMachine start(String product, String home, String trial) {
         AgentProcess jvm = new AgentProcess() {
             @Override
@@ -75,7 +75,7 @@ abstract class InstallerFixture {
                 }
             }
         };
-        calls.close(); // what hung has gone with the process
+        calls.close(); // a hanging call does not survive the restart
         calls = new FeatureServiceCalls();
         return new InstallerStateMachine(
                 karaf,
@@ -92,7 +92,7 @@ abstract class InstallerFixture {
         machine.step();
     }
 
-    void cutOff(String step, String features) throws IOException {
+    void crashAt(String step, String features) throws IOException {
         halts.add(step);
         order("1", features);
         assertThatThrownBy(machine::step).isInstanceOf(Killed.class);

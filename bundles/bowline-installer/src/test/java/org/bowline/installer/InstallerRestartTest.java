@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class InstallerRestartTest extends InstallerFixture {
     @Test
-    void whatWasKeptComesBackAfterTheCacheIsLost() throws Exception {
+    void committedFeaturesAreRestoredAfterTheCacheIsLost() throws Exception {
         commit("1", NEW, "");
         karaf.features.putAll(FeatureVersions.parse(OLD).versions());
 
@@ -28,18 +28,18 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void aBundleThatDidNotResolveAtTheStartGetsASecondTry() throws Exception {
+    void aBundleThatDidNotResolveAtStartupIsRetried() throws Exception {
         commit("1", NEW, "");
         karaf.unresolved.add("org.bowline.b");
 
         restart();
 
-        assertThat(karaf.look(Set.of()).active(Set.of()).versions()).containsKey("org.bowline.b");
+        assertThat(karaf.snapshot(Set.of()).active(Set.of()).versions()).containsKey("org.bowline.b");
         assertThat(kills).isZero();
     }
 
     @Test
-    void aBundleThatAPowerCutTookComesBack() throws Exception {
+    void aBundleLostInAPowerFailureIsReinstalled() throws Exception {
         String all = NEW + " plug-in/1";
         commit("1", all, "");
         karaf.lost.add("org.plug.in");
@@ -58,10 +58,10 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void whatComesBackMayLackWhatItHadWhenItWasKept() throws Exception {
+    void restoredFeaturesMayHaveUnsatisfiedComponents() throws Exception {
         commit("1", NEW, "");
         karaf.features.putAll(FeatureVersions.parse(OLD).versions());
-        karaf.unsatisfied.add("org.bowline.b"); // as SSH is, where the operator took it out
+        karaf.unsatisfied.add("org.bowline.b"); // like SSH after the operator has disabled it
 
         restart();
 
@@ -72,16 +72,16 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void anOrderOutlivesThatItsPredecessorHangsInItsStop() throws Exception {
+    void aRequestIsRetriedIfTheOldModuleHangsWhileStopping() throws Exception {
         commit("1", NEW, "");
         karaf.stuck = "bowline-a/2";
-        orderWithinASecond("2", "bowline-a/3 bowline-b/1");
+        orderWithOneSecondTimeout("2", "bowline-a/3 bowline-b/1");
         machine.step();
         assertThat(kills).isEqualTo(1);
         assertThat(update.resolve("clean-cache")).exists();
         assertThat(state()).containsEntry("phase", "installing").containsEntry("features", "");
 
-        karaf.startAnew(OLD);
+        karaf.restartClean(OLD);
         restart();
         machine.step();
 
@@ -93,11 +93,11 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void whereEvenThatHangsTheOrderReturns() throws Exception {
+    void aRequestIsRolledBackIfTheRetryHangsToo() throws Exception {
         karaf.stuck = "bowline-a/1";
-        orderWithinASecond("1", NEW);
+        orderWithOneSecondTimeout("1", NEW);
         machine.step();
-        karaf.startAnew(OLD);
+        karaf.restartClean(OLD);
         karaf.stuck = "bowline-a/1";
         restart();
 
@@ -105,17 +105,17 @@ class InstallerRestartTest extends InstallerFixture {
 
         assertThat(kills).isEqualTo(2);
         assertThat(state()).containsEntry("phase", "returned");
-        assertThat(state().getProperty("reason")).endsWith("org.bowline.a 1 hangs in its stop");
+        assertThat(state().getProperty("reason")).endsWith("org.bowline.a 1 hangs while stopping");
     }
 
     @Test
-    void anOrderGetsAnAgentThatDoesNotComeUpOutOfThat() throws Exception {
+    void aNewRequestRecoversAnAgentThatIsStuckInStartup() throws Exception {
         commit("1", NEW, "");
         karaf.started = false;
         restart();
         time.pass(181);
         machine.step();
-        assertThat(kills).as("nobody waits for anything").isZero();
+        assertThat(kills).as("no request is pending").isZero();
 
         order("2", "bowline-a/3 bowline-b/1");
         machine.step();
@@ -123,20 +123,20 @@ class InstallerRestartTest extends InstallerFixture {
         assertThat(update.resolve("clean-cache")).exists();
 
         karaf.started = true;
-        karaf.startAnew(OLD);
+        karaf.restartClean(OLD);
         restart();
         machine.step();
         assertThat(state()).containsEntry("order", "2").containsEntry("phase", "installed");
     }
 
-    private void orderWithinASecond(String id, String features) throws IOException {
+    private void orderWithOneSecondTimeout(String id, String features) throws IOException {
         Properties order = order(id, features);
         order.setProperty("install.seconds", "1");
         write("order.properties", order);
     }
 
     @Test
-    void whatCannotComeBackAfterTheCacheIsLostIsSaidToHaveFailed() throws Exception {
+    void aFailedRestoreAfterTheCacheIsLostIsReported() throws Exception {
         commit("1", NEW, "");
         karaf.features.putAll(FeatureVersions.parse(OLD).versions());
         karaf.refused.put("bowline-a/2", "gone");
@@ -146,12 +146,12 @@ class InstallerRestartTest extends InstallerFixture {
 
         assertThat(state())
                 .containsEntry("phase", "failed")
-                .containsEntry("reason", "what was kept could not be brought back: gone")
+                .containsEntry("reason", "the committed features could not be restored: gone")
                 .containsEntry("features", OLD);
     }
 
     @Test
-    void anotherProductBringsItsOwnFeatures() throws Exception {
+    void anotherAgentVersionUsesItsOwnFeatures() throws Exception {
         commit("1", NEW, "");
         karaf.features.putAll(FeatureVersions.parse("bowline-a/5 bowline-b/5").versions());
 
@@ -167,8 +167,8 @@ class InstallerRestartTest extends InstallerFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"before-call", "after-call", "gate", "installed"})
-    void anOrderThatWasCutOffEndsOnTheNewSet(String step) throws Exception {
-        cutOff(step, NEW);
+    void anInterruptedRequestCompletesAfterARestart(String step) throws Exception {
+        crashAt(step, NEW);
 
         restart();
         machine.step();
@@ -178,9 +178,9 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void aReturnThatWasCutOffGoesOn() throws Exception {
+    void anInterruptedRollbackResumes() throws Exception {
         karaf.failures.put("bowline-a/2", "bad");
-        cutOff("returning", NEW);
+        crashAt("returning", NEW);
 
         restart();
         machine.step();
@@ -190,9 +190,9 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void aPlugInGoesWithAReturnThatWasCutOff() throws Exception {
+    void anInterruptedRollbackStillRemovesTheNewPlugIn() throws Exception {
         karaf.failures.put("acme-a/7", "bad");
-        cutOff("returning", OLD + " acme-a/7");
+        crashAt("returning", OLD + " acme-a/7");
 
         restart();
         machine.step();
@@ -202,8 +202,8 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void aPlugInThatEndsTheAgentAgainAndAgainGoes() throws Exception {
-        cutOff("after-call", OLD + " acme-a/7");
+    void aPlugInThatRepeatedlyCrashesTheAgentIsRemoved() throws Exception {
+        crashAt("after-call", OLD + " acme-a/7");
         for (int i = 0; i < 3; i++) {
             halts.add("after-call");
             restart();
@@ -219,9 +219,9 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void aHalfStateIsAskedForAgainUntilItHolds() throws Exception {
+    void aPartialInstallationIsRetriedUntilItSucceeds() throws Exception {
         karaf.halfDone.addAll(List.of(1, 2, 3));
-        cutOff("after-call", NEW);
+        crashAt("after-call", NEW);
 
         restart();
         machine.step();
@@ -231,8 +231,8 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void anOrderThatEndsTheAgentAgainAndAgainIsReturned() throws Exception {
-        cutOff("gate", NEW);
+    void aRequestThatRepeatedlyCrashesTheAgentIsRolledBack() throws Exception {
+        crashAt("gate", NEW);
         for (int i = 0; i < 3; i++) {
             halts.add("gate");
             restart();
@@ -244,12 +244,12 @@ class InstallerRestartTest extends InstallerFixture {
         machine.step();
 
         assertThat(state()).containsEntry("phase", "returned").containsEntry("features", OLD);
-        assertThat(state().getProperty("reason")).contains("ended 4 times");
+        assertThat(state().getProperty("reason")).contains("4 times");
     }
 
     @Test
-    void anAgentThatDoesNotComeUpWithAnOpenOrderStartsWithoutTheCache() throws Exception {
-        cutOff("installed", NEW);
+    void anAgentStuckInStartupDuringARequestRestartsWithoutTheCache() throws Exception {
+        crashAt("installed", NEW);
         karaf.started = false;
         machine = start();
         machine.step();
@@ -261,13 +261,13 @@ class InstallerRestartTest extends InstallerFixture {
         assertThat(kills).isEqualTo(1);
         assertThat(state())
                 .containsEntry("phase", "returned")
-                .as("nothing is back before the next start")
+                .as("nothing is restored until the next start")
                 .containsEntry("features", "");
     }
 
     @Test
-    void anOrderIsNotReturnedBeforeTheCacheIsGivenUp() throws Exception {
-        cutOff("installed", NEW);
+    void aRollbackIsNotRecordedUntilACleanCacheIsRequested() throws Exception {
+        crashAt("installed", NEW);
         karaf.started = false;
         Path obstacle = Files.createDirectories(update.resolve("clean-cache/full"));
         restart();
@@ -285,8 +285,8 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void anOrderThatEndsTheAgentAtEachStartIsGotRidOfWithTheCache() throws Exception {
-        cutOff("after-call", NEW);
+    void aRequestThatCrashesEveryStartupIsRolledBackByClearingTheCache() throws Exception {
+        crashAt("after-call", NEW);
         karaf.started = false;
         for (int i = 0; i < 4; i++) {
             restart();
@@ -302,8 +302,8 @@ class InstallerRestartTest extends InstallerFixture {
     }
 
     @Test
-    void aStartCountsOnceHoweverLongItTakes() throws Exception {
-        cutOff("after-call", NEW);
+    void aSlowStartCountsAsOneAttempt() throws Exception {
+        crashAt("after-call", NEW);
         karaf.started = false;
         restart();
         machine.step();

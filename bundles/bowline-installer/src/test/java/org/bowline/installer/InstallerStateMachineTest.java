@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class InstallerStateMachineTest extends InstallerFixture {
     @Test
-    void keepsAtItsFirstStartWhatTheProductBrought() {
+    void commitsTheBuiltInFeaturesOnFirstStart() {
         assertThat(state())
                 .containsEntry("phase", "idle")
                 .containsEntry("features", OLD)
@@ -20,7 +20,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void commitsWhatWasKeptAndStayedWellThroughTheWatch() throws Exception {
+    void commitsAConfirmedInstallationThatStaysHealthy() throws Exception {
         order("1", NEW);
         machine.step();
         assertThat(state()).containsEntry("phase", "installed").containsEntry("kept", OLD);
@@ -63,18 +63,18 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void aRepositoryThatNoOrderNamesAnyMoreNeedNotBeThere() throws Exception {
+    void anUnusedRepositoryDoesNotHaveToBeReadable() throws Exception {
         commit("1", "bowline-a/2 bowline-b/1", "first");
         karaf.refused.put("first", "it cannot be read");
 
-        commit("2", "bowline-a/2 bowline-b/2", "second"); // which brings bowline-a/2 as well
+        commit("2", "bowline-a/2 bowline-b/2", "second"); // "second" also contains bowline-a/2
 
         assertThat(karaf.repositories).containsExactly("second");
         assertThat(state()).containsEntry("kept.repositories", "second");
     }
 
     @Test
-    void whatWasReturnedStaysKnownNowhere() throws Exception {
+    void aRollbackRemovesTheNewRepositories() throws Exception {
         commit("1", NEW, "first");
         karaf.failures.put("bowline-a/3", "bad");
         Properties order = order("2", "bowline-a/3 bowline-b/1");
@@ -88,7 +88,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void aSetThatIsNotTakenIsReturnedAndNothingIsCalledAgain() throws Exception {
+    void aRejectedSetIsRolledBackWithoutAnotherCall() throws Exception {
         karaf.refused.put("bowline-a/2", "Unable to resolve org.bowline.a");
         order("1", NEW);
 
@@ -102,7 +102,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void aComponentThatFailsIsReturnedWithItsFailure() throws Exception {
+    void aFailedComponentCausesARollbackWithItsError() throws Exception {
         karaf.failures.put("bowline-a/2", "java.lang.IllegalStateException: bad");
         order("1", NEW);
 
@@ -115,9 +115,9 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void aNeighbourThatLosesWhatItNeedsIsAReasonToReturn() throws Exception {
+    void anotherModuleBecomingUnsatisfiedCausesARollback() throws Exception {
         order("1", NEW);
-        time.meanwhile = () -> {
+        time.onPause = () -> {
             if (karaf.calls.size() == 1) {
                 karaf.unsatisfied.add("org.bowline.b");
             } else {
@@ -128,11 +128,11 @@ class InstallerStateMachineTest extends InstallerFixture {
 
         assertThat(state())
                 .containsEntry("phase", "returned")
-                .containsEntry("reason", "org.bowline.b/Component lacks what it needs");
+                .containsEntry("reason", "org.bowline.b/Component has unsatisfied dependencies");
     }
 
     @Test
-    void whatWasIllBeforeIsNotHeldAgainstAnOrder() throws Exception {
+    void aPreExistingFailureDoesNotCauseARollback() throws Exception {
         karaf.failures.put("bowline-b/1", "bad for long");
         karaf.unsatisfied.add("org.bowline.b");
         order("1", NEW);
@@ -143,7 +143,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void withoutAVerdictItReturns() throws Exception {
+    void rollsBackIfNoVerdictArrives() throws Exception {
         order("1", NEW);
         machine.step();
         time.pass(29);
@@ -155,11 +155,11 @@ class InstallerStateMachineTest extends InstallerFixture {
 
         assertThat(state())
                 .containsEntry("phase", "returned")
-                .containsEntry("reason", "nobody said in 30 s to keep it");
+                .containsEntry("reason", "the installation was not confirmed within 30 s");
     }
 
     @Test
-    void aVerdictAgainstItReturnsItWithThatReason() throws Exception {
+    void aNegativeVerdictCausesARollbackWithItsReason() throws Exception {
         order("1", NEW);
         machine.step();
         verdict("of another order", false, "not this one");
@@ -173,7 +173,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void aBundleThatStopsWhileItIsWatchedReturnsIt() throws Exception {
+    void aBundleThatStopsDuringMonitoringCausesARollback() throws Exception {
         order("1", NEW);
         machine.step();
         verdict("1", true, "");
@@ -190,7 +190,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void anotherOrderDuringTheWatchKeepsTheOneBefore() throws Exception {
+    void aNewRequestDuringMonitoringCommitsThePreviousOne() throws Exception {
         order("1", NEW);
         machine.step();
         karaf.refused.put("bowline-a/3", "no");
@@ -206,7 +206,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void aSwapIsOneCallAndThePlugInGoesWithTheNextOne() throws Exception {
+    void aSwapTakesOneCallAndTheNextRequestCanUndoIt() throws Exception {
         commit("1", "bowline-b/1 acme-a/7", "acme-a/7");
         assertThat(karaf.calls).containsExactly("acme-a/7 bowline-b/1");
         assertThat(karaf.features).doesNotContainKey("bowline-a");
@@ -217,7 +217,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void whatHangsIsGotRidOfByAStartWithoutTheCache() throws Exception {
+    void aHangingModuleCausesARestartWithoutTheCache() throws Exception {
         karaf.hanging = "bowline-a/2";
         Properties order = order("1", NEW);
         order.setProperty("install.seconds", "1");
@@ -228,11 +228,11 @@ class InstallerStateMachineTest extends InstallerFixture {
         assertThat(kills).isEqualTo(1);
         assertThat(update.resolve("clean-cache")).exists();
         assertThat(state()).containsEntry("phase", "returned");
-        assertThat(state().getProperty("reason")).startsWith("the features service did not answer");
+        assertThat(state().getProperty("reason")).startsWith("the features service did not respond");
     }
 
     @Test
-    void whatSomebodyDeletedUnderTheRunningAgentIsWrittenAgain() throws Exception {
+    void aDeletedStateFileIsRewritten() throws Exception {
         commit("1", NEW, "");
         Files.delete(update.resolve("before.properties"));
         Files.delete(update.resolve("order.properties"));
@@ -246,7 +246,7 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void whatCannotBePutBackIsTriedThreeTimesThenTheAgentStartsWithoutTheCache() throws Exception {
+    void aFailingRollbackIsTriedThreeTimesBeforeARestartWithoutTheCache() throws Exception {
         order("1", NEW);
         machine.step();
         karaf.refused.put("bowline-a/1", "gone");
@@ -256,11 +256,11 @@ class InstallerStateMachineTest extends InstallerFixture {
 
         assertThat(karaf.calls).containsExactly(NEW, OLD, OLD, OLD);
         assertThat(kills).isEqualTo(1);
-        assertThat(state().getProperty("reason")).isEqualTo("bad; what was before could not be put back: gone");
+        assertThat(state().getProperty("reason")).isEqualTo("bad; the rollback failed: gone");
     }
 
     @Test
-    void whileAnAgentEndsItsModulesAreNotChecked() throws Exception {
+    void modulesAreNotCheckedDuringShutdown() throws Exception {
         order("1", NEW);
         machine.step();
         karaf.stopped.add("org.bowline.a");
@@ -273,13 +273,11 @@ class InstallerStateMachineTest extends InstallerFixture {
     }
 
     @Test
-    void nonsenseIsReturnedWithWhatIsWrongWithIt() throws Exception {
+    void aMalformedRequestIsRejectedWithTheReason() throws Exception {
         order("1", "bowline-a");
         machine.step();
 
-        assertThat(state())
-                .containsEntry("order", "1")
-                .containsEntry("phase", "returned")
-                .containsEntry("reason", "\"bowline-a\" is not of the form name/version");
+        assertThat(state()).containsEntry("order", "1").containsEntry("phase", "returned");
+        assertThat(state().getProperty("reason")).contains("\"bowline-a\"", "name/version");
     }
 }

@@ -9,9 +9,9 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
 
-/** With a JVM of its own, since that ends. */
+/** Runs a separate JVM, because the code under test exits the process. */
 class JvmAgentProcessTest {
-    /** Karaf's main thread, which waits for its framework to stop and then ends the JVM with 0. */
+    /** Simulates Karaf's main thread, which waits for the framework to stop and then exits with code 0. */
     static final class Agent {
         public static void main(String[] args) throws InterruptedException {
             CountDownLatch stopped = new CountDownLatch(1);
@@ -28,7 +28,7 @@ class JvmAgentProcessTest {
     }
 
     @Test
-    void whoMovesOutStopsInOrderAndIsStartedAgain() throws Exception {
+    void anOrderlyShutdownExitsWithTheRestartCode() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes = System.getProperty("java.class.path");
 
@@ -40,9 +40,9 @@ class JvmAgentProcessTest {
     }
 
     @Test
-    void aLauncherIsNotGoneBecauseTheMachineDoesNotTellTheParent() {
+    void anUnknownParentDoesNotMeanThatTheLauncherHasExited() {
         assertThat(JvmAgentProcess.isGone(4711, Optional.of(4711L))).isFalse();
-        assertThat(JvmAgentProcess.isGone(4711, Optional.empty())).isFalse(); // as without a free file
+        assertThat(JvmAgentProcess.isGone(4711, Optional.empty())).isFalse(); // no free file descriptor
         assertThat(JvmAgentProcess.isGone(4711, Optional.of(1L))).isTrue();
     }
 }

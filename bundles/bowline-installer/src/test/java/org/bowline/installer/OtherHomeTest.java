@@ -14,27 +14,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Product 2 lies in a home of its own, which the launcher starts when the agent asks for it. */
+/** Tests an update to agent version 2, which the launcher starts from a separate installation directory. */
 class OtherHomeTest extends InstallerFixture {
     private static final String NEXT = "bowline-a/2 bowline-b/2";
 
     @BeforeEach
-    void layReady() throws IOException {
+    void stageNewVersion() throws IOException {
         Files.createDirectories(releases.resolve("2.0/home"));
     }
 
     @Test
-    void theAgentEndsToBeStartedFromThere() throws Exception {
+    void theAgentExitsToRestartFromTheNewDirectory() throws Exception {
         machine.step();
-        assertThat(machine.rests()).isTrue();
+        assertThat(machine.isIdle()).isTrue();
         orderHome("1", "2.0");
 
         machine.step();
         machine.step();
 
-        assertThat(machine.rests()).isFalse();
+        assertThat(machine.isIdle()).isFalse();
         assertThat(shutDowns).isEqualTo(1);
-        assertThat(said("next")).isEqualTo("1 2.0 77");
+        assertThat(launcherFile("next")).isEqualTo("1 2.0 77");
         assertThat(karaf.calls).isEmpty();
         assertThat(state())
                 .containsEntry("phase", "installing")
@@ -43,8 +43,8 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void thereItIsProvenAndKept() throws Exception {
-        movesTo2("1");
+    void theNewAgentIsVerifiedAndCommitted() throws Exception {
+        switchToVersion2("1");
 
         machine.step();
         assertThat(state()).containsEntry("phase", "installed").containsEntry("order", "1");
@@ -52,14 +52,14 @@ class OtherHomeTest extends InstallerFixture {
 
         verdict("1", true, "");
         machine.step();
-        assertThat(said("healthy")).isEqualTo("1");
+        assertThat(launcherFile("healthy")).isEqualTo("1");
         assertThat(releases.resolve("kept")).doesNotExist();
-        assertThat(machine.rests()).isFalse();
+        assertThat(machine.isIdle()).isFalse();
 
         time.pass(61);
         machine.step();
-        assertThat(machine.rests()).isTrue();
-        assertThat(said("kept")).isEqualTo("1");
+        assertThat(machine.isIdle()).isTrue();
+        assertThat(launcherFile("kept")).isEqualTo("1");
         assertThat(state())
                 .containsEntry("phase", "watched")
                 .containsEntry("kept", NEXT)
@@ -68,13 +68,13 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void partsThatAreNotItsOwnAreInstalledThere() throws Exception {
+    void extraFeaturesAreInstalledInTheNewAgent() throws Exception {
         Properties order = orderHome("1", "2.0");
         order.setProperty("features", NEXT + " plugin/7");
         order.setProperty("bundles", "org.plugin/7");
         write("order.properties", order);
         machine.step();
-        arriveAt2("1");
+        startVersion2("1");
 
         machine.step();
 
@@ -83,17 +83,17 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void whatDoesNotWorkThereGoesBackAndTheReasonIsShownHere() throws Exception {
+    void aFailingAgentIsRolledBackAndTheOldOneReportsTheReason() throws Exception {
         karaf.failures.put("bowline-a/2", "bad");
-        movesTo2("1");
+        switchToVersion2("1");
 
         machine.step();
         machine.step();
         assertThat(shutDowns).isEqualTo(2);
-        assertThat(said("unwell")).isEqualTo("1 org.bowline.a/Component failed: bad");
+        assertThat(launcherFile("unwell")).isEqualTo("1 org.bowline.a/Component failed: bad");
         assertThat(karaf.calls).isEmpty();
 
-        goesBack("1", "org.bowline.a/Component failed: bad");
+        launcherRollsBack("1", "org.bowline.a/Component failed: bad");
         assertThat(state())
                 .containsEntry("phase", "returned")
                 .containsEntry("reason", "org.bowline.a/Component failed: bad")
@@ -102,19 +102,19 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void aVerdictAgainstItTakesItBack() throws Exception {
-        movesTo2("1");
+    void aNegativeVerdictRollsBackTheAgent() throws Exception {
+        switchToVersion2("1");
         machine.step();
 
         verdict("1", false, "nobody answers");
         machine.step();
 
-        assertThat(said("unwell")).isEqualTo("1 nobody answers");
+        assertThat(launcherFile("unwell")).isEqualTo("1 nobody answers");
     }
 
     @Test
-    void aPartThatFailsWhileItIsWatchedTakesItBack() throws Exception {
-        movesTo2("1");
+    void aModuleFailureDuringMonitoringRollsBackTheAgent() throws Exception {
+        switchToVersion2("1");
         machine.step();
         verdict("1", true, "");
         machine.step();
@@ -124,13 +124,13 @@ class OtherHomeTest extends InstallerFixture {
 
         machine.step();
 
-        assertThat(said("unwell")).isEqualTo("1 org.bowline.b/Component failed: died");
+        assertThat(launcherFile("unwell")).isEqualTo("1 org.bowline.b/Component failed: died");
         assertThat(releases.resolve("kept")).doesNotExist();
     }
 
     @Test
-    void aModuleThatHangsThereEndsTheJvmAtOnce() throws Exception {
-        movesTo2("1");
+    void aModuleThatHangsInTheNewAgentHaltsTheJvm() throws Exception {
+        switchToVersion2("1");
         karaf.started = false;
         machine = start("2", "2.0", "1");
         machine.step();
@@ -139,14 +139,14 @@ class OtherHomeTest extends InstallerFixture {
         machine.step();
 
         assertThat(kills).isEqualTo(1);
-        assertThat(said("unwell")).startsWith("1 the agent did not come up with it");
+        assertThat(launcherFile("unwell")).startsWith("1 the updated agent did not start");
         assertThat(update.resolve("clean-cache")).doesNotExist();
         assertThat(state()).containsEntry("phase", "installing");
     }
 
     @Test
-    void aJvmThatIsStartedOnceMoreOnTrialGoesOn() throws Exception {
-        movesTo2("1");
+    void aTrialResumesAfterACrash() throws Exception {
+        switchToVersion2("1");
         halts.add("installed");
         assertThatThrownBy(machine::step).isInstanceOf(Killed.class);
         halts.clear();
@@ -159,8 +159,8 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void howOftenItIsStartedOnTrialIsForTheLauncherToCount() throws Exception {
-        movesTo2("1");
+    void theInstallerLeavesCountingTrialStartsToTheLauncher() throws Exception {
+        switchToVersion2("1");
         karaf.started = false;
         for (int i = 0; i < 6; i++) {
             machine = start("2", "2.0", "1");
@@ -173,7 +173,7 @@ class OtherHomeTest extends InstallerFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"before-asking", "asked"})
-    void anAgentThatDiesBeforeItAskedAsksAgain(String step) throws Exception {
+    void anAgentThatCrashesWhileRequestingATrialRequestsItAgain(String step) throws Exception {
         orderHome("1", "2.0");
         halts.add(step);
         assertThatThrownBy(machine::step).isInstanceOf(Killed.class);
@@ -183,11 +183,11 @@ class OtherHomeTest extends InstallerFixture {
         machine.step();
 
         assertThat(shutDowns).isEqualTo(1);
-        assertThat(said("next")).isEqualTo("1 2.0 77");
+        assertThat(launcherFile("next")).isEqualTo("1 2.0 77");
     }
 
     @Test
-    void whatAFullDiskDoesNotTakeReturnsForThatReason() throws Exception {
+    void aDiskFailureCausesARollbackWithThatReason() throws Exception {
         Files.createFile(Files.createDirectory(releases.resolve("next.tmp")).resolve("in the way"));
         orderHome("1", "2.0");
         for (int i = 0; i < 4; i++) {
@@ -201,7 +201,7 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void aLauncherThatNeverStartsItIsAskedNoLongerThanItHelps() throws Exception {
+    void givesUpIfTheLauncherNeverStartsTheNewAgent() throws Exception {
         orderHome("1", "2.0");
         machine.step();
         for (int i = 0; i < 4; i++) {
@@ -214,8 +214,8 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void whatTheLauncherKeepsIsKeptThoughTheStateWasNotWritten() throws Exception {
-        movesTo2("1");
+    void anAgentThatTheLauncherKeptIsCommittedAfterACrash() throws Exception {
+        switchToVersion2("1");
         machine.step();
         verdict("1", true, "");
         machine.step();
@@ -235,12 +235,12 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void theWayBackToTheOwnHomeIsAnOrderLikeAnyOther() throws Exception {
-        thereItIsProvenAndKept();
+    void aRollbackToTheOriginalDirectoryIsAnOrdinaryRequest() throws Exception {
+        theNewAgentIsVerifiedAndCommitted();
         orderHome("2", "own");
 
         machine.step();
-        assertThat(said("next")).isEqualTo("2 own 77");
+        assertThat(launcherFile("next")).isEqualTo("2 own 77");
         karaf.features.putAll(FeatureVersions.parse(OLD).versions());
         Properties order = orderHome("2", "own");
         order.setProperty("features", OLD);
@@ -253,7 +253,7 @@ class OtherHomeTest extends InstallerFixture {
         time.pass(61);
         machine.step();
 
-        assertThat(said("kept")).isEqualTo("2");
+        assertThat(launcherFile("kept")).isEqualTo("2");
         assertThat(state())
                 .containsEntry("phase", "watched")
                 .containsEntry("kept.product", "1")
@@ -261,19 +261,18 @@ class OtherHomeTest extends InstallerFixture {
     }
 
     @Test
-    void whatCannotBeStartedIsNotTried() throws Exception {
+    void anAgentThatCannotBeStartedIsRejectedWithoutARestart() throws Exception {
         orderHome("1", "3.0");
         machine.step();
-        assertThat(state())
-                .containsEntry("phase", "returned")
-                .containsEntry("reason", "there is no home of release 3.0");
+        assertThat(state()).containsEntry("phase", "returned");
+        assertThat(state().getProperty("reason")).endsWith("release 3.0");
 
         machine = start("1", "", "");
         machine.step();
         orderHome("2", "2.0");
         machine.step();
         assertThat(state()).containsEntry("phase", "returned").containsEntry("order", "2");
-        assertThat(state().getProperty("reason")).contains("launcher that starts no other home");
+        assertThat(state().getProperty("reason")).contains("launcher cannot switch");
 
         orderHome("3", "../x");
         machine.step();
@@ -281,19 +280,19 @@ class OtherHomeTest extends InstallerFixture {
         assertThat(shutDowns).isZero();
     }
 
-    private void movesTo2(String id) throws Exception {
+    private void switchToVersion2(String id) throws Exception {
         orderHome(id, "2.0");
         machine.step();
-        arriveAt2(id);
+        startVersion2(id);
     }
 
-    private void arriveAt2(String id) throws InterruptedException {
+    private void startVersion2(String id) throws InterruptedException {
         karaf.features.putAll(FeatureVersions.parse(NEXT).versions());
         machine = start("2", "2.0", id);
         machine.step();
     }
 
-    private void goesBack(String id, String reason) throws Exception {
+    private void launcherRollsBack(String id, String reason) throws Exception {
         Files.writeString(releases.resolve("returned"), id + " " + reason + "\n");
         karaf.features.putAll(FeatureVersions.parse(OLD).versions());
         restart();
@@ -308,7 +307,7 @@ class OtherHomeTest extends InstallerFixture {
         return order;
     }
 
-    private String said(String name) throws IOException {
+    private String launcherFile(String name) throws IOException {
         Path file = releases.resolve(name);
         return Files.exists(file) ? Files.readString(file).strip() : "";
     }

@@ -67,8 +67,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The group's releases and rollouts. Owns three threads: {@code bowline-update} makes this host match,
- * {@code bowline-update-lead} moves the rollout, {@code bowline-update-verify} reads release files.
+ * Manages the group's releases and rollouts. Owns three threads: {@code bowline-update} reconciles this host, {@code
+ * bowline-update-lead} advances the rollout, and {@code bowline-update-verify} verifies release files.
  */
 @Component(
         immediate = true,
@@ -92,9 +92,9 @@ public final class GroupUpdates implements Updates, HealthCheck {
     private final ReconcileLoop leadRounds;
     private final ReconcileLoop verifyRounds;
     private List<Subscription> watches = List.of();
-    private String lastKeys = ""; // only the thread that verifies uses it
+    private String lastKeys = ""; // used only by the verification thread
 
-    /** The installer does not depend on this module, and outlives it. */
+    /** Wakes the installer, which does not depend on this module and keeps running while this module is replaced. */
     @Reference(
             target = "(bowline.installer=wake)",
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -134,7 +134,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
                 settings.at_once());
     }
 
-    /** What it uses of other modules, and the inventories of its own. */
+    /** The services that this component depends on. */
     record Services(
             Group group,
             Presence presence,
@@ -144,10 +144,10 @@ public final class GroupUpdates implements Updates, HealthCheck {
             Inventories inventories) {}
 
     /**
-     * Wiring only.
+     * Creates the collaborators without starting any threads.
      *
-     * @param nanos a clock that only goes forward
-     * @param millis the time, since 1970
+     * @param nanos a monotonic clock, in nanoseconds
+     * @param millis the wall clock, in milliseconds since the epoch
      */
     GroupUpdates(Services services, ThisHost self, RolloutTiming timing, LongSupplier nanos, LongSupplier millis)
             throws IOException {
@@ -185,17 +185,17 @@ public final class GroupUpdates implements Updates, HealthCheck {
         verifyRounds = new ReconcileLoop("bowline-update-verify", this::verifyAll);
     }
 
-    /** Without the service the installer finds the file within ten seconds all the same. */
+    /** Wakes the installer. If its service is unavailable, it still finds the request file within ten seconds. */
     private void wakeInstaller() {
-        Runnable there = installer;
-        if (there != null) {
-            there.run();
+        Runnable wakeUp = installer;
+        if (wakeUp != null) {
+            wakeUp.run();
         }
     }
 
     @Activate
     void start() {
-        watches = List.of(group.watch(this::changed), presence.watch(this::heard), catalog.watchItems(this::changed));
+        watches = List.of(group.watch(this::changed), presence.watch(this::onPresenceChanged), catalog.watchItems(this::changed));
         hostRounds.start();
         leadRounds.start();
         verifyRounds.start();
@@ -212,18 +212,18 @@ public final class GroupUpdates implements Updates, HealthCheck {
     private void changed() {
         hostRounds.wake();
         verifyRounds.wake();
-        heard();
+        onPresenceChanged();
     }
 
-    private void heard() {
+    private void onPresenceChanged() {
         leadRounds.wake();
         listeners.wake();
     }
 
-    /** Reads release files that came since; a host that has none reads 512 bytes of each content. */
+    /** Verifies newly added release files. Reads only the first 512 bytes of content that is not a release. */
     private Duration verifyAll() {
         String keys = verifier.refresh().fingerprint();
-        boolean news = !keys.equals(lastKeys);
+        boolean foundChanges = !keys.equals(lastKeys);
         lastKeys = keys;
         Set<Digest> all = new HashSet<>();
         for (CatalogItem item : catalog.items()) {
@@ -232,20 +232,20 @@ public final class GroupUpdates implements Updates, HealthCheck {
             try {
                 if (verifier.looksLikeRelease(digest) && verifier.known(digest).isEmpty()) {
                     verifier.verify(digest);
-                    news = true;
+                    foundChanges = true;
                 }
-            } catch (RefusedException e) { // the content's status shows why
-                LOG.debug("{} is not verified: {}", item.name(), e.detail());
+            } catch (RefusedException e) { // the reason is shown in the content status
+                LOG.debug("Could not verify {}: {}", item.name(), e.detail());
             } catch (IOException e) {
-                LOG.warn("{} cannot be verified now; trying again", item.name(), e);
+                LOG.warn("Could not verify {}; retrying", item.name(), e);
             }
         }
         verifier.keepOnly(all);
-        if (news) {
+        if (foundChanges) {
             hostRounds.wake();
             listeners.wake();
         }
-        return RolloutTiming.AT_REST;
+        return RolloutTiming.IDLE_INTERVAL;
     }
 
     @Override
@@ -253,7 +253,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
         List<VerifiedRelease> releases = new ArrayList<>();
         for (CatalogItem item : catalog.items()) {
             verifier.known(item.digest())
-                    .or(() -> item.kind() == Kind.AGENT ? Optional.of(UpdateViews.coming(item)) : Optional.empty())
+                    .or(() -> item.kind() == Kind.AGENT ? Optional.of(UpdateViews.placeholderFor(item)) : Optional.empty())
                     .ifPresent(releases::add);
         }
         return views.all(releases, verifier.publishers());
@@ -276,53 +276,53 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     private VerifiedRelease verified(Digest release) throws IOException {
         if (catalog.item(release).isEmpty()) {
-            throw new RefusedException(Refusal.CONTENT_UNKNOWN, "The group has no content " + release);
+            throw new RefusedException(Refusal.CONTENT_UNKNOWN, "Content " + release + " is not in the catalog");
         }
         return verifier.verify(release);
     }
 
     @Override
     public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
-        return recorded(actor, "update.start", release.value(), () -> {
-            commands.requireLeader(); // before this host reads the whole file
+        return audited(actor, "update.start", release.value(), () -> {
+            commands.requireLeader(); // fail early, before reading the whole file
             return commands.start(verified(release), maxFailures, first, actor);
         });
     }
 
     @Override
     public String remove(String name, Actor actor) throws IOException {
-        return recorded(actor, "update.remove", name, () -> commands.remove(name, actor));
+        return audited(actor, "update.remove", name, () -> commands.remove(name, actor));
     }
 
     @Override
     public void pause(Actor actor) throws IOException {
-        recorded(actor, "update.pause", "", () -> commands.pause(actor));
+        audited(actor, "update.pause", "", () -> commands.pause(actor));
     }
 
     @Override
     public void resume(Actor actor) throws IOException {
-        recorded(actor, "update.resume", "", () -> commands.resume(actor));
+        audited(actor, "update.resume", "", () -> commands.resume(actor));
     }
 
     @Override
     public String rollBack(Actor actor) throws IOException {
-        return recorded(actor, "update.roll-back", "", () -> commands.rollBack(actor));
+        return audited(actor, "update.roll-back", "", () -> commands.rollBack(actor));
     }
 
-    /** Leads back from that rollout, unless it has ended. */
+    /** Rolls back the given rollout, unless it has already ended. */
     void cancel(String id, Actor actor) throws IOException {
-        recorded(actor, "update.roll-back", id, () -> commands.cancel(id, actor));
+        audited(actor, "update.roll-back", id, () -> commands.cancel(id, actor));
     }
 
-    private String recorded(Actor actor, String action, String subject, Audit.Action<Rollout> command)
+    private String audited(Actor actor, String action, String subject, Audit.Action<Rollout> command)
             throws IOException {
         return audit.during(actor, action, subject, command, GroupUpdates::detail)
                 .id();
     }
 
     private static String detail(Rollout run) {
-        String most = run.maxFailures() == 0 ? "" : ", may fail on " + run.maxFailures();
-        return run.title() + ", rollout " + run.id() + most;
+        String failureLimit = run.maxFailures() == 0 ? "" : ", failures allowed: " + run.maxFailures();
+        return run.title() + ", rollout " + run.id() + failureLimit;
     }
 
     @Override
@@ -346,7 +346,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
         return listeners.watch(changed);
     }
 
-    /** For the module's other components: what is shown, and how rollouts ended. */
+    /** Returns the read-only views for the other components of this module. */
     UpdateViews views() {
         return views;
     }
@@ -356,19 +356,19 @@ public final class GroupUpdates implements Updates, HealthCheck {
         return "release";
     }
 
-    /** Complains while this host cannot get the release that the group wants, or cannot read a publisher's key. */
+    /** Reports a problem if this host failed to install the desired release or cannot read a publisher key. */
     @Override
     public Optional<Complaint> complaint() {
         Optional<Complaint> failed = reporter.last()
-                .filter(said -> said.state() == HostRollout.State.RETURNED || said.state() == HostRollout.State.REFUSED)
-                .map(said -> new Complaint(
-                        "It does not have the group's release: " + said.reason(),
-                        "Look at the Updates page: once the cause is gone, resume the rollout, or order the release"
-                                + " again if it has ended; or roll it back."));
+                .filter(report -> report.state() == HostRollout.State.RETURNED || report.state() == HostRollout.State.REFUSED)
+                .map(report -> new Complaint(
+                        "The group's release is not installed on this host: " + report.reason(),
+                        "Fix the cause shown on the Updates page, then resume the rollout, or start a new one if it"
+                        + " has ended. Alternatively, roll back."));
         return failed.or(() -> verifier.publishers().faults().stream()
                 .findFirst()
                 .map(fault -> new Complaint(
-                        "A publisher's key cannot be read: " + fault,
-                        "Put an Ed25519 public key in PEM form there, or delete the file.")));
+                        "Cannot read a publisher key: " + fault,
+                        "Replace the file with an Ed25519 public key in PEM format, or delete it.")));
     }
 }

@@ -9,8 +9,8 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * The setting {@code bowline.publishers}: which of the installed publisher keys the group still trusts. Releases are
- * verified again when it changes. Safe for use by any thread.
+ * The {@code bowline.publishers} setting, which restricts the installed publisher keys that the group trusts. Releases
+ * are verified again when it changes. Thread-safe.
  */
 @Component(
         service = {PublisherAllowList.class, SettingsForm.class},
@@ -18,17 +18,17 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 public final class PublisherAllowList implements SettingsForm {
     static final String PID = "bowline.publishers";
 
-    /** The setting's field. */
+    /** The fields of the setting. */
     @ObjectClassDefinition(
             id = PID,
             name = "Trusted publishers",
-            description = "Leaves out publishers whose keys are installed on the hosts. It never adds one: that"
-                    + " is for the operator of each host.")
+            description = "Restricts which of the installed publisher keys are trusted. This setting cannot add a"
+            + " key; keys must be installed on each host.")
     public @interface Config {
         @AttributeDefinition(
                 name = "Keys",
-                description = "Ids of the keys that still count, or their first 12 digits, as the page Updates"
-                        + " shows them. None: all that are installed.")
+                description = "The IDs of the trusted keys, or their first 12 digits, as shown on the Updates page."
+                + " Leave empty to trust all installed keys.")
         String[] keys() default {};
     }
 
@@ -41,7 +41,7 @@ public final class PublisherAllowList implements SettingsForm {
 
     @Override
     public Check check() {
-        return Check.each("keys", key -> key.matches("[0-9a-f]{12,64}"), "the id of a key, in hex");
+        return Check.each("keys", key -> key.matches("[0-9a-f]{12,64}"), "a hexadecimal key ID");
     }
 
     @Activate
@@ -50,7 +50,7 @@ public final class PublisherAllowList implements SettingsForm {
         keys = List.of(config.keys());
     }
 
-    /** Beginnings of their keys' ids; none: all. */
+    /** Returns the ID prefixes of the trusted keys. An empty list trusts all installed keys. */
     List<String> keys() {
         return keys;
     }

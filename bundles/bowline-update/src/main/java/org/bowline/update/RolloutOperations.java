@@ -19,13 +19,10 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * The group's rollouts since this module began, as operations; their steps are the hosts' lanes. Safe for use by any
- * thread.
- */
-@Component(immediate = true) // it remembers, whether somebody asks or not
+/** Exposes the rollouts seen since this module started as operations, with one step per host. Thread-safe. */
+@Component(immediate = true) // records rollouts even while nobody uses the service
 public final class RolloutOperations implements Operations {
-    private static final int MOST = 20;
+    private static final int MAX_OPERATIONS = 20;
 
     private final GroupUpdates updates;
     private final Map<String, Operation> seen = new LinkedHashMap<>(); // guarded by this
@@ -36,10 +33,10 @@ public final class RolloutOperations implements Operations {
         this.updates = updates;
     }
 
-    /** Looks at each change, because nobody sees how a rollout ended once the next one has begun. */
+    /** Refreshes on every change, because the final state of a rollout is overwritten when the next one starts. */
     @Activate
     void start() {
-        watch = updates.watch(this::look);
+        watch = updates.watch(this::refresh);
     }
 
     @Deactivate
@@ -49,44 +46,45 @@ public final class RolloutOperations implements Operations {
 
     @Override
     public synchronized List<Operation> operations() {
-        look();
+        refresh();
         return List.copyOf(seen.values());
     }
 
-    private synchronized void look() {
+    private synchronized void refresh() {
         UpdateViews.Newest newest = updates.views().newest();
         if (newest.rollout().isPresent()) {
             Operation now = operation(newest.rollout().get());
             seen.remove(now.id());
-            endOthers("Another took its place: " + now.title());
+            endOthers("Superseded by another rollout: " + now.title());
             seen.put(now.id(), now);
-            seen.keySet().removeIf(id -> seen.size() > MOST && !id.equals(now.id()));
+            seen.keySet().removeIf(id -> seen.size() > MAX_OPERATIONS && !id.equals(now.id()));
         } else if (newest.known()) {
-            endOthers("This host has left the group in which it was ordered");
+            endOthers("This host has left the group that started the rollout");
         }
     }
 
-    /** There is one rollout at a time, and none for a host that has left its group. */
-    private void endOthers(String why) {
-        seen.replaceAll((id, old) -> old.over() ? old : ended(old, why));
+    /** Marks all unfinished operations as ended. Only one rollout is active at a time. */
+    private void endOthers(String explanation) {
+        seen.replaceAll((id, old) -> old.over() ? old : ended(old, explanation));
     }
 
     /**
-     * This host may have been cut off when it ended: then the group's history knows how.
+     * Ends an operation with the outcome from the group's history. This host may have been disconnected when the
+     * rollout ended.
      *
-     * @param why it ended, if the history does not say
+     * @param explanation the reason to use if the history has no outcome
      */
-    private Operation ended(Operation old, String why) {
+    private Operation ended(Operation old, String explanation) {
         Optional<RolloutHistoryEntry> past = updates.views().ended(old.since());
         boolean done = past.filter(RolloutHistoryEntry::done).isPresent();
-        String reason = past.map(RolloutHistoryEntry::outcome).orElse(why);
+        String reason = past.map(RolloutHistoryEntry::outcome).orElse(explanation);
         return new Operation(
                 old.id(),
                 old.kind(),
                 old.title(),
                 done ? Status.COMPLETED : Status.FAILED,
                 old.since(),
-                Optional.of(lastMove(old.steps(), old.since())),
+                Optional.of(lastStepTime(old.steps(), old.since())),
                 old.steps(),
                 done ? Optional.empty() : Optional.of(new Operation.Cause("", reason, "")),
                 Optional.empty());
@@ -103,13 +101,13 @@ public final class RolloutOperations implements Operations {
                 "Rollout: " + rollout.title(),
                 status,
                 since,
-                status.over() ? Optional.of(lastMove(steps, since)) : Optional.empty(),
+                status.over() ? Optional.of(lastStepTime(steps, since)) : Optional.empty(),
                 steps,
-                rollout.reason().map(why -> new Operation.Cause("", why, "")),
+                rollout.reason().map(explanation -> new Operation.Cause("", explanation, "")),
                 status.over()
                         ? Optional.empty()
                         : Optional.of(
-                                "Brings all hosts back to what they had before, if the release" + " has a way back."));
+                                "Rolls all hosts back to the previous release, if this release supports rollback."));
     }
 
     private static Status status(RolloutView.State state) {
@@ -136,11 +134,11 @@ public final class RolloutOperations implements Operations {
                 lane.reason().orElse(""));
     }
 
-    private static Instant lastMove(List<Operation.Step> steps, Instant since) {
+    private static Instant lastStepTime(List<Operation.Step> steps, Instant since) {
         return steps.stream().map(Operation.Step::at).max(Instant::compareTo).orElse(since);
     }
 
-    /** Only the current rollout, so that nobody takes back a finished one by mistake. */
+    /** Cancels only the current rollout, so that a finished one is not rolled back by mistake. */
     @Override
     public void cancel(String id, Actor actor) throws IOException {
         updates.cancel(id, actor);

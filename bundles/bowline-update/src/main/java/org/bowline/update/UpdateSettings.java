@@ -3,45 +3,45 @@ package org.bowline.update;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/** How carefully releases are rolled out: PID {@value #PID}, optional. */
-@ObjectClassDefinition(name = "Bowline update", description = "How carefully releases are rolled out")
+/** Timeouts and concurrency for rollouts. The configuration has the PID {@value #PID} and is optional. */
+@ObjectClassDefinition(name = "Bowline update", description = "Timeouts and concurrency for rollouts")
 public @interface UpdateSettings {
     String PID = "bowline.update";
 
     @AttributeDefinition(
-            name = "Seconds of the canary",
-            description = "So long the first host must do well before any other begins.",
+            name = "Canary period (seconds)",
+            description = "How long the canary must stay healthy before other hosts start installing.",
             min = "0")
     int canary_seconds() default 22;
 
     @AttributeDefinition(
-            name = "Seconds that all must be well",
-            description = "So long bundles and components must stay well to be believed.",
+            name = "Stabilisation period (seconds)",
+            description = "How long modules and components must keep running to be considered healthy.",
             min = "1")
     int steady_seconds() default 1;
 
-    @AttributeDefinition(name = "Seconds an installation may take", min = "1")
+    @AttributeDefinition(name = "Installation timeout (seconds)", min = "1")
     int install_seconds() default 30;
 
     @AttributeDefinition(
-            name = "Seconds for the verdict",
-            description = "A host that does not find itself well by then goes back.",
+            name = "Health check timeout (seconds)",
+            description = "A host rolls back if it does not pass its health check within this time.",
             min = "20")
     int verdict_seconds() default 30;
 
     @AttributeDefinition(
-            name = "Seconds of the watch",
-            description = "So long after an installation a host goes back if a part fails.",
+            name = "Monitoring period (seconds)",
+            description = "A host rolls back if a module fails within this time after an installation.",
             min = "1")
     int watch_seconds() default 60;
 
     @AttributeDefinition(
-            name = "Seconds of a trial",
+            name = "Agent trial timeout (seconds)",
             description =
-                    "A whole agent that is not well by then, from its start on, gives way to the" + " one before.",
+                    "A new agent version is rolled back if it is not healthy within this time after it starts.",
             min = "30")
     int trial_seconds() default 90;
 
-    @AttributeDefinition(name = "Followers that install at once", min = "1")
+    @AttributeDefinition(name = "Maximum concurrent followers", min = "1")
     int at_once() default 8;
 }

@@ -39,7 +39,7 @@ import org.bowline.update.state.Rollout;
 import org.bowline.update.state.RolloutHistoryEntry;
 import org.bowline.update.state.WantedReleases;
 
-/** What people are shown. Safe for use by any thread; no call waits. */
+/** Builds the views and plans that are shown to users. Thread-safe and non-blocking. */
 record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledProduct product) {
 
     UpdatesView all(List<VerifiedRelease> known, Publishers publishers) {
@@ -57,7 +57,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 now.frozen()
                         .map(entry -> new UpdatesView.Freeze(
                                 entry.actor(), entry.time(), entry.value().reason())),
-                cannotOrder(now, publishers),
+                rolloutRefusal(now, publishers),
                 now.view().members().stream().map(member -> host(member, now)).toList(),
                 slice.past().stream()
                         .map(past -> new UpdatesView.Ordered(
@@ -70,24 +70,25 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                         .toList());
     }
 
-    /** Without the features that the wanted agent brings itself, if this host knows them because it runs that agent. */
+    /**
+     * Returns the desired features. If this host runs the desired agent, omits those that the agent already includes.
+     */
     private List<ExtraFeature> wantedParts(ReleaseSlice.Snapshot now) {
         List<ExtraFeature> parts = now.want().parts();
         return now.want().agent().equals(Optional.of(product.version())) ? FeatureSets.beyond(product, parts) : parts;
     }
 
-    private Optional<Reason> cannotOrder(ReleaseSlice.Snapshot now, Publishers publishers) {
+    private Optional<Reason> rolloutRefusal(ReleaseSlice.Snapshot now, Publishers publishers) {
         return RolloutChecks.reason(() -> checks.requireFree(now))
-                .or(() -> publishers.all().isEmpty() ? Optional.of(nobodyTrusted(publishers)) : Optional.empty());
+                .or(() -> publishers.all().isEmpty() ? Optional.of(noTrustedPublisher(publishers)) : Optional.empty());
     }
 
-    private static Reason nobodyTrusted(Publishers publishers) {
+    private static Reason noTrustedPublisher(Publishers publishers) {
         return publishers.barred().isEmpty()
-                ? new Reason(Refusal.NO_PUBLISHER_KEY, "No file *.pem in etc/publishers holds a key")
+                ? new Reason(Refusal.NO_PUBLISHER_KEY, "No *.pem file in etc/publishers contains a key")
                 : new Reason(
                         Refusal.PUBLISHER_UNKNOWN,
-                        "The group's setting Trusted publishers leaves out all whose keys this"
-                                + " host has: "
+                        "The Trusted publishers setting excludes every key installed on this host: "
                                 + publishers.barred().stream()
                                         .map(Publishers.Publisher::name)
                                         .collect(Collectors.joining(", ")));
@@ -119,9 +120,9 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     }
 
     /**
-     * The rollout under way or the last, without all the rest.
+     * The current or most recent rollout.
      *
-     * @param known whether the group's state is here: until then that there is none means nothing
+     * @param known whether the group's state has been loaded; until then, a rollout may exist even if it is empty here
      */
     record Newest(boolean known, Optional<RolloutView> rollout) {}
 
@@ -130,7 +131,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
         return new Newest(now.known(), now.run().map(run -> rollout(run, now)));
     }
 
-    /** How the rollout ended that was ordered then; empty if the group does not know. */
+    /** Returns the outcome of the rollout that was requested at the given time, or empty if none is recorded. */
     Optional<RolloutHistoryEntry> ended(Instant orderedAt) {
         return slice.past().stream()
                 .filter(past ->
@@ -147,36 +148,36 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 Optional.ofNullable(run.release()),
                 run.title(),
                 run.state(),
-                frozen.or(() -> some(run.reason())),
+                frozen.or(() -> nonEmpty(run.reason())),
                 run.orderedBy(),
                 Instant.ofEpochMilli(run.orderedAt()),
                 run.lanes().stream().map(lane -> lane(run, lane, now)).toList());
     }
 
-    /** A lane as the leaders moved it, with what its host said since. */
-    private HostRollout lane(Rollout run, HostRolloutValue fact, ReleaseSlice.Snapshot now) {
-        Optional<HostReport> news = hosts.report(fact.host()).filter(said -> isNews(said, run, fact, now));
+    /** Returns a host's progress as recorded by the leader, updated with any newer report from that host. */
+    private HostRollout lane(Rollout run, HostRolloutValue recorded, ReleaseSlice.Snapshot now) {
+        Optional<HostReport> newer = hosts.report(recorded.host()).filter(status -> isNewer(status, run, recorded, now));
         return new HostRollout(
-                fact.host(),
-                fact.name(),
-                fact.wave(),
-                news.map(HostReport::state).orElse(fact.state()),
-                some(news.map(HostReport::reason).orElse(fact.reason())),
-                Instant.ofEpochMilli(fact.since()));
+                recorded.host(),
+                recorded.name(),
+                recorded.wave(),
+                newer.map(HostReport::state).orElse(recorded.state()),
+                nonEmpty(newer.map(HostReport::reason).orElse(recorded.reason())),
+                Instant.ofEpochMilli(recorded.since()));
     }
 
     /**
-     * Whether the host knows better. Once all the others have it nobody moves the lanes any more, and who does not have
-     * it comes to what the group wants by itself.
+     * Returns whether the host's report is more recent than the leader's record. The leader stops updating the record
+     * when the rollout completes, and the remaining hosts then catch up automatically.
      */
-    private boolean isNews(HostReport said, Rollout run, HostRolloutValue fact, ReleaseSlice.Snapshot now) {
+    private boolean isNewer(HostReport status, Rollout run, HostRolloutValue recorded, ReleaseSlice.Snapshot now) {
         if (run.state() != RolloutView.State.DONE) {
-            return fact.state() == HostRollout.State.STAGING && said.isOf(run.id(), run.attempt());
+            return recorded.state() == HostRollout.State.STAGING && status.isOf(run.id(), run.attempt());
         }
-        boolean there = said.state() == HostRollout.State.DONE || hosts.reachable(fact.host());
-        return fact.state() != HostRollout.State.DONE
-                && there
-                && said.set().equals(HostTarget.of(now, fact.host()).set());
+        boolean current = status.state() == HostRollout.State.DONE || hosts.reachable(recorded.host());
+        return recorded.state() != HostRollout.State.DONE
+                && current
+                && status.set().equals(HostTarget.of(now, recorded.host()).set());
     }
 
     private UpdatesView.HostState host(Member member, ReleaseSlice.Snapshot now) {
@@ -184,9 +185,9 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
         Optional<HostReport> report = hosts.report(id);
         HostTarget target = HostTarget.of(now, id);
         Optional<Boolean> upToDate =
-                report.map(said -> said.set().equals(target.set()) && said.state() == HostRollout.State.DONE);
-        Optional<String> reason = report.flatMap(said -> some(said.reason()))
-                .or(() -> hosts.reachable(id) ? Optional.empty() : Optional.of("It cannot be reached"));
+                report.map(status -> status.set().equals(target.set()) && status.state() == HostRollout.State.DONE);
+        Optional<String> reason = report.flatMap(status -> nonEmpty(status.reason()))
+                .or(() -> hosts.reachable(id) ? Optional.empty() : Optional.of("The host is unreachable"));
         return new UpdatesView.HostState(
                 id,
                 member.facts().name(),
@@ -198,7 +199,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 upToDate.filter(Boolean.TRUE::equals).isPresent() ? Optional.empty() : reason);
     }
 
-    /** What ordering a release would do. */
+    /** Returns the plan for rolling out a release. */
     UpdatePlan plan(VerifiedRelease release, Set<HostId> first) throws RefusedException {
         ReleaseManifest manifest =
                 release.manifest().isPresent() ? release.manifest().get() : release.required();
@@ -213,29 +214,29 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
                 restarts,
                 steps(now, Optional.of(release), first),
-                stays(manifest.wayBack()),
-                RolloutChecks.reason(() -> checks.requireOrder(now, release))
+                notes(manifest.wayBack()),
+                RolloutChecks.reason(() -> checks.requireRollout(now, release))
                         .or(() -> RolloutChecks.reason(() -> checks.requireReachable(now, first))));
     }
 
-    /** What removing a plug-in would do. */
+    /** Returns the plan for removing a plug-in. */
     UpdatePlan planRemoval(String name) throws RefusedException {
         ReleaseSlice.Snapshot now = slice.snapshot();
         WantedReleases rest = checks.without(now, name);
         return planChange(now, Rollout.removalOf(name), now.want(), rest, () -> checks.requireRemoval(now, rest));
     }
 
-    /** What going back would do. */
+    /** Returns the plan for a rollback. */
     UpdatePlan planRollBack() throws RefusedException {
         ReleaseSlice.Snapshot now = slice.snapshot();
-        Rollout from = checks.toGoBackFrom(now);
-        return planChange(now, "back from " + from.title(), from.set(), from.before(), () -> {
+        Rollout from = checks.rolloutToUndo(now);
+        return planChange(now, Rollout.rollbackOf(from), from.set(), from.before(), () -> {
             checks.wayBack(now);
-            checks.requireWayBack(now);
+            checks.requireRollbackAllowed(now);
         });
     }
 
-    /** The plan of a rollout that brings no release. */
+    /** Returns the plan for a rollout without a new release, that is, a rollback or a removal. */
     private UpdatePlan planChange(
             ReleaseSlice.Snapshot now,
             String title,
@@ -256,60 +257,60 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
                 restarts,
                 steps(now, Optional.empty(), Set.of()),
-                stays(true),
+                notes(true),
                 RolloutChecks.reason(check));
     }
 
-    /** None are listed if the whole agent restarts. */
+    /** Returns the unchanged features that must restart, or an empty list if the whole agent restarts. */
     private List<String> restarts(List<ReleaseView.Part> parts, List<ExtraFeature> before, List<ExtraFeature> after) {
         return FeatureSets.greatest(parts) == UpdateImpact.COLD
                 ? List.of()
                 : checks.wiring(before, after).restarts();
     }
 
-    private static List<String> stays(boolean wayBack) {
-        List<String> stays = new ArrayList<>();
-        stays.add("Links, content, settings, users and keys stay as they are.");
-        stays.add("A host that does not work well with it goes back by itself;"
-                + " more of them than allowed stop the rollout.");
+    private static List<String> notes(boolean wayBack) {
+        List<String> notes = new ArrayList<>();
+        notes.add("Links, content, settings, users and keys are not affected.");
+        notes.add("A host rolls back automatically if the update fails on it."
+        + " The rollout stops if more hosts fail than allowed.");
         if (!wayBack) {
-            stays.add("There is no way back: what it writes cannot be read by what is there now.");
+            notes.add("This release cannot be rolled back, because the current version cannot read its data.");
         }
-        return stays;
+        return notes;
     }
 
     private List<UpdatePlan.Step> steps(
             ReleaseSlice.Snapshot now, Optional<VerifiedRelease> release, Set<HostId> first) {
-        return RolloutSequence.of(now.view(), hosts::well, first).stream()
+        return RolloutSequence.of(now.view(), hosts::healthy, first).stream()
                 .map(slot -> new UpdatePlan.Step(slot.host(), slot.name(), slot.wave(), note(slot.host(), release)))
                 .toList();
     }
 
     private Optional<String> note(HostId host, Optional<VerifiedRelease> release) {
         if (!hosts.reachable(host)) {
-            return Optional.of("It cannot be reached now, and gets it when it returns");
+            return Optional.of("The host is unreachable and will be updated when it reconnects");
         }
         Optional<HostReport> report = hosts.report(host);
         if (report.isEmpty()) {
-            return Optional.of("It has not said what it has");
+            return Optional.of("The host has not reported its installed versions");
         }
         boolean unknown = release.isPresent() && release.get().keys().stream().noneMatch(report.get()::knows);
         return unknown
-                ? Optional.of("It has no key of this publisher, and will refuse")
+                ? Optional.of("The host does not have this publisher's key and will refuse the release")
                 : release.flatMap(VerifiedRelease::manifest)
                         .flatMap(manifest -> report.get().lacks(ReleaseContentsCheck.unpacked(manifest)));
     }
 
-    private static Optional<String> some(String text) {
-        return Optional.of(text).filter(some -> !some.isEmpty());
+    private static Optional<String> nonEmpty(String text) {
+        return Optional.of(text).filter(nonEmpty -> !nonEmpty.isEmpty());
     }
 
-    /** Shows a release whose content is still being fetched. */
-    static VerifiedRelease coming(CatalogItem item) {
+    /** Returns a placeholder for a release that is still being fetched. */
+    static VerifiedRelease placeholderFor(CatalogItem item) {
         return new VerifiedRelease(
                 item.digest(),
                 Optional.empty(),
                 List.of(),
-                new Reason(Refusal.CONTENT_NOT_HERE, item.name() + " is not all on this host yet"));
+                new Reason(Refusal.CONTENT_NOT_HERE, item.name() + " is not fully synced to this host yet"));
     }
 }

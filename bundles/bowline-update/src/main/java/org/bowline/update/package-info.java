@@ -1,4 +1,4 @@
-/** Brings every host of the group to the release that the group wants. */
+/** Rolls out signed releases to the hosts of a group. */
 @NullMarked
 package org.bowline.update;
 

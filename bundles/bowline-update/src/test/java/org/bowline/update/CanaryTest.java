@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What happens to the first host of a rollout keeps what is bad from all others. */
+/** Tests that the canary protects the other hosts from a faulty release. */
 class CanaryTest {
     private static final Duration CANARY = Duration.ofSeconds(22);
 
@@ -45,16 +45,16 @@ class CanaryTest {
     }
 
     @Test
-    void othersBeginOnceItHasDoneWellForLong() throws Exception {
+    void otherHostsStartAfterTheCanaryPeriod() throws Exception {
         order();
         awaitLane(canary, HostRollout.State.DONE);
         assertThat(other.installer.orders()).isEmpty();
 
-        awaitTheEnd();
+        awaitCompletion();
     }
 
     @Test
-    void whileItGoesBackNobodyElseBegins() throws Exception {
+    void noOtherHostStartsWhileTheCanaryRollsBack() throws Exception {
         canary.installer.watch(true);
         order();
         awaitLane(canary, HostRollout.State.DONE);
@@ -72,18 +72,18 @@ class CanaryTest {
     }
 
     @Test
-    void itHasGoneBackOnceItHasAllThatItHadBefore() throws Exception {
+    void aRollbackIsReportedOnlyWhenThePreviousFeaturesAreRestored() throws Exception {
         canary.installer.watch(true);
         order();
         awaitLane(canary, HostRollout.State.DONE);
 
-        String why = "a module hangs in its start or its stop";
-        canary.installer.startAnew(why, "bowline-audit/0.0.9");
+        String reason = "a module hangs while starting or stopping";
+        canary.installer.restartClean(reason, "bowline-audit/0.0.9");
 
         awaitLane(canary, HostRollout.State.INSTALLING);
         assertThat(leader.rollout().state()).isEqualTo(State.RUNNING);
 
-        canary.installer.comeHome(why);
+        canary.installer.finishRollback(reason);
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
         assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.RETURNED);
@@ -91,47 +91,47 @@ class CanaryTest {
     }
 
     @Test
-    void whatItTookAwayWithItIsTriedNowhereElse() throws Exception {
+    void aReleaseThatMakesTheCanaryUnreachableIsNotInstalledElsewhere() throws Exception {
         canary.installer.sleep(true);
         order();
         awaitLane(canary, HostRollout.State.INSTALLING);
 
-        awaitSilence(canary);
+        awaitUnreachable(canary);
         assertThat(leader.lane(other).state()).isEqualTo(HostRollout.State.WAITING);
         fleet.skip(Duration.ofMinutes(4));
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.STOPPED));
-        assertThat(leader.rollout().reason()).contains("edge-2 has not been heard of since it began");
+        assertThat(leader.rollout().reason()).contains("edge-2 has been unreachable since it started installing");
         assertThat(other.installer.orders()).isEmpty();
 
         canary.installer.sleep(false);
         leader.updates().resume(ADMIN);
-        awaitTheEnd();
+        awaitCompletion();
     }
 
     @Test
-    void whereItFallsSilentAfterwardsItsWordCountsNoMore() throws Exception {
+    void aSuccessReportIsIgnoredIfTheCanaryBecomesUnreachable() throws Exception {
         order();
         awaitLane(canary, HostRollout.State.DONE);
 
-        awaitSilence(canary);
+        awaitUnreachable(canary);
         assertThat(other.installer.orders()).isEmpty();
 
         fleet.board.reachable(canary.identity.id(), true);
         awaitLane(canary, HostRollout.State.DONE);
-        awaitTheEnd();
+        awaitCompletion();
     }
 
     @Test
-    void whatABadReleaseLeftThereIsNotInTheWayOfTheNext() throws Exception {
-        canary.installer.gate(order -> "it throws");
+    void filesLeftByAFaultyReleaseDoNotBlockTheNextOne() throws Exception {
+        canary.installer.gate(order -> "activation failed");
         order(release("0.1.1", 2).file("repository/notes", "bad"));
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
 
         canary.installer.gate(order -> "");
-        order(release("0.1.2", 3).file("repository/notes", "built anew"));
+        order(release("0.1.2", 3).file("repository/notes", "rebuilt"));
 
-        awaitTheEnd();
+        awaitCompletion();
     }
 
     private static ReleaseBuilder release(String version, long sequence) {
@@ -146,17 +146,17 @@ class CanaryTest {
         leader.updates().start(fleet.share(release), 0, ADMIN);
     }
 
-    /** The leader may see the canary done a little later than we do. */
-    private void awaitTheEnd() {
+    /** Keeps advancing the clock, because the leader may see the canary finish later than the test does. */
+    private void awaitCompletion() {
         soon(() -> {
             fleet.skip(CANARY);
             assertThat(leader.rollout().state()).isEqualTo(State.DONE);
         });
     }
 
-    /** Time passes until the leader finds that a host cannot be reached. */
-    private void awaitSilence(Fleet.Node host) {
-        fleet.inTime(() -> {
+    /** Advances the clock until the leader marks the host as unreachable. */
+    private void awaitUnreachable(Fleet.Node host) {
+        fleet.whileTimePasses(() -> {
             fleet.board.reachable(host.identity.id(), false);
             assertThat(leader.lane(host).state()).isEqualTo(HostRollout.State.AWAY);
         });

@@ -3,7 +3,7 @@ package org.bowline.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.bowline.update.Fleet.ADMIN;
-import static org.bowline.update.Fleet.AS_PRODUCED;
+import static org.bowline.update.Fleet.BUILT_IN;
 import static org.bowline.update.Fleet.soon;
 
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole agents as releases, on whole modules; the test does the launcher's work. */
+/** Tests releases that contain a whole agent, using the complete update module. The tests simulate the launcher. */
 class ColdTest {
     private static final String[] NEXT = {
         "bowline-audit/0.2.0",
@@ -37,7 +37,7 @@ class ColdTest {
         "bowline-installer/0.2.0",
         "bowline-local-ui/0.2.0"
     };
-    private static final String AS_NEXT = AS_PRODUCED.replace("0.1.0", "0.2.0");
+    private static final String AS_NEXT = BUILT_IN.replace("0.1.0", "0.2.0");
 
     @TempDir
     Path base;
@@ -59,7 +59,7 @@ class ColdTest {
     }
 
     @Test
-    void aWholeAgentIsLaidReadyAndOrderedFromItsOwnHome() throws Exception {
+    void anAgentIsStagedAndStartedFromItsOwnDirectory() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         Digest release = fleet.share(agent());
 
@@ -88,12 +88,12 @@ class ColdTest {
         assertThat(host.view().hosts().get(0).product()).isEqualTo("0.2.0");
         assertThat(host.recorded()).containsExactly("update.start done", "update.install done");
         assertThat(host.updates().plan(release).refused())
-                .as("it may be ordered again, for a host on which it did not hold")
+                .as("the release can be rolled out again for a host on which it failed")
                 .isEmpty();
     }
 
     @Test
-    void whatGoesBackIsToldAndNotTriedAgain() throws Exception {
+    void aRolledBackAgentIsReportedAndNotRetried() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3");
         Fleet.Node canary = all.get(1);
         awaitReports(all.get(0));
@@ -113,7 +113,7 @@ class ColdTest {
     }
 
     @Test
-    void whatWentBackIsDeletedForTheNext() throws Exception {
+    void aRolledBackAgentIsDeletedByTheNextRollout() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
@@ -127,7 +127,7 @@ class ColdTest {
     }
 
     @Test
-    void oneHostGoesAtATime() throws Exception {
+    void hostsAreUpdatedOneAtATime() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3", "edge-4");
         awaitReports(all.get(0));
         all.get(0).updates().start(fleet.share(agent()), 0, ADMIN);
@@ -146,7 +146,7 @@ class ColdTest {
     }
 
     @Test
-    void aLeaderThatIsLinkedMeanwhileGetsATurnToo() throws Exception {
+    void aLeaderLinkedDuringTheRolloutIsAddedToIt() throws Exception {
         List<Fleet.Node> all = new ArrayList<>(fleet.group("edge-1", "edge-2"));
         awaitReports(all.get(0));
         byte[] release = agent().signed(fleet.publisher);
@@ -168,7 +168,7 @@ class ColdTest {
         for (int turn : new int[] {1, 0, 2, 3}) {
             awaitOrder(all.get(turn), 1);
             assertThat(all.subList(Math.max(2, turn + 1), 4))
-                    .allMatch(box -> box.installer.orders().isEmpty());
+                    .allMatch(node -> node.installer.orders().isEmpty());
             startsFrom(all.get(turn), "0.2.0");
         }
 
@@ -176,7 +176,7 @@ class ColdTest {
     }
 
     @Test
-    void whoHasItAlreadyDoesNotCallItRefused() throws Exception {
+    void anUpdatedHostDoesNotShowTheReleaseAsRefused() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
         awaitReports(all.get(0));
         all.get(0).updates().start(fleet.share(agent()), 0, ADMIN);
@@ -190,11 +190,11 @@ class ColdTest {
     }
 
     @Test
-    void partsGiveWayToWhatTheAgentBringsUnlessTheyAreNewerOrNotItsOwn() throws Exception {
+    void theNewAgentSupersedesOlderModulesButKeepsNewerOnesAndPlugIns() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        rolls(host, new ReleaseBuilder("0.1.1", 1).module("bowline-content", "0.1.1"));
-        rolls(host, new ReleaseBuilder("0.1.2", 2).module("bowline-audit", "0.2.1"));
-        rolls(host, new ReleaseBuilder("0.1.3", 3).module("acme-plugin", "1.0.0"));
+        rollOut(host, new ReleaseBuilder("0.1.1", 1).module("bowline-content", "0.1.1"));
+        rollOut(host, new ReleaseBuilder("0.1.2", 2).module("bowline-audit", "0.2.1"));
+        rollOut(host, new ReleaseBuilder("0.1.3", 3).module("acme-plugin", "1.0.0"));
 
         host.updates().start(fleet.share(new ReleaseBuilder("0.2.0", 4).agent("0.2.0", NEXT)), 0, ADMIN);
 
@@ -206,7 +206,7 @@ class ColdTest {
     }
 
     @Test
-    void theWayBackLeadsToTheHomeOfTheOperator() throws Exception {
+    void aRollbackReturnsToTheOperatorsInstallation() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         writeOwnHome("edge-1", "0.1.0");
         host.updates().start(fleet.share(agent()), 0, ADMIN);
@@ -219,8 +219,8 @@ class ColdTest {
         Properties order = awaitOrder(host, 2);
 
         assertThat(plan.grade()).isEqualTo(UpdateImpact.COLD);
-        assertThat(order).containsEntry("home", "own").containsEntry("features", AS_PRODUCED);
-        host.stop(); // the launcher starts a home once the agent has ended
+        assertThat(order).containsEntry("home", "own").containsEntry("features", BUILT_IN);
+        host.stop(); // the launcher switches installations after the agent exits
         host.installer.arrive();
         host.startFrom("own", Fleet.product());
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
@@ -228,7 +228,7 @@ class ColdTest {
     }
 
     @Test
-    void theNewerHomeOfAnOperatorTakesThePlaceOfTheReleases() throws Exception {
+    void aNewerInstallationByTheOperatorOverridesTheRelease() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
@@ -237,28 +237,28 @@ class ColdTest {
         startsFrom(host, "0.2.0");
 
         Properties order = awaitOrder(host, 2);
-        assertThat(order).containsEntry("home", "own").containsEntry("features", AS_PRODUCED.replace("0.1.0", "0.3.0"));
+        assertThat(order).containsEntry("home", "own").containsEntry("features", BUILT_IN.replace("0.1.0", "0.3.0"));
     }
 
     @Test
-    void anAgentWhoseRestDoesNotAnswerIsNotKept() throws Exception {
+    void anAgentWhoseRestApiDoesNotRespondIsRolledBack() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
-        host.restAnswers = false;
+        host.restResponds = false;
 
         startsFrom(host, "0.2.0");
-        soon(() -> assertThat(host.restAsked).hasPositiveValue());
+        soon(() -> assertThat(host.restProbes).hasPositiveValue());
         fleet.skip(Duration.ofSeconds(41));
 
         soon(() -> assertThat(host.folder.resolve("verdict.properties"))
                 .content()
-                .contains("keep=false", "Its own REST does not answer"));
+                .contains("keep=false", "REST API"));
         assertThat(host.rollout().state()).isEqualTo(State.RUNNING);
     }
 
     @Test
-    void whatThisAgentHasOrOutdoesIsRefused() throws Exception {
+    void theRunningAgentVersionAndOlderModulesAreRefused() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         Digest same = fleet.share(new ReleaseBuilder("0.1.0", 1).agent("0.1.0", "bowline-content/0.1.0"));
         Digest older = fleet.share(new ReleaseBuilder("0.0.9", 2).module("bowline-content", "0.0.9"));
@@ -274,7 +274,7 @@ class ColdTest {
     }
 
     @Test
-    void aHostWhoseAgentCannotBeTakenBackDoesNotFollowAGroupThatHasAnOlderOne() throws Exception {
+    void aHostWhoseAgentCannotBeRolledBackRefusesTheGroupsOlderAgent() throws Exception {
         Fleet.Node leader = fleet.host("edge-1");
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.5", 1).agent("0.1.5", "bowline-content/0.1.5")), 0, ADMIN);
@@ -293,8 +293,8 @@ class ColdTest {
         assertThat(late.installer.orders()).hasSize(1);
     }
 
-    /** Has it rolled out to the end. */
-    private void rolls(Fleet.Node host, ReleaseBuilder builder) throws Exception {
+    /** Rolls out the release and waits for completion. */
+    private void rollOut(Fleet.Node host, ReleaseBuilder builder) throws Exception {
         String id = host.updates().start(fleet.share(builder), 0, ADMIN);
         soon(() -> {
             assertThat(host.rollout().id()).isEqualTo(id);
@@ -322,7 +322,7 @@ class ColdTest {
 
     private void writeOwnHome(String host, String version) throws Exception {
         Path own = base.resolve(host).resolve("own");
-        String[] features = AS_PRODUCED.replace("0.1.0", version).split(" ");
+        String[] features = BUILT_IN.replace("0.1.0", version).split(" ");
         for (var file :
                 new ReleaseBuilder("x", 1).agent(version, features).home().entrySet()) {
             Path path = own.resolve(file.getKey());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts whose agent ends in the middle, and leaders that do. */
+/** Tests crashes of followers and leaders during a rollout. */
 class CrashTest {
     @TempDir
     Path base;
@@ -49,18 +49,18 @@ class CrashTest {
 
     private void assertDoneOnce() {
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
-        for (Fleet.Node box : List.of(leader, canary, second)) {
-            assertThat(box.installer.orders()).as(box.name).hasSize(1);
-            assertThat(box.installer.features()).as(box.name).isEqualTo(CONTENT_NEXT);
+        for (Fleet.Node node : List.of(leader, canary, second)) {
+            assertThat(node.installer.orders()).as(node.name).hasSize(1);
+            assertThat(node.installer.features()).as(node.name).isEqualTo(CONTENT_NEXT);
         }
         assertThat(leader.view().history()).hasSize(1);
         assertThat(leader.view().history().get(0).outcome()).isEqualTo("Done on 3 of 3");
     }
 
     @Test
-    void aLeaderThatStartsAnewAtEveryStepDoesNothingTwice() throws Exception {
+    void aLeaderThatRestartsAtEveryStepRepeatsNothing() throws Exception {
         List<Fleet.Node> inTurn = List.of(canary, second, leader);
-        inTurn.forEach(box -> box.installer.sleep(true));
+        inTurn.forEach(node -> node.installer.sleep(true));
         leader.updates().start(release, 0, ADMIN);
         leader.restart();
 
@@ -76,7 +76,7 @@ class CrashTest {
     }
 
     @Test
-    void anOrderThatAnUpgradeByHandLostIsGivenAgain() throws Exception {
+    void aRequestLostInAManualUpgradeIsSubmittedAgain() throws Exception {
         String product = canary.installer.features();
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
@@ -88,7 +88,7 @@ class CrashTest {
     }
 
     @Test
-    void anOrderThatTheInstallerNeverTakesIsGivenUp() throws Exception {
+    void aRequestThatTheInstallerNeverAcceptsIsWithdrawn() throws Exception {
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
@@ -100,14 +100,14 @@ class CrashTest {
         });
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
-        assertThat(leader.rollout().reason()).contains("edge-2 went back: The installer did not begin with it");
+        assertThat(leader.rollout().reason()).contains("edge-2 rolled back: The installer did not start the installation");
         assertThat(canary.folder.resolve("order.properties")).doesNotExist();
         canary.installer.sleep(false);
         assertThat(canary.installer.orders()).isEmpty();
     }
 
     @Test
-    void aLeaderThatDiesWhileTheCanaryIsAtItGoesOnLater() throws Exception {
+    void aLeaderThatCrashesWhileTheCanaryInstallsResumesLater() throws Exception {
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.INSTALLING));
@@ -115,14 +115,14 @@ class CrashTest {
         leader.stop();
         canary.installer.sleep(false);
         soon(() -> assertThat(canary.installer.phase()).isEqualTo("watched"));
-        assertThat(second.installer.orders()).as("nobody moves it").isEmpty();
+        assertThat(second.installer.orders()).as("the rollout does not advance without a leader").isEmpty();
         leader.restart();
 
         assertDoneOnce();
     }
 
     @Test
-    void whoTakesTheGroupOverGoesOnWithTheRollout() throws Exception {
+    void theRolloutContinuesAfterATakeover() throws Exception {
         second.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(leader.lane(second).state()).isEqualTo(HostRollout.State.INSTALLING));
@@ -136,7 +136,7 @@ class CrashTest {
         second.installer.sleep(false);
 
         soon(() -> assertThat(canary.lane(second).state()).isEqualTo(HostRollout.State.DONE));
-        fleet.inTime(() -> assertThat(canary.rollout().state()).isEqualTo(State.DONE));
+        fleet.whileTimePasses(() -> assertThat(canary.rollout().state()).isEqualTo(State.DONE));
         assertThat(canary.rollout().id()).isEqualTo(id);
         assertThat(canary.view().history().get(0).outcome()).isEqualTo("Done on 2 of 3; not on edge-1");
         assertThat(canary.installer.orders()).hasSize(1);
@@ -145,7 +145,7 @@ class CrashTest {
     }
 
     @Test
-    void aHostThatDiesAfterItNotedAnOrderAndBeforeItWroteItWritesItOnce() throws Exception {
+    void aCrashBetweenRecordingAndWritingARequestInstallsOnlyOnce() throws Exception {
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         Path order = canary.folder.resolve("order.properties");
@@ -160,7 +160,7 @@ class CrashTest {
     }
 
     @Test
-    void aHostThatDiesBeforeTheInstallerTookTheOrderDoesNotRepeatIt() throws Exception {
+    void aCrashBeforeTheInstallerAcceptsARequestDoesNotRepeatIt() throws Exception {
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
@@ -172,7 +172,7 @@ class CrashTest {
     }
 
     @Test
-    void aHostThatDiesBeforeItSaysItsVerdictSaysItLater() throws Exception {
+    void aHostThatCrashesBeforeItsVerdictSendsItAfterTheRestart() throws Exception {
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
@@ -187,9 +187,9 @@ class CrashTest {
     }
 
     @Test
-    void whatWentBackWhileTheModuleWasAwayIsReportedLater() throws Exception {
+    void aRollbackWhileTheModuleWasDownIsReportedLater() throws Exception {
         canary.installer.sleep(true);
-        canary.installer.gate(order -> "it throws");
+        canary.installer.gate(order -> "activation failed");
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
 
@@ -199,20 +199,20 @@ class CrashTest {
         canary.restart();
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
-        assertThat(leader.rollout().reason()).contains("edge-2 went back: it throws");
+        assertThat(leader.rollout().reason()).contains("edge-2 rolled back: activation failed");
         assertThat(canary.installer.orders()).hasSize(1);
         assertThat(canary.recorded()).contains("update.install failed");
         assertThat(second.installer.orders()).isEmpty();
     }
 
     @Test
-    void aCanaryThatWasAwayForAWhileGoesOn() throws Exception {
+    void aCanaryThatWasTemporarilyUnreachableContinues() throws Exception {
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.INSTALLING));
 
         canary.leave();
-        fleet.inTime(() -> assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.AWAY));
+        fleet.whileTimePasses(() -> assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.AWAY));
         canary.installer.sleep(false);
         canary.comeBack();
 

@@ -2,7 +2,7 @@ package org.bowline.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.update.Fleet.ADMIN;
-import static org.bowline.update.Fleet.AS_PRODUCED;
+import static org.bowline.update.Fleet.BUILT_IN;
 import static org.bowline.update.Fleet.CONTENT_NEXT;
 import static org.bowline.update.Fleet.refused;
 import static org.bowline.update.Fleet.soon;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left to do once a release turns out to be bad, though another order came between. */
+/** Tests rolling back a faulty release after later rollouts have been requested. */
 class EarlierWayBackTest {
     @TempDir
     Path base;
@@ -48,7 +48,7 @@ class EarlierWayBackTest {
         return new ReleaseBuilder(version, sequence).module("bowline-content", version);
     }
 
-    /** Has it rolled out until it comes to that state. */
+    /** Starts a rollout and waits until it reaches the given state. */
     private void roll(ReleaseBuilder builder, State state) throws Exception {
         leader.updates().start(fleet.share(builder), 0, ADMIN);
         awaitState(state);
@@ -58,12 +58,12 @@ class EarlierWayBackTest {
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(state));
     }
 
-    private void assertGoesBackFromTheFirst() throws Exception {
-        assertThat(leader.updates().planRollBack().title()).isEqualTo("back from bowline 0.1.1");
+    private void assertRollsBackFirstRelease() throws Exception {
+        assertThat(leader.updates().planRollBack().title()).isEqualTo("rollback of bowline 0.1.1");
         leader.updates().rollBack(ADMIN);
         awaitState(State.DONE);
         assertThat(List.of(leader, follower))
-                .allMatch(box -> box.installer.features().equals(AS_PRODUCED));
+                .allMatch(node -> node.installer.features().equals(BUILT_IN));
         assertThat(leader.view().history())
                 .anyMatch(line ->
                         line.title().equals("bowline 0.1.1") && line.outcome().equals("Rolled back"));
@@ -74,17 +74,17 @@ class EarlierWayBackTest {
         roll(next("0.1.1", 2), State.DONE);
         roll(next("0.1.2", 3), State.DONE);
         roll(next("0.1.3", 4), State.DONE);
-        assertGoesBackTo("0.1.2");
+        assertRollsBackTo("0.1.2");
         roll(next("0.1.4", 5), State.DONE);
 
-        assertGoesBackTo("0.1.2");
-        assertGoesBackTo("0.1.1");
-        assertGoesBackFromTheFirst();
+        assertRollsBackTo("0.1.2");
+        assertRollsBackTo("0.1.1");
+        assertRollsBackFirstRelease();
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
     }
 
     @Test
-    void aRollbackThatIsCancelledCanBeOrderedAgain() throws Exception {
+    void aCancelledRollbackCanBeRequestedAgain() throws Exception {
         roll(next("0.1.1", 2), State.DONE);
         follower.installer.sleep(true);
         leader.updates().cancel(leader.updates().rollBack(ADMIN), ADMIN);
@@ -92,67 +92,67 @@ class EarlierWayBackTest {
         awaitState(State.DONE);
         assertThat(leader.installer.features()).isEqualTo(CONTENT_NEXT);
 
-        assertGoesBackFromTheFirst();
+        assertRollsBackFirstRelease();
     }
 
-    private void assertGoesBackTo(String version) throws Exception {
+    private void assertRollsBackTo(String version) throws Exception {
         leader.updates().rollBack(ADMIN);
         awaitState(State.DONE);
         assertThat(follower.installer.features()).contains("bowline-content/" + version);
     }
 
     @Test
-    void whatHeldIsTakenBackThoughTheNextOneFailed() throws Exception {
+    void aCompletedRolloutCanBeRolledBackAfterTheNextOneFailed() throws Exception {
         roll(next("0.1.1", 2), State.DONE);
-        follower.installer.gate(order -> order.toString().contains("0.1.2") ? "it throws" : "");
+        follower.installer.gate(order -> order.toString().contains("0.1.2") ? "activation failed" : "");
         roll(next("0.1.2", 3), State.ENDED);
 
-        assertGoesBackFromTheFirst();
+        assertRollsBackFirstRelease();
     }
 
     @Test
-    void whatHeldIsTakenBackThoughTheNextOneWasTakenBackHalfway() throws Exception {
+    void aCompletedRolloutCanBeRolledBackAfterTheNextOneWasRolledBackMidway() throws Exception {
         roll(next("0.1.1", 2), State.DONE);
-        leader.installer.gate(order -> order.toString().contains("0.1.2") ? "it throws" : "");
+        leader.installer.gate(order -> order.toString().contains("0.1.2") ? "activation failed" : "");
         roll(next("0.1.2", 3), State.STOPPED);
         leader.updates().rollBack(ADMIN);
         awaitState(State.DONE);
 
-        assertGoesBackFromTheFirst();
+        assertRollsBackFirstRelease();
     }
 
     @Test
-    void whatIsPausedAndCannotBeTakenBackMakesWayForTheNext() throws Exception {
+    void aPausedRolloutThatCannotBeRolledBackCanBeSuperseded() throws Exception {
         follower.installer.sleep(true);
         leader.updates().start(fleet.share(next("0.1.1", 2).noWayBack()), 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.INSTALLING));
-        ReleaseBuilder mended = next("0.1.2", 3);
-        refused(Refusal.ROLLOUT_UNDER_WAY, () -> leader.updates().start(fleet.share(mended), 0, ADMIN));
+        ReleaseBuilder fixed = next("0.1.2", 3);
+        refused(Refusal.ROLLOUT_UNDER_WAY, () -> leader.updates().start(fleet.share(fixed), 0, ADMIN));
 
         leader.updates().pause(ADMIN);
         ReleaseBuilder other = new ReleaseBuilder("0.1.2", 3).module("acme-plugin", "1.0.0");
         refused(Refusal.ROLLOUT_UNDER_WAY, () -> leader.updates().start(fleet.share(other), 0, ADMIN));
-        leader.updates().start(fleet.share(mended), 0, ADMIN);
+        leader.updates().start(fleet.share(fixed), 0, ADMIN);
         follower.installer.sleep(false);
 
         awaitState(State.DONE);
         assertThat(leader.view().wanted()).containsEntry("bowline-content", "0.1.2");
-        assertThat(leader.installer.orders()).as("the first never came here").hasSize(1);
+        assertThat(leader.installer.orders()).as("the first release was never installed on the leader").hasSize(1);
     }
 
     @Test
-    void whatIsTakenBackWhileItIsLaidReadyIsNotInstalled() throws Exception {
+    void aReleaseThatIsRolledBackDuringStagingIsNotInstalled() throws Exception {
         AtomicBoolean once = new AtomicBoolean();
         follower.content.reading = () -> {
-            boolean lays = Thread.currentThread().getName().equals("bowline-update");
-            if (lays && !once.getAndSet(true)) {
+            boolean staging = Thread.currentThread().getName().equals("bowline-update");
+            if (staging && !once.getAndSet(true)) {
                 rollBack();
             }
         };
 
         leader.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
 
-        soon(() -> assertThat(leader.rollout().title()).isEqualTo("back from bowline 0.1.1"));
+        soon(() -> assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.1"));
         awaitState(State.DONE);
         assertThat(follower.installer.orders()).isEmpty();
     }

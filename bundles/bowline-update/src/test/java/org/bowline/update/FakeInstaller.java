@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The installer as its files show it, without anything behind it. */
+/** A fake installer that reads and writes the installer's files but installs nothing. */
 final class FakeInstaller implements Runnable, AutoCloseable {
     private final Path folder;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(work -> {
@@ -41,8 +41,8 @@ final class FakeInstaller implements Runnable, AutoCloseable {
     private volatile String home = "own";
     private volatile String features;
     private volatile String kept;
-    private volatile String before; // what a failure leads back to
-    private volatile String repositories = ""; // of what is kept
+    private volatile String before; // the features to restore after a failure
+    private volatile String repositories = ""; // the repositories of the committed features
 
     FakeInstaller(Path folder, String product) {
         this.folder = folder;
@@ -57,18 +57,18 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         state("");
     }
 
-    /** Why orders do not pass its gate; an empty answer lets them pass. */
+    /** Sets the post-install check, which returns a failure reason, or an empty string on success. */
     void gate(Function<Properties, String> check) {
         gate = check;
     }
 
-    /** While it sleeps it does nothing. */
+    /** Suspends or resumes the installer. */
     void sleep(boolean now) {
         asleep = now;
         run();
     }
 
-    /** While that is so, what is to be kept may still go back. */
+    /** Keeps installations in the monitoring period, during which they can still be rolled back. */
     void watch(boolean now) {
         watches = now;
         run();
@@ -86,35 +86,35 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         return phase;
     }
 
-    /** What goes back is back when that is zero. */
+    /** Delays the completion of rollbacks until the latch is released. */
     void returnsAfter(CountDownLatch latch) {
         back = latch;
     }
 
-    /** A part fails while the last order is watched. */
-    void fail(String why) {
-        thread.execute(() -> giveBack(why));
+    /** Simulates a module failure during the monitoring period. */
+    void fail(String reason) {
+        thread.execute(() -> rollBack(reason));
     }
 
-    /** Something hung: the agent started without Karaf's cache, and has not come home yet. */
-    void startAnew(String why, String installed) {
+    /** Simulates a restart without Karaf's cache after a hang, before the committed features are restored. */
+    void restartClean(String reason, String installed) {
         thread.execute(() -> {
             phase = "returned";
             features = installed;
             kept = before;
-            state(why);
+            state(reason);
         });
     }
 
-    /** Has brought back what was kept. */
-    void comeHome(String why) {
+    /** Restores the committed features. */
+    void finishRollback(String reason) {
         thread.execute(() -> {
             features = kept;
-            state(why);
+            state(reason);
         });
     }
 
-    /** Its folder was lost while the agent was off: all that it knows is what is installed. */
+    /** Simulates the loss of the installer's directory while the agent was down. */
     void forget(String installed) {
         CompletableFuture.runAsync(() -> lose(installed), thread).join();
     }
@@ -137,7 +137,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         state("");
     }
 
-    /** A newer product was unpacked in place: of the open order nothing is known but its id. */
+    /** Simulates a manual upgrade in place, after which only the ID of the pending request is known. */
     void upgrade(String installed) {
         thread.execute(() -> {
             order = read("order.properties").getProperty("id");
@@ -150,13 +150,13 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         });
     }
 
-    /** Is told that a file has changed. */
+    /** Signals that a file has changed. */
     @Override
     public void run() {
-        thread.execute(this::look);
+        thread.execute(this::poll);
     }
 
-    private void look() {
+    private void poll() {
         if (asleep) {
             return;
         }
@@ -169,8 +169,8 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         if (phase.equals("installed") && verdict.getProperty("order", "").equals(order)) {
             if (Boolean.parseBoolean(verdict.getProperty("keep"))) {
                 keep(next);
-            } else if (home.equals("own")) { // else the agent ends, and the launcher does it
-                giveBack(verdict.getProperty("reason"));
+            } else if (home.equals("own")) { // the launcher rolls back other installations
+                rollBack(verdict.getProperty("reason"));
             }
         }
     }
@@ -189,7 +189,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
     }
 
     private void install(String id, Properties next) {
-        if (phase.equals("installed")) { // the next order keeps the one before
+        if (phase.equals("installed")) { // a new request commits the previous one
             commit(orders.get(orders.size() - 1));
         }
         orders.add(next);
@@ -202,7 +202,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         }
     }
 
-    /** As if the launcher had started the agent from the home that was ordered last. */
+    /** Simulates the launcher starting the agent from the requested installation directory. */
     void arrive() {
         thread.execute(() -> {
             Properties next = read("order.properties");
@@ -211,38 +211,38 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         });
     }
 
-    /** As if the launcher had given that home up. */
-    void comeBack(String why) {
+    /** Simulates the launcher rolling back the trial. */
+    void comeBack(String reason) {
         thread.execute(() -> {
             phase = "returned";
-            state(why);
+            state(reason);
         });
     }
 
     private void finish(Properties next) {
         features = next.getProperty("features");
-        String why = gate.apply(next);
-        if (why.isEmpty()) {
+        String reason = gate.apply(next);
+        if (reason.isEmpty()) {
             phase = "installed";
             state("");
         } else {
-            giveBack(why);
+            rollBack(reason);
         }
     }
 
-    private void giveBack(String why) {
+    private void rollBack(String reason) {
         phase = "returning";
-        state(why);
+        state(reason);
         try {
             back.await();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the test is over
+            Thread.currentThread().interrupt(); // the test has ended
             return;
         }
         features = before;
         kept = before;
         phase = "returned";
-        state(why);
+        state(reason);
     }
 
     private Properties read(String name) {
@@ -285,6 +285,6 @@ final class FakeInstaller implements Runnable, AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        await().until(thread::isTerminated); // its folder is deleted next
+        await().until(thread::isTerminated); // the directory is deleted next
     }
 }

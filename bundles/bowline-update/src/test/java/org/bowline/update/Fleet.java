@@ -41,24 +41,24 @@ import org.bowline.update.release.ReleaseBuilder;
 import org.bowline.update.release.ReleaseBuilder.Publisher;
 import org.bowline.update.release.ReleaseHomes;
 
-/** Hosts of one test, each with this module, a fake installer, and everything else in memory. */
+/** The hosts of one test. Each runs the update module with a fake installer and in-memory services. */
 final class Fleet implements AutoCloseable {
     static final Actor ADMIN = new Actor("admin", "rest");
-    static final String AS_PRODUCED =
+    static final String BUILT_IN =
             "bowline-audit/0.1.0 bowline-content/0.1.0 bowline-group/0.1.0 bowline-local-ui/0.1.0";
 
-    /** The same with the next release of the content module. */
-    static final String CONTENT_NEXT = AS_PRODUCED.replace("bowline-content/0.1.0", "bowline-content/0.1.1");
+    /** The built-in features with the next version of the content module. */
+    static final String CONTENT_NEXT = BUILT_IN.replace("bowline-content/0.1.0", "bowline-content/0.1.1");
 
     final Publisher publisher = new Publisher();
     final MemoryPresence.Board board = new MemoryPresence.Board();
-    final AtomicLong skipped = new AtomicLong(); // nanoseconds that all clocks are ahead
+    final AtomicLong skipped = new AtomicLong(); // the offset of all clocks, in nanoseconds
     private final MemoryGroup.World world = new MemoryGroup.World();
     private final Path base;
     private final RolloutTiming timing;
-    private final List<Node> boxes = new ArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
 
-    /** A canary is believed at once, eight followers go at once. */
+    /** Creates a fleet with no canary period, in which eight followers install concurrently. */
     Fleet(Path base) {
         this(base, Duration.ZERO);
     }
@@ -93,31 +93,31 @@ final class Fleet implements AutoCloseable {
                         List.of(new BundleIdentity("org.bowline.content", "0.1.0", false, List.of(), List.of()))));
     }
 
-    /** A host in a group of one, with the publisher's key. */
+    /** Creates a standalone host that trusts the publisher's key. */
     Node host(String name) throws IOException {
-        Node box = new Node(name);
-        publisher.install(box.publishers, "acme");
-        boxes.add(box);
-        box.begin();
-        return box;
+        Node node = new Node(name);
+        publisher.install(node.publishers, "acme");
+        nodes.add(node);
+        node.begin();
+        return node;
     }
 
-    /** A leader and followers, named so. */
+    /** Creates a group with a leader and followers of the given names. */
     List<Node> group(String leader, String... followers) throws IOException {
         List<Node> all = new ArrayList<>(List.of(host(leader)));
         for (String name : followers) {
-            Node box = host(name);
-            box.follow(all.get(0));
-            all.add(box);
+            Node node = host(name);
+            node.follow(all.get(0));
+            all.add(node);
         }
         return all;
     }
 
-    /** Content that every host lists and holds. */
+    /** Adds content to the catalog and the store of every host. */
     Digest share(byte[] bytes) {
-        boxes.forEach(box -> {
-            box.content.hold(bytes);
-            box.content.list(bytes);
+        nodes.forEach(node -> {
+            node.content.hold(bytes);
+            node.content.list(bytes);
         });
         return MemoryContent.digest(bytes);
     }
@@ -126,7 +126,7 @@ final class Fleet implements AutoCloseable {
         return share(builder.signed(publisher));
     }
 
-    /** Until each host has reported, and has what is wanted. */
+    /** Waits until every host reports that it is up to date. */
     void awaitUpToDate(Node seenBy) {
         soon(() -> assertThat(seenBy.view().hosts())
                 .allMatch(host -> host.upToDate().orElse(false)));
@@ -136,19 +136,19 @@ final class Fleet implements AutoCloseable {
         skipped.addAndGet(time.toNanos());
     }
 
-    /** That it is refused for that cause. */
-    static RefusedException refused(Refusal why, ThrowingCallable action) {
+    /** Asserts that the action is refused with the given code. */
+    static RefusedException refused(Refusal reason, ThrowingCallable action) {
         RefusedException refused = catchThrowableOfType(RefusedException.class, action);
-        assertThat(refused).as("refused as %s", why).isNotNull();
-        assertThat(refused.refusal()).isEqualTo(why);
+        assertThat(refused).as("refused as %s", reason).isNotNull();
+        assertThat(refused.refusal()).isEqualTo(reason);
         return refused;
     }
 
     /**
-     * As {@link #soon}, while a second passes with each look, two minutes at most: a leader that did nothing for a
-     * moment must not find that a host is lost, which takes four.
+     * Like {@link #soon}, but advances the clock by one second per poll. It stops advancing after two minutes, so that
+     * a slow leader does not reach the four-minute limit after which a host counts as lost.
      */
-    void inTime(Runnable assertion) {
+    void whileTimePasses(Runnable assertion) {
         long end = skipped.get() + Duration.ofMinutes(2).toNanos();
         soon(() -> {
             if (skipped.get() < end) {
@@ -164,10 +164,10 @@ final class Fleet implements AutoCloseable {
 
     @Override
     public void close() {
-        boxes.forEach(Node::close);
+        nodes.forEach(Node::close);
     }
 
-    /** One host. */
+    /** A host in the fleet. */
     final class Node implements AutoCloseable {
         final String name;
         final TestIdentity identity = new TestIdentity();
@@ -179,9 +179,9 @@ final class Fleet implements AutoCloseable {
         final Path publishers;
         final FakeInstaller installer;
         final Path releases;
-        volatile boolean restAnswers = true;
-        volatile BooleanSupplier uiAnswers = () -> true;
-        final AtomicLong restAsked = new AtomicLong();
+        volatile boolean restResponds = true;
+        volatile BooleanSupplier uiResponds = () -> true;
+        final AtomicLong restProbes = new AtomicLong();
         private InstalledProduct product = product();
         private String home = ActiveHome.OWN;
         private final Member member;
@@ -196,13 +196,13 @@ final class Fleet implements AutoCloseable {
             member = new Member(identity.id(), identity.key(), TestHost.linkableFacts(name), 0);
             group = new MemoryGroup(world, member);
             presence = new MemoryPresence(board, identity.id(), "boot-" + name);
-            installer = new FakeInstaller(folder, AS_PRODUCED);
-            updates = made();
+            installer = new FakeInstaller(folder, BUILT_IN);
+            updates = newUpdates();
         }
 
-        private GroupUpdates made() throws IOException {
+        private GroupUpdates newUpdates() throws IOException {
             ReleaseHomes homes = new ReleaseHomes(releases);
-            GroupUpdates made = new GroupUpdates(
+            GroupUpdates newUpdates = new GroupUpdates(
                     new GroupUpdates.Services(
                             group,
                             presence,
@@ -215,8 +215,8 @@ final class Fleet implements AutoCloseable {
                             new ActiveHome(
                                     homes, home, product, base.resolve(name).resolve("own")),
                             homes,
-                            () -> restAsked.incrementAndGet() > 0 && restAnswers,
-                            () -> uiAnswers.getAsBoolean(),
+                            () -> restProbes.incrementAndGet() > 0 && restResponds,
+                            () -> uiResponds.getAsBoolean(),
                             folder,
                             publishers,
                             List::of,
@@ -224,8 +224,8 @@ final class Fleet implements AutoCloseable {
                     timing,
                     () -> System.nanoTime() + skipped.get(),
                     System::currentTimeMillis);
-            made.installer = installer;
-            return made;
+            newUpdates.installer = installer;
+            return newUpdates;
         }
 
         private void begin() {
@@ -236,47 +236,47 @@ final class Fleet implements AutoCloseable {
             return updates;
         }
 
-        /** As if this module was replaced, or the agent started again. */
+        /** Simulates a replacement of the update module or a restart of the agent. */
         void restart() throws IOException {
             stop();
-            updates = made();
+            updates = newUpdates();
             begin();
         }
 
-        /** As if the agent started again from another home, with what that brings. */
-        void startFrom(String other, InstalledProduct brings) throws IOException {
+        /** Simulates a restart from another installation directory that contains the given agent. */
+        void startFrom(String other, InstalledProduct agent) throws IOException {
             home = other;
-            product = brings;
+            product = agent;
             restart();
         }
 
-        /** As if the agent ended, in order or not; the others do not notice yet. */
+        /** Simulates the agent exiting. The other hosts still consider it reachable. */
         void stop() {
             updates.stop();
             threads.awaitEnd();
         }
 
-        /** As if the host lost its power. */
+        /** Simulates a power failure. */
         void leave() {
             stop();
             board.reachable(identity.id(), false);
         }
 
-        /** As if {@code data/update} was lost while the agent was off. */
+        /** Simulates the loss of {@code data/update} while the agent is down. */
         void loseFiles() {
             stop();
             installer.forget(installer.features());
         }
 
-        /** The same, and Karaf's cache besides: the product's own features came up. */
+        /** Simulates the loss of {@code data/update} and Karaf's cache, which leaves only the built-in features. */
         void loseAll() {
             stop();
-            installer.forget(AS_PRODUCED);
+            installer.forget(BUILT_IN);
         }
 
         void comeBack() throws IOException {
             board.reachable(identity.id(), true);
-            updates = made();
+            updates = newUpdates();
             begin();
         }
 
@@ -285,7 +285,7 @@ final class Fleet implements AutoCloseable {
             group.follow(leader.group.invitation(identity.id()));
         }
 
-        /** The state of that host, as this one shows it. */
+        /** Returns the state of the given host as seen from this host. */
         UpdatesView.HostState state(Node of) {
             return view().hosts().stream()
                     .filter(host -> host.host().equals(of.identity.id()))
@@ -308,7 +308,7 @@ final class Fleet implements AutoCloseable {
                     .orElseThrow();
         }
 
-        /** What was asked of it and how that ended, as {@code action outcome cause}. */
+        /** Returns this host's audit events as {@code action outcome cause}. */
         List<String> recorded() {
             return audit.acts().stream()
                     .map(event -> (event.action() + " " + event.outcome() + " " + event.cause())

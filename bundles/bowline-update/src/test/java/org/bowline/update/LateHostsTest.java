@@ -2,7 +2,7 @@ package org.bowline.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.update.Fleet.ADMIN;
-import static org.bowline.update.Fleet.AS_PRODUCED;
+import static org.bowline.update.Fleet.BUILT_IN;
 import static org.bowline.update.Fleet.CONTENT_NEXT;
 import static org.bowline.update.Fleet.soon;
 
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts that were not there when it happened, or lost what they had. */
+/** Tests hosts that missed a rollout or lost their state. */
 class LateHostsTest {
     @TempDir
     Path base;
@@ -52,8 +52,8 @@ class LateHostsTest {
         fleet.close();
     }
 
-    private void trust(Fleet.Node box) {
-        acme.install(box.publishers, "acme");
+    private void trust(Fleet.Node node) {
+        acme.install(node.publishers, "acme");
     }
 
     private void rollOut() throws Exception {
@@ -62,16 +62,16 @@ class LateHostsTest {
 
     private void rollOut(State end) throws Exception {
         leader.updates().start(fleet.share(release), 0, ADMIN);
-        fleet.inTime(() -> assertThat(leader.rollout().state()).isEqualTo(end));
+        fleet.whileTimePasses(() -> assertThat(leader.rollout().state()).isEqualTo(end));
     }
 
-    private void awaitNext(Fleet.Node box) {
-        soon(() -> assertThat(box.installer.features()).isEqualTo(CONTENT_NEXT));
-        soon(() -> assertThat(leader.state(box).upToDate()).contains(true));
+    private void awaitNext(Fleet.Node node) {
+        soon(() -> assertThat(node.installer.features()).isEqualTo(CONTENT_NEXT));
+        soon(() -> assertThat(leader.state(node).upToDate()).contains(true));
     }
 
     @Test
-    void aHostThatWasAwayTheWholeTimeComesToItLater() throws Exception {
+    void aHostThatWasUnreachableDuringTheRolloutCatchesUp() throws Exception {
         follower.leave();
         rollOut();
         assertThat(leader.view().history().get(0).outcome()).isEqualTo("Done on 1 of 2; not on edge-2");
@@ -87,11 +87,11 @@ class LateHostsTest {
     }
 
     @Test
-    void aHostThatWasAwayWhileAllWentBackHasNothingToDo() throws Exception {
+    void aHostThatMissedARolloutAndItsRollbackInstallsNothing() throws Exception {
         follower.leave();
         rollOut();
         leader.updates().rollBack(ADMIN);
-        fleet.inTime(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        fleet.whileTimePasses(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
 
         follower.comeBack();
 
@@ -100,7 +100,7 @@ class LateHostsTest {
     }
 
     @Test
-    void whoReturnsOrJoinsWhileAllGoBackNeverComesToWhatTheyLeave() throws Exception {
+    void aHostThatReconnectsOrJoinsDuringARollbackSkipsTheRolledBackRelease() throws Exception {
         follower.leave();
         rollOut();
         leader.installer.sleep(true);
@@ -121,7 +121,7 @@ class LateHostsTest {
         late.follow(leader);
 
         soon(() -> assertThat(late.installer.orders()).hasSize(2));
-        assertThat(late.installer.orders().get(1)).containsEntry("features", AS_PRODUCED);
+        assertThat(late.installer.orders().get(1)).containsEntry("features", BUILT_IN);
         assertThat(follower.installer.orders()).isEmpty();
         leader.installer.sleep(false);
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
@@ -129,7 +129,7 @@ class LateHostsTest {
     }
 
     @Test
-    void aHostThatJoinsLaterComesToIt() throws Exception {
+    void aHostThatJoinsLaterInstallsTheRelease() throws Exception {
         rollOut();
 
         Fleet.Node late = fleet.host("edge-3");
@@ -141,7 +141,7 @@ class LateHostsTest {
     }
 
     @Test
-    void aHostThatJoinsInTheMiddleComesToItAtTheEnd() throws Exception {
+    void aHostThatJoinsDuringARolloutInstallsTheReleaseAfterwards() throws Exception {
         follower.installer.sleep(true);
         leader.updates().start(fleet.share(release), 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.INSTALLING));
@@ -151,14 +151,14 @@ class LateHostsTest {
         fleet.share(release);
         late.follow(leader);
         soon(() -> assertThat(leader.state(late).upToDate()).contains(true));
-        assertThat(late.installer.orders()).as("not before others did well").isEmpty();
+        assertThat(late.installer.orders()).as("the new host waits until the rollout completes").isEmpty();
 
         follower.installer.sleep(false);
         awaitNext(late);
     }
 
     @Test
-    void aHostThatLostItsFilesKeepsWhatItHasAndGoesOn() throws Exception {
+    void aHostThatLostItsFilesKeepsItsModulesAndCanBeUpdated() throws Exception {
         rollOut();
 
         follower.loseFiles();
@@ -175,12 +175,12 @@ class LateHostsTest {
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(follower.installer.features()).contains("bowline-content/0.1.1", "bowline-audit/0.1.2");
         assertThat(follower.folder.resolve("repository/org/bowline/org.bowline.content/0.1.1"))
-                .as("what it needs lies ready again")
+                .as("the required files are staged again")
                 .exists();
     }
 
     @Test
-    void aHostThatLostEverythingComesToItAnew() throws Exception {
+    void aHostThatLostEverythingReinstallsTheRelease() throws Exception {
         rollOut();
 
         follower.loseAll();
@@ -191,7 +191,7 @@ class LateHostsTest {
     }
 
     @Test
-    void aHostThatLostItsFilesInTheMiddleOfItBeginsAnew() throws Exception {
+    void aHostThatLostItsFilesDuringARolloutStartsOver() throws Exception {
         follower.installer.sleep(true);
         leader.updates().start(fleet.share(release), 0, ADMIN);
         soon(() -> assertThat(follower.folder.resolve("order.properties")).exists());
@@ -206,7 +206,7 @@ class LateHostsTest {
     }
 
     @Test
-    void aMemoryThatCannotBeReadIsBegunAnew() throws Exception {
+    void aCorruptStateFileIsReplaced() throws Exception {
         rollOut();
         String before = follower.installer.orders().get(0).getProperty("id");
         follower.stop();
@@ -216,18 +216,18 @@ class LateHostsTest {
         leader.updates().rollBack(ADMIN);
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
-        assertThat(follower.installer.features()).isEqualTo(AS_PRODUCED);
+        assertThat(follower.installer.features()).isEqualTo(BUILT_IN);
         assertThat(follower.installer.orders().get(1).getProperty("id")).isNotEqualTo(before);
     }
 
     @Test
-    void aHostWaitsForContentThatIsNotHereYetAndSaysSo() throws Exception {
+    void aHostReportsThatItIsWaitingForContent() throws Exception {
         leader.content.hold(release);
         leader.content.list(release);
         Digest digest = MemoryContent.digest(release);
         leader.updates().start(digest, 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).reason())
-                .contains("Waits for the content " + digest.hex().substring(0, 12)));
+                .contains("Waiting for content " + digest.hex().substring(0, 12)));
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.STAGING);
 
         follower.content.hold(release);
@@ -236,7 +236,7 @@ class LateHostsTest {
     }
 
     @Test
-    void aHostWithoutTheKeyRefusesUntilItHasIt() throws Exception {
+    void aHostRefusesTheReleaseUntilThePublisherKeyIsInstalled() throws Exception {
         Fleet.Node keyless = fleet.host("edge-3");
         keyless.follow(leader);
         Files.delete(keyless.publishers.resolve("acme.pem"));
@@ -248,7 +248,7 @@ class LateHostsTest {
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.DONE);
         assertThat(leader.lane(keyless).state()).isEqualTo(HostRollout.State.REFUSED);
         assertThat(leader.rollout().reason())
-                .contains("edge-3 refused it: No file *.pem in etc/publishers holds a key");
+                .contains("edge-3 refused the release: No file *.pem in etc/publishers contains a key");
         assertThat(keyless.installer.orders()).isEmpty();
         assertThat(leader.installer.orders()).isEmpty();
 
@@ -259,7 +259,7 @@ class LateHostsTest {
     }
 
     @Test
-    void aHostThatGoesBackAfterTheEndSaysSoAndTriesAgainWithTheNextOrder() throws Exception {
+    void aHostThatRollsBackAfterCompletionReportsItAndRetriesInTheNextRollout() throws Exception {
         follower.installer.watch(true);
         rollOut();
 
@@ -267,26 +267,26 @@ class LateHostsTest {
 
         soon(() -> assertThat(leader.state(follower).reason()).contains("it stopped"));
         assertThat(leader.state(follower).upToDate()).contains(false);
-        assertThat(leader.rollout().state()).as("it has ended").isEqualTo(State.DONE);
+        assertThat(leader.rollout().state()).as("the rollout has already completed").isEqualTo(State.DONE);
         assertThat(follower.updates().complaint()).hasValueSatisfying(complaint -> {
             assertThat(complaint.reason()).contains("it stopped");
-            assertThat(complaint.fix()).contains("order the release again");
+            assertThat(complaint.fix()).contains("start a new one");
         });
         follower.restart();
         soon(() -> assertThat(follower.state(follower).reason()).contains("it stopped"));
-        assertThat(follower.installer.orders()).as("not by itself").hasSize(1);
+        assertThat(follower.installer.orders()).as("there is no automatic retry").hasSize(1);
 
         rollOut();
 
         awaitNext(follower);
-        assertThat(leader.installer.orders()).as("it had it").hasSize(1);
+        assertThat(leader.installer.orders()).as("the leader already had the release").hasSize(1);
     }
 
     @Test
-    void aHostThatWasAllowedToFailComesToItOnceItIsOrderedAgain() throws Exception {
-        follower.installer.gate(order -> "it throws");
+    void aHostWhoseFailureWasToleratedIsUpdatedByARepeatedRollout() throws Exception {
+        follower.installer.gate(order -> "activation failed");
         leader.updates().start(fleet.share(release), 1, ADMIN);
-        fleet.inTime(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        fleet.whileTimePasses(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.RETURNED);
 
         rollOut(State.ENDED);
@@ -295,11 +295,11 @@ class LateHostsTest {
         follower.installer.gate(order -> "");
         rollOut();
         awaitNext(follower);
-        assertThat(leader.installer.orders()).as("it had it").hasSize(1);
+        assertThat(leader.installer.orders()).as("the leader already had the release").hasSize(1);
     }
 
     @Test
-    void aHostThatIsUnlinkedInTheMiddleGoesItsOwnWay() throws Exception {
+    void aHostThatIsUnlinkedDuringARolloutRevertsToItsPreviousModules() throws Exception {
         follower.installer.sleep(true);
         leader.updates().start(fleet.share(release), 0, ADMIN);
         soon(() -> assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.INSTALLING));
@@ -307,15 +307,15 @@ class LateHostsTest {
         unlink(follower);
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(leader.rollout().lanes()).hasSize(1);
-        leader.leave(); // it does not speak to that host any more
+        leader.leave(); // the leader no longer connects to the unlinked host
         follower.installer.sleep(false);
 
-        fleet.inTime(() -> assertThat(follower.state(follower).upToDate()).contains(true));
-        assertThat(follower.installer.features()).as("what it had before").isEqualTo(AS_PRODUCED);
+        fleet.whileTimePasses(() -> assertThat(follower.state(follower).upToDate()).contains(true));
+        assertThat(follower.installer.features()).as("the previous features").isEqualTo(BUILT_IN);
     }
 
     @Test
-    void aHostThatIsUnlinkedLaterKeepsWhatItCameTo() throws Exception {
+    void aHostThatIsUnlinkedAfterARolloutKeepsTheRelease() throws Exception {
         rollOut();
 
         soon(() -> assertThat(follower.folder.resolve("host.json"))
@@ -328,7 +328,7 @@ class LateHostsTest {
     }
 
     @Test
-    void aHostThatIsUnlinkedWhileItIsStillWatchedKeepsWhatItCameToToo() throws Exception {
+    void aHostThatIsUnlinkedDuringMonitoringKeepsTheRelease() throws Exception {
         follower.installer.watch(true);
         rollOut();
 
@@ -338,8 +338,8 @@ class LateHostsTest {
         assertThat(follower.installer.orders()).hasSize(1);
     }
 
-    private void unlink(Fleet.Node box) throws Exception {
-        leader.group.commit(Commit.of(ADMIN, new Change.Expel(box.identity.id(), 0)));
-        box.group.leave();
+    private void unlink(Fleet.Node node) throws Exception {
+        leader.group.commit(Commit.of(ADMIN, new Change.Expel(node.identity.id(), 0)));
+        node.group.leave();
     }
 }

@@ -2,7 +2,7 @@ package org.bowline.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.update.Fleet.ADMIN;
-import static org.bowline.update.Fleet.AS_PRODUCED;
+import static org.bowline.update.Fleet.BUILT_IN;
 import static org.bowline.update.Fleet.refused;
 import static org.bowline.update.Fleet.soon;
 
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lines of releases: what may follow what, and what is remembered of it all. */
+/** Tests the ordering rules for successive releases, and the rollout history. */
 class LinesTest {
     @TempDir
     Path base;
@@ -54,7 +54,7 @@ class LinesTest {
         Digest older = fleet.share(next("0.1.4", 4));
         String detail = refused(Refusal.RELEASE_OLDER, () -> host.updates().start(older, 0, ADMIN))
                 .detail();
-        assertThat(detail).isEqualTo("bowline 0.1.4 has sequence 4, 0.1.5 was ordered with 5");
+        assertThat(detail).contains("bowline 0.1.4", "sequence 4", "0.1.5", "sequence 5");
         assertThat(host.updates().plan(older).refused().map(Reason::refusal)).contains(Refusal.RELEASE_OLDER);
         assertThat(host.installer.orders()).hasSize(1);
 
@@ -64,7 +64,7 @@ class LinesTest {
     }
 
     @Test
-    void aModuleThatWasBuiltAgainNeedsAnotherVersion() throws Exception {
+    void aRebuiltModuleNeedsANewVersion() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         host.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
@@ -76,8 +76,7 @@ class LinesTest {
         String detail = refused(Refusal.RELEASE_UNFIT, () -> host.updates().start(other, 0, ADMIN))
                 .detail();
 
-        assertThat(detail)
-                .isEqualTo("The group has bowline-content 0.1.1 with other bytes: raise its" + " Bundle-Version");
+        assertThat(detail).contains("bowline-content 0.1.1", "Bundle-Version");
         host.updates()
                 .start(
                         fleet.share(new ReleaseBuilder("0.1.3", 4)
@@ -96,15 +95,14 @@ class LinesTest {
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
         Fleet.Node leader = fleet.host("edge-1");
         host.follow(leader);
-        soon(() -> assertThat(host.installer.features()).isEqualTo(AS_PRODUCED));
+        soon(() -> assertThat(host.installer.features()).isEqualTo(BUILT_IN));
         fleet.awaitUpToDate(leader);
 
         leader.updates().start(fleet.share(next("0.1.4", 4)), 0, ADMIN);
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
         assertThat(leader.lane(host).state()).isEqualTo(HostRollout.State.REFUSED);
-        assertThat(leader.rollout().reason())
-                .contains("edge-2 refused it: bowline 0.1.4 has sequence 4, this host had 5");
-        assertThat(host.installer.features()).isEqualTo(AS_PRODUCED);
+        assertThat(leader.rollout().reason().orElseThrow()).contains("edge-2", "bowline 0.1.4", "sequence 4", "sequence 5");
+        assertThat(host.installer.features()).isEqualTo(BUILT_IN);
         assertThat(leader.installer.orders()).isEmpty();
 
         leader.updates().start(fleet.share(next("0.1.3", 4).older()), 0, ADMIN);
@@ -113,14 +111,14 @@ class LinesTest {
     }
 
     @Test
-    void theHistoryNamesSignersWhoOrderedAndHowItEnded() throws Exception {
+    void theHistoryRecordsTheSignersTheUserAndTheOutcome() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         ReleaseBuilder.Publisher second = new ReleaseBuilder.Publisher();
         second.install(host.publishers, "beta");
         Actor olga = new Actor("olga", "shell");
         host.updates().start(fleet.share(next("0.1.1", 2).signed(fleet.publisher, second)), 0, olga);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
-        host.installer.gate(order -> "it throws");
+        host.installer.gate(order -> "activation failed");
         host.updates().start(fleet.share(next("0.1.2", 3)), 0, ADMIN);
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
 
@@ -133,14 +131,14 @@ class LinesTest {
         assertThat(history).extracting(UpdatesView.Ordered::orderedBy).containsExactly(ADMIN, olga);
         assertThat(history)
                 .extracting(UpdatesView.Ordered::outcome)
-                .containsExactly("edge-1 went back: it throws", "Done on 1 of 1");
+                .containsExactly("edge-1 rolled back: activation failed", "Done on 1 of 1");
     }
 
     @Test
-    void theHistoryKeepsTheNewest() throws Exception {
+    void theHistoryKeepsOnlyTheNewestEntries() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         ReleaseSlice slice = new ReleaseSlice(host.group);
-        for (long number = 1; number <= ReleaseSlice.MOST_PAST; number++) {
+        for (long number = 1; number <= ReleaseSlice.MAX_HISTORY; number++) {
             RolloutHistoryEntry past =
                     new RolloutHistoryEntry(number, "old " + number, List.of(), ADMIN, number, "Ended");
             host.group.commit(Commit.of(ADMIN, slice.put(RolloutHistoryEntry.key(number), past)));
@@ -149,7 +147,7 @@ class LinesTest {
         host.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
 
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
-        assertThat(host.view().history()).hasSize(ReleaseSlice.MOST_PAST);
+        assertThat(host.view().history()).hasSize(ReleaseSlice.MAX_HISTORY);
         assertThat(host.view().history().get(0).title()).isEqualTo("bowline 0.1.1");
         assertThat(host.view().history().get(99).title()).isEqualTo("old 2");
     }

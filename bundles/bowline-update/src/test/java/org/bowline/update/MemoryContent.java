@@ -23,9 +23,9 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
 
-/** The content of one host in memory. */
+/** An in-memory catalog and store for one host. */
 final class MemoryContent implements ContentStore, Catalog {
-    /** Happens whenever bytes are read. */
+    /** Runs whenever content is opened. */
     volatile Runnable reading = () -> {};
 
     private final HostId self;
@@ -41,7 +41,7 @@ final class MemoryContent implements ContentStore, Catalog {
         return new Digest(Digest.PREFIX + Sha256.hex(bytes));
     }
 
-    /** Is among the group's content from now on. */
+    /** Adds content to the catalog. */
     void list(byte[] bytes) {
         Digest digest = digest(bytes);
         listed.put(
@@ -63,7 +63,7 @@ final class MemoryContent implements ContentStore, Catalog {
         watchers.forEach(Runnable::run);
     }
 
-    /** Is on this host's disk from now on. */
+    /** Adds content to this host's store. */
     void hold(byte[] bytes) {
         held.put(digest(bytes), bytes);
         watchers.forEach(Runnable::run);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What may be ordered, what is refused and why, and what is remembered of it. */
+/** Tests which rollout requests are accepted or refused, and how they are audited. */
 class OrdersTest {
     private static final Digest DIGEST = new Digest(Digest.PREFIX + "a".repeat(64));
 
@@ -61,7 +61,7 @@ class OrdersTest {
     }
 
     @Test
-    void thePlanSaysWhatWouldHappenAndChangesNothing() throws Exception {
+    void thePlanDescribesTheRolloutWithoutChangingAnything() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3", "edge-4");
         Fleet.Node leader = all.get(0);
         fleet.awaitUpToDate(leader);
@@ -73,8 +73,8 @@ class OrdersTest {
         soon(() -> assertThat(steps(leader, release))
                 .containsExactly(
                         "0 edge-2",
-                        "1 edge-3 It has no key of this publisher, and will refuse",
-                        "1 edge-4 It cannot be reached now, and gets it when it" + " returns",
+                        "1 edge-3 The host does not have this publisher's key and will refuse the release",
+                        "1 edge-4 The host is unreachable and will be updated when it reconnects",
                         "2 edge-1"));
         long revision = leader.group.view().revision();
 
@@ -88,10 +88,10 @@ class OrdersTest {
                                 "bowline-audit", "0.1.3", Optional.empty(), Optional.of("0.1.0"), UpdateImpact.WARM),
                         new ReleaseView.Part(
                                 "bowline-content", "0.1.1", Optional.empty(), Optional.of("0.1.0"), UpdateImpact.HOT));
-        assertThat(plan.stays()).anyMatch(line -> line.contains("no way back"));
+        assertThat(plan.stays()).anyMatch(line -> line.contains("cannot be rolled back"));
         assertThat(plan.refused()).isEmpty();
         assertThat(leader.group.view().revision()).isEqualTo(revision);
-        assertThat(all).allMatch(box -> box.installer.orders().isEmpty());
+        assertThat(all).allMatch(node -> node.installer.orders().isEmpty());
     }
 
     private static List<String> steps(Fleet.Node leader, Digest release) {
@@ -108,33 +108,33 @@ class OrdersTest {
     }
 
     @Test
-    void whatIsSignedAndNotOrderedIsOnlyShown() throws Exception {
+    void aSignedReleaseIsNotInstalledUntilItIsRequested() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
         long revision = all.get(0).group.view().revision();
         fleet.share(next("0.1.1", 2));
 
-        for (Fleet.Node box : all) {
-            soon(() -> assertThat(box.view().releases()).hasSize(1));
-            assertThat(box.view().releases().get(0).refused()).isEmpty();
-            assertThat(box.view().releases().get(0).signedBy()).contains("acme");
-            box.restart();
-            soon(() -> assertThat(box.state(box).upToDate()).contains(true));
-            assertThat(box.installer.orders()).isEmpty();
+        for (Fleet.Node node : all) {
+            soon(() -> assertThat(node.view().releases()).hasSize(1));
+            assertThat(node.view().releases().get(0).refused()).isEmpty();
+            assertThat(node.view().releases().get(0).signedBy()).contains("acme");
+            node.restart();
+            soon(() -> assertThat(node.state(node).upToDate()).contains(true));
+            assertThat(node.installer.orders()).isEmpty();
         }
         assertThat(all.get(0).group.view().revision()).isEqualTo(revision);
     }
 
     @Test
-    void whatNoPublisherOfTheLeaderSignedCannotBeOrdered() throws Exception {
+    void theLeaderRefusesAReleaseThatFailsVerification() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         long revision = host.group.view().revision();
         byte[] tampered = next("0.1.1", 2).signed(fleet.publisher);
         tampered[tampered.length - 2000] ^= 1;
 
-        assertNotOrdered(host, next("0.1.1", 2).signed(), Refusal.RELEASE_UNSIGNED);
-        assertNotOrdered(host, next("0.1.1", 2).signed(new ReleaseBuilder.Publisher()), Refusal.PUBLISHER_UNKNOWN);
-        assertNotOrdered(host, tampered, Refusal.RELEASE_TAMPERED);
-        assertNotOrdered(host, new byte[2000], Refusal.NOT_A_RELEASE);
+        assertStartRefused(host, next("0.1.1", 2).signed(), Refusal.RELEASE_UNSIGNED);
+        assertStartRefused(host, next("0.1.1", 2).signed(new ReleaseBuilder.Publisher()), Refusal.PUBLISHER_UNKNOWN);
+        assertStartRefused(host, tampered, Refusal.RELEASE_TAMPERED);
+        assertStartRefused(host, new byte[2000], Refusal.NOT_A_RELEASE);
         byte[] otherName = new ReleaseBuilder("0.1.1", 2)
                 .feature(
                         "bowline-content",
@@ -144,9 +144,9 @@ class OrdersTest {
                         "0.1.1",
                         ReleaseBuilder.jar("org.bowline.contend", "0.1.1"))
                 .signed(fleet.publisher);
-        assertNotOrdered(host, otherName, Refusal.RELEASE_MISMATCH);
+        assertStartRefused(host, otherName, Refusal.RELEASE_MISMATCH);
         Files.delete(host.publishers.resolve("acme.pem"));
-        assertNotOrdered(host, next("0.1.1", 2).signed(fleet.publisher), Refusal.NO_PUBLISHER_KEY);
+        assertStartRefused(host, next("0.1.1", 2).signed(fleet.publisher), Refusal.NO_PUBLISHER_KEY);
         refused(Refusal.CONTENT_UNKNOWN, () -> host.updates().start(MemoryContent.digest(new byte[] {7}), 0, ADMIN));
 
         assertThat(host.group.view().revision()).isEqualTo(revision);
@@ -163,21 +163,21 @@ class OrdersTest {
                         "update.start refused content-unknown");
     }
 
-    private void assertNotOrdered(Fleet.Node host, byte[] release, Refusal why) throws Exception {
+    private void assertStartRefused(Fleet.Node host, byte[] release, Refusal reason) throws Exception {
         Digest digest = fleet.share(release);
         Optional<Reason> planned = Optional.empty();
-        if (why != Refusal.NOT_A_RELEASE) {
+        if (reason != Refusal.NOT_A_RELEASE) {
             planned = host.updates().plan(digest).refused();
-            assertThat(planned.map(Reason::refusal)).contains(why);
+            assertThat(planned.map(Reason::refusal)).contains(reason);
         }
         String detail =
-                refused(why, () -> host.updates().start(digest, 0, ADMIN)).detail();
+                refused(reason, () -> host.updates().start(digest, 0, ADMIN)).detail();
         assertThat(detail).isNotBlank();
         assertThat(planned.map(Reason::detail).orElse(detail)).isEqualTo(detail);
     }
 
     @Test
-    void anOrderWithoutAPublisherIsRefusedByEachHostItself() throws Exception {
+    void eachHostIndependentlyRefusesAnUnsignedRelease() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
         Fleet.Node leader = all.get(0);
         fleet.awaitUpToDate(leader);
@@ -190,13 +190,13 @@ class OrdersTest {
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
 
         assertThat(leader.lane(all.get(1)).state()).isEqualTo(HostRollout.State.REFUSED);
-        assertThat(leader.lane(all.get(1)).reason()).contains("It has no signature");
+        assertThat(leader.lane(all.get(1)).reason()).contains("The release has no signature");
         assertThat(all.get(1).recorded()).containsExactly("update.install refused release-unsigned");
-        assertThat(all).allMatch(box -> box.installer.orders().isEmpty());
+        assertThat(all).allMatch(node -> node.installer.orders().isEmpty());
     }
 
     @Test
-    void anEntryOfTheReleaseBeforeLetsNoHostFail() throws Exception {
+    void anEntryWithoutMaxFailuresToleratesNoFailures() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
         WantedReleases set =
                 new WantedReleases(List.of(new ExtraFeature("bowline-content", "0.1.1", List.of(), DIGEST)), "", null);
@@ -212,7 +212,7 @@ class OrdersTest {
                 .isZero();
     }
 
-    /** As a leader would write it that does not look at signatures. */
+    /** Returns the rollout that a leader would write if it did not check signatures. */
     private static Rollout ordered(WantedReleases set, List<Fleet.Node> all) {
         return new Rollout(
                 "9-abcd",
@@ -232,12 +232,12 @@ class OrdersTest {
                 List.of(lane(all.get(1), 0), lane(all.get(0), 1)));
     }
 
-    private static HostRolloutValue lane(Fleet.Node box, int wave) {
-        return HostRolloutValue.waiting(box.identity.id(), box.name, wave, 0);
+    private static HostRolloutValue lane(Fleet.Node node, int wave) {
+        return HostRolloutValue.waiting(node.identity.id(), node.name, wave, 0);
     }
 
     @Test
-    void onlyALeaderTakesOrders() throws Exception {
+    void onlyALeaderAcceptsRequests() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
         GroupUpdates follower = all.get(1).updates();
         Digest release = fleet.share(next("0.1.1", 2));
@@ -249,12 +249,12 @@ class OrdersTest {
         refused(Refusal.USE_THE_LEADER, () -> follower.rollBack(ADMIN));
         refused(Refusal.USE_THE_LEADER, () -> follower.freeze("no", ADMIN));
 
-        assertThat(detail).startsWith("Use the leader ");
+        assertThat(detail).contains("edge-1");
         assertThat(all.get(1).view().cannotOrder().map(Reason::refusal)).contains(Refusal.USE_THE_LEADER);
     }
 
     @Test
-    void aSecondOrderWaitsForTheFirst() throws Exception {
+    void aSecondRolloutIsRefusedUntilTheFirstCompletes() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         Digest first = fleet.share(next("0.1.1", 2));
         Digest second = fleet.share(next("0.1.2", 3));
@@ -264,7 +264,7 @@ class OrdersTest {
         String detail = refused(Refusal.ROLLOUT_UNDER_WAY, () -> host.updates().start(second, 0, ADMIN))
                 .detail();
 
-        assertThat(detail).isEqualTo("bowline 0.1.1 is being rolled out, ordered by admin");
+        assertThat(detail).contains("bowline 0.1.1", "admin");
         assertThat(host.updates().plan(second).refused().map(Reason::refusal)).contains(Refusal.ROLLOUT_UNDER_WAY);
         assertThat(host.rollout().id()).isEqualTo(id);
         assertThat(host.view().history()).hasSize(1);
@@ -276,7 +276,7 @@ class OrdersTest {
     }
 
     @Test
-    void theWayBackNeedsWhatItLeadsToAmongTheContent() throws Exception {
+    void aRollbackRequiresItsTargetToBeInTheCatalog() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         byte[] first = next("0.1.1", 2).signed(fleet.publisher);
         for (byte[] each : List.of(first, next("0.1.2", 3).signed(fleet.publisher))) {
@@ -285,18 +285,18 @@ class OrdersTest {
         }
         host.content.drop(MemoryContent.digest(first));
 
-        String why = refused(Refusal.CONTENT_UNKNOWN, () -> host.updates().rollBack(ADMIN))
+        String reason = refused(Refusal.CONTENT_UNKNOWN, () -> host.updates().rollBack(ADMIN))
                 .detail();
 
-        assertThat(why).isEqualTo("What brings it was retired, upload it again: bowline-content 0.1.1");
-        assertThat(host.updates().planRollBack().refused().map(Reason::detail)).contains(why);
+        assertThat(reason).endsWith("bowline-content 0.1.1");
+        assertThat(host.updates().planRollBack().refused().map(Reason::detail)).contains(reason);
         fleet.share(first);
         host.updates().rollBack(ADMIN);
         soon(() -> assertThat(host.view().wanted()).containsEntry("bowline-content", "0.1.1"));
     }
 
     @Test
-    void whileFrozenNothingIsOrderedAndTheReasonIsTold() throws Exception {
+    void aFreezeRefusesRolloutsAndReportsTheReason() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         Digest first = fleet.share(next("0.1.1", 2));
         host.updates().start(first, 0, ADMIN);
@@ -305,16 +305,16 @@ class OrdersTest {
 
         host.updates().freeze("  the harvest ", new Actor("olga", "rest"));
 
-        String why = "Frozen by olga: the harvest";
+        String reason = "Frozen by olga: the harvest";
         assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().start(second, 0, ADMIN))
                         .detail())
-                .isEqualTo(why);
+                .isEqualTo(reason);
         assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().rollBack(ADMIN))
                         .detail())
-                .isEqualTo(why);
-        assertThat(host.updates().plan(second).refused().map(Reason::detail)).contains(why);
-        assertThat(host.updates().planRollBack().refused().map(Reason::detail)).contains(why);
-        assertThat(host.view().cannotOrder().map(Reason::detail)).contains(why);
+                .isEqualTo(reason);
+        assertThat(host.updates().plan(second).refused().map(Reason::detail)).contains(reason);
+        assertThat(host.updates().planRollBack().refused().map(Reason::detail)).contains(reason);
+        assertThat(host.view().cannotOrder().map(Reason::detail)).contains(reason);
         assertThat(host.view().frozen().map(UpdatesView.Freeze::reason)).contains("the harvest");
         assertThat(host.view().frozen().map(freeze -> freeze.by().name())).contains("olga");
         assertThat(host.installer.orders()).hasSize(1);
@@ -329,7 +329,7 @@ class OrdersTest {
     }
 
     @Test
-    void aFreezeHoldsWhatIsUnderWayAndResumeToo() throws Exception {
+    void aFreezeSuspendsTheCurrentRolloutAndBlocksResume() throws Exception {
         List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3");
         Fleet.Node leader = all.get(0);
         fleet.awaitUpToDate(leader);

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another publisher takes over while the group still runs a module that the one before signed. */
+/** Tests a change of publisher while the group still runs a module that the previous publisher signed. */
 class OtherPublisherTest {
-    private static final String AGAIN =
-            "Bring bowline-content again in a release of a trusted publisher; bowline 0.1.1 is not"
-                    + " trusted any more: Signed with ";
+    private static final String UNTRUSTED =
+            "Roll out bowline-content again from a trusted publisher, because release bowline 0.1.1 is no longer"
+            + " trusted: Signed with ";
 
     @TempDir
     Path base;
@@ -43,7 +43,7 @@ class OtherPublisherTest {
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1")), 0, ADMIN);
         awaitState(State.DONE);
-        group.forEach(box -> newco.install(box.publishers, "newco"));
+        group.forEach(node -> newco.install(node.publishers, "newco"));
         Files.delete(follower.publishers.resolve("acme.pem"));
     }
 
@@ -61,26 +61,26 @@ class OtherPublisherTest {
     }
 
     @Test
-    void itsFirstReleaseMustBringThatModuleAgain() throws Exception {
+    void theNewPublishersFirstReleaseMustIncludeTheOldModule() throws Exception {
         Files.delete(leader.publishers.resolve("acme.pem"));
         Digest without = next(new ReleaseBuilder("0.1.2", 3));
         await().until(() -> leader.updates().plan(without).refused().isPresent());
 
-        String why = refused(Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(without, 0, ADMIN))
+        String reason = refused(Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(without, 0, ADMIN))
                 .detail();
 
-        assertThat(why).isEqualTo(AGAIN + fleet.publisher.id());
-        assertThat(leader.updates().plan(without).refused().map(Reason::detail)).contains(why);
+        assertThat(reason).isEqualTo(UNTRUSTED + fleet.publisher.id());
+        assertThat(leader.updates().plan(without).refused().map(Reason::detail)).contains(reason);
         leader.updates().start(next(new ReleaseBuilder("0.1.3", 4).module("bowline-content", "0.1.2")), 0, ADMIN);
         awaitState(State.DONE);
     }
 
     @Test
-    void aHostThatAloneLacksTheOldKeyNamesTheOldRelease() throws Exception {
+    void aFollowerWithoutTheOldKeyNamesTheUntrustedRelease() throws Exception {
         leader.updates().start(next(new ReleaseBuilder("0.1.2", 3)), 0, ADMIN);
 
         awaitState(State.ENDED);
 
-        assertThat(leader.rollout().reason()).contains("edge-2 refused it: " + AGAIN + fleet.publisher.id());
+        assertThat(leader.rollout().reason()).contains("edge-2 refused the release: " + UNTRUSTED + fleet.publisher.id());
     }
 }

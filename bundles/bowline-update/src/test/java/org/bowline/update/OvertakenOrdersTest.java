@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is ordered of a rollout while something else happens to it. */
+/** Tests rollout commands that race with other changes to the rollout. */
 class OvertakenOrdersTest {
     @TempDir
     Path base;
@@ -45,13 +45,13 @@ class OvertakenOrdersTest {
     private Fleet.Node leader;
     private String id;
 
-    /** Something that happens between a decision and its commit. */
+    /** An event that occurs between a decision and its commit. */
     private interface Event {
         void happen() throws IOException;
     }
 
     @BeforeEach
-    void aRolloutThatOnlyTheTestMovesOn() throws Exception {
+    void startAManuallyAdvancedRollout() throws Exception {
         fleet = new Fleet(base);
         leader = fleet.host("edge-1");
         leader.installer.sleep(true);
@@ -67,33 +67,33 @@ class OvertakenOrdersTest {
     }
 
     @Test
-    void aHostThatEndsIsNoReasonToRefuseThem() throws Exception {
-        Rollout paused = commandsOvertakenBy(this::hostEnds).pause(ADMIN);
+    void commandsSucceedIfAHostFinishesConcurrently() throws Exception {
+        Rollout paused = commandsOvertakenBy(this::finishHost).pause(ADMIN);
 
         assertThat(paused.state()).isEqualTo(State.PAUSED);
         assertThat(leader.rollout().state()).isEqualTo(State.PAUSED);
         assertThat(leader.lane(leader).state()).isEqualTo(HostRollout.State.DONE);
 
-        commandsOvertakenBy(this::hostEnds).resume(ADMIN);
+        commandsOvertakenBy(this::finishHost).resume(ADMIN);
 
         assertThat(leader.rollout().state()).isEqualTo(State.RUNNING);
 
-        commandsOvertakenBy(this::hostEnds).rollBack(ADMIN);
+        commandsOvertakenBy(this::finishHost).rollBack(ADMIN);
 
-        assertThat(leader.rollout().title()).isEqualTo("back from bowline 0.1.1");
+        assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.1");
     }
 
     @Test
-    void aHostThatEndsIsNoReasonToRefuseACancellation() throws Exception {
-        commandsOvertakenBy(this::hostEnds).cancel(id, ADMIN);
+    void cancellingSucceedsIfAHostFinishesConcurrently() throws Exception {
+        commandsOvertakenBy(this::finishHost).cancel(id, ADMIN);
 
-        assertThat(leader.rollout().title()).isEqualTo("back from bowline 0.1.1");
+        assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.1");
     }
 
     @Test
-    void whatStopsWhileItIsBeingResumedStaysStopped() throws Exception {
+    void aRolloutThatStopsWhileBeingResumedStaysStopped() throws Exception {
         leader.updates().pause(ADMIN);
-        RolloutControl commands = commandsOvertakenBy(() -> lead(run -> run.to(State.STOPPED, "it throws")));
+        RolloutControl commands = commandsOvertakenBy(() -> lead(run -> run.to(State.STOPPED, "activation failed")));
 
         refused(Refusal.STALE_REVISION, () -> commands.resume(ADMIN));
 
@@ -101,18 +101,18 @@ class OvertakenOrdersTest {
     }
 
     @Test
-    void twoWhoRollBackAtOnceDoSoOnce() throws Exception {
-        rolloutEnds();
+    void concurrentRollbacksRollBackOnlyOnce() throws Exception {
+        completeRollout();
         RolloutControl commands = commandsOvertakenBy(() -> leader.updates().rollBack(ADMIN));
 
         refused(Refusal.STALE_REVISION, () -> commands.rollBack(ADMIN));
 
-        assertThat(leader.rollout().title()).isEqualTo("back from bowline 0.1.1");
+        assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.1");
     }
 
     @Test
-    void whatFailsWhileItIsRolledBackDoesNotTakeTheOneBeforeAlong() throws Exception {
-        RolloutControl commands = commandsOvertakenBy(() -> lead(run -> run.to(State.ENDED, "it throws")));
+    void aRollbackDoesNotUndoThePreviousRolloutIfTheCurrentOneFailsConcurrently() throws Exception {
+        RolloutControl commands = commandsOvertakenBy(() -> lead(run -> run.to(State.ENDED, "activation failed")));
 
         refused(Refusal.STALE_REVISION, () -> commands.rollBack(ADMIN));
 
@@ -120,8 +120,8 @@ class OvertakenOrdersTest {
     }
 
     @Test
-    void whatEndsWhileItIsBeingCancelledIsNotTakenBack() throws Exception {
-        RolloutControl commands = commandsOvertakenBy(this::rolloutEnds);
+    void aRolloutThatCompletesWhileBeingCancelledIsNotRolledBack() throws Exception {
+        RolloutControl commands = commandsOvertakenBy(this::completeRollout);
 
         refused(Refusal.STALE_REVISION, () -> commands.cancel(id, ADMIN));
 
@@ -130,7 +130,7 @@ class OvertakenOrdersTest {
     }
 
     @Test
-    void nobodyBeginsAnyMoreOnceItIsFrozen() throws Exception {
+    void noHostStartsAfterAConcurrentFreeze() throws Exception {
         lead(run -> run.with(run.lanes().stream().map(lane -> lane.again(1)).toList()));
         Group group = groupOvertakenBy(() -> leader.updates().freeze("the harvest", ADMIN));
         Duration some = Duration.ofSeconds(1);
@@ -158,17 +158,17 @@ class OvertakenOrdersTest {
         lead(run -> run.to(State.ENDED, "Rolled back"));
         assertThat(content.needs().users()).isEmpty();
 
-        rolloutEnds();
+        completeRollout();
         assertThat(content.needs().users()).containsOnlyKeys(release);
     }
 
-    private void hostEnds() throws IOException {
+    private void finishHost() throws IOException {
         lead(run -> run.with(run.lanes().stream()
                 .map(lane -> lane.to(HostRollout.State.DONE, "", 1))
                 .toList()));
     }
 
-    private void rolloutEnds() throws IOException {
+    private void completeRollout() throws IOException {
         ReleaseSlice slice = new ReleaseSlice(leader.group);
         Rollout done = slice.snapshot().run().orElseThrow().to(State.DONE, "");
         leader.group.commit(
@@ -195,7 +195,7 @@ class OvertakenOrdersTest {
         return new RolloutControl(groupOvertakenBy(event), slice, checks, hosts, System::currentTimeMillis);
     }
 
-    /** That happens just before what was decided first is committed. */
+    /** Returns a group that triggers the event just before its first commit. */
     private Group groupOvertakenBy(Event event) {
         AtomicBoolean happened = new AtomicBoolean();
         InvocationHandler late = (self, method, args) -> {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plug-ins that import packages from each other. */
+/** Tests plug-ins that import packages from each other. */
 class PluginApiTest {
     @TempDir
     Path base;
@@ -50,7 +50,7 @@ class PluginApiTest {
     }
 
     @Test
-    void thePlansOfAnUpdateAndOfItsRollbackNameAllThatRestart() throws Exception {
+    void updateAndRollbackPlansListAllModulesThatRestart() throws Exception {
         roll(plugin("bystander", "", "org.slf4j"));
         roll(plugin("another", "", "c.api"));
         Digest next = plugin("provider", "p.api;version=1.1", "");
@@ -65,7 +65,7 @@ class PluginApiTest {
     }
 
     @Test
-    void aReleaseWhoseImportsNothingExportsIsRefused() throws Exception {
+    void aReleaseWithUnresolvableImportsIsRefused() throws Exception {
         for (String imports : new String[] {"q.api", "p.api;version=1.1"}) {
             Digest release = plugin("another", "", imports);
 
@@ -76,7 +76,7 @@ class PluginApiTest {
     }
 
     @Test
-    void anImportedPackageCannotBeTakenAway() throws Exception {
+    void anImportedPackageCannotBeRemoved() throws Exception {
         Digest incompatible = plugin("provider", "p.api;version=2.0", "");
 
         assertThat(refused(Refusal.RELEASE_UNFIT, () -> roll(incompatible)).detail())

@@ -48,7 +48,7 @@ class PluginRemovalTest {
     }
 
     @Test
-    void aPluginGoesWhileLaterUpdatesStayAndARollbackBringsItBack() throws Exception {
+    void removingAPluginKeepsLaterUpdatesAndCanBeRolledBack() throws Exception {
         roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0"));
         roll(new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1"));
         assertThat(leader.updates().planRemoval("acme-plugin").parts())
@@ -62,11 +62,11 @@ class PluginRemovalTest {
         assertThat(leader.view().history().get(0).title()).isEqualTo("removal of acme-plugin");
         assertThat(refused(Refusal.PLUGIN_UNKNOWN, () -> leader.updates().remove("acme-plugin", ADMIN))
                         .detail())
-                .endsWith("it has bowline-content");
+                .endsWith("installed: bowline-content");
         leader.updates().rollBack(ADMIN);
         awaitDone();
         assertThat(follower.installer.features()).contains("acme-plugin/1.0.0");
-        assertThat(leader.updates().planRollBack().title()).isEqualTo("back from bowline 0.1.1");
+        assertThat(leader.updates().planRollBack().title()).isEqualTo("rollback of bowline 0.1.1");
     }
 
     @Test
@@ -81,7 +81,7 @@ class PluginRemovalTest {
     }
 
     @Test
-    void whatCannotBeTakenBackIsNotRemoved() throws Exception {
+    void aPluginThatCannotBeRolledBackCannotBeRemoved() throws Exception {
         roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0").noWayBack());
 
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().remove("acme-plugin", ADMIN));

@@ -3,7 +3,7 @@ package org.bowline.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.update.Fleet.ADMIN;
-import static org.bowline.update.Fleet.AS_PRODUCED;
+import static org.bowline.update.Fleet.BUILT_IN;
 import static org.bowline.update.Fleet.CONTENT_NEXT;
 import static org.bowline.update.Fleet.refused;
 import static org.bowline.update.Fleet.soon;
@@ -32,13 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The way back to the set before, from wherever a rollout is, and the stops on the way there. */
+/** Tests rolling back, pausing and resuming at each stage of a rollout. */
 class RollBackTest {
     @TempDir
     Path base;
 
     private Fleet fleet;
-    private List<Fleet.Node> all; // in the order in which they go
+    private List<Fleet.Node> all; // in update order
     private Fleet.Node leader;
 
     @BeforeEach
@@ -63,12 +63,12 @@ class RollBackTest {
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(state));
     }
 
-    private void awaitLane(Fleet.Node box, HostRollout.State state) {
-        soon(() -> assertThat(leader.lane(box).state()).isEqualTo(state));
+    private void awaitLane(Fleet.Node node, HostRollout.State state) {
+        soon(() -> assertThat(leader.lane(node).state()).isEqualTo(state));
     }
 
-    private void assertAsProduced() {
-        assertThat(all).extracting(box -> box.installer.features()).containsOnly(AS_PRODUCED);
+    private void assertOnlyBuiltInFeatures() {
+        assertThat(all).extracting(node -> node.installer.features()).containsOnly(BUILT_IN);
         fleet.awaitUpToDate(leader);
         assertThat(leader.view().wanted()).isEmpty();
     }
@@ -79,15 +79,15 @@ class RollBackTest {
                 .toList();
     }
 
-    @ParameterizedTest(name = "{0} have it, the next one is at it")
+    @ParameterizedTest(name = "{0} hosts are done and the next one is installing")
     @ValueSource(ints = {0, 1, 2})
-    void duringARolloutAllComeBackToTheSetBefore(int done) throws Exception {
+    void aRollbackDuringARolloutRestoresAllHosts(int done) throws Exception {
         Fleet.Node busy = all.get(done);
         busy.installer.sleep(true);
         leader.updates().start(next(), 0, ADMIN);
         awaitLane(busy, HostRollout.State.INSTALLING);
         assertThat(all.subList(0, done))
-                .allMatch(box -> box.installer.features().equals(CONTENT_NEXT));
+                .allMatch(node -> node.installer.features().equals(CONTENT_NEXT));
 
         String id = leader.updates().rollBack(ADMIN);
         busy.installer.sleep(false);
@@ -96,52 +96,52 @@ class RollBackTest {
         assertThat(leader.rollout().id()).isEqualTo(id);
         assertThat(leader.rollout().release()).isEmpty();
         assertThat(leader.rollout().lanes()).extracting(HostRollout::state).containsOnly(HostRollout.State.DONE);
-        assertAsProduced();
-        assertThat(history()).containsExactly("back from bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
+        assertOnlyBuiltInFeatures();
+        assertThat(history()).containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
         for (Fleet.Node never : all.subList(done + 1, 3)) {
             assertThat(never.installer.orders()).as(never.name).isEmpty();
         }
     }
 
     @Test
-    void afterARolloutAllComeBack() throws Exception {
+    void aRollbackAfterARolloutRestoresAllHosts() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
 
         UpdatePlan plan = leader.updates().planRollBack();
         leader.updates().rollBack(ADMIN);
 
-        assertThat(plan.title()).isEqualTo("back from bowline 0.1.1");
+        assertThat(plan.title()).isEqualTo("rollback of bowline 0.1.1");
         assertThat(plan.refused()).isEmpty();
         assertThat(plan.steps()).extracting(UpdatePlan.Step::name).containsExactly("edge-2", "edge-3", "edge-1");
         assertThat(plan.parts()).extracting(ReleaseView.Part::feature).containsExactly("bowline-content");
         assertThat(plan.parts()).extracting(ReleaseView.Part::version).containsExactly("0.1.0");
         awaitState(State.DONE);
-        assertAsProduced();
-        assertThat(history()).containsExactly("back from bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
+        assertOnlyBuiltInFeatures();
+        assertThat(history()).containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
 
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
     }
 
     @Test
-    void afterItStoppedThoseThatHaveItComeBackToo() throws Exception {
-        all.get(1).installer.gate(order -> "it throws");
+    void rollingBackAStoppedRolloutRestoresTheUpdatedHosts() throws Exception {
+        all.get(1).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
-        assertThat(leader.rollout().reason()).contains("edge-3 went back: it throws");
+        assertThat(leader.rollout().reason()).contains("edge-3 rolled back: activation failed");
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
 
         leader.updates().rollBack(ADMIN);
 
         awaitState(State.DONE);
-        assertAsProduced();
+        assertOnlyBuiltInFeatures();
         assertThat(leader.installer.orders()).isEmpty();
         assertThat(history().get(1)).isEqualTo("bowline 0.1.1: Rolled back");
     }
 
     @Test
-    void afterItStoppedItMayGoOnOnceTheCauseIsGone() throws Exception {
-        all.get(1).installer.gate(order -> "it throws");
+    void aStoppedRolloutCanBeResumedOnceTheCauseIsFixed() throws Exception {
+        all.get(1).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
 
@@ -149,14 +149,14 @@ class RollBackTest {
         leader.updates().resume(ADMIN);
 
         awaitState(State.DONE);
-        assertThat(all).extracting(box -> box.installer.features()).containsOnly(CONTENT_NEXT);
-        assertThat(all.get(0).installer.orders()).as("it had it already").hasSize(1);
+        assertThat(all).extracting(node -> node.installer.features()).containsOnly(CONTENT_NEXT);
+        assertThat(all.get(0).installer.orders()).as("the canary already had the release").hasSize(1);
         assertThat(all.get(1).installer.orders()).hasSize(2);
         assertThat(history()).containsExactly("bowline 0.1.1: Done on 3 of 3");
     }
 
     @Test
-    void aHostThatDoesNotComeBackStopsItAndMayTryAgain() throws Exception {
+    void aHostThatFailsToRollBackStopsTheRollbackAndCanRetry() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
         all.get(0).installer.gate(order -> "the disk is full");
@@ -164,17 +164,17 @@ class RollBackTest {
         leader.updates().rollBack(ADMIN);
 
         awaitState(State.STOPPED);
-        assertThat(leader.rollout().reason()).contains("edge-2 went back: the disk is full");
+        assertThat(leader.rollout().reason()).contains("edge-2 rolled back: the disk is full");
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
         all.get(0).installer.gate(order -> "");
         leader.updates().resume(ADMIN);
         awaitState(State.DONE);
-        assertAsProduced();
+        assertOnlyBuiltInFeatures();
     }
 
     @Test
-    void whoWaitsForItsWayBackKeepsWhatItHas() throws Exception {
-        leader.installer.gate(order -> "it throws");
+    void aHostKeepsItsReleaseUntilItsTurnToRollBack() throws Exception {
+        leader.installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
         all.get(0).installer.sleep(true);
@@ -186,12 +186,12 @@ class RollBackTest {
         assertThat(all.get(1).installer.orders()).hasSize(1);
         all.get(0).installer.sleep(false);
         awaitState(State.DONE);
-        assertAsProduced();
+        assertOnlyBuiltInFeatures();
     }
 
     @Test
-    void whatNeverHeldOnAllHostsIsNotBroughtBackByASecondWayBack() throws Exception {
-        all.get(1).installer.gate(order -> "it throws");
+    void aSecondRollbackDoesNotReinstallAnIncompleteRollout() throws Exception {
+        all.get(1).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
         leader.updates().rollBack(ADMIN);
@@ -199,12 +199,12 @@ class RollBackTest {
 
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
 
-        assertAsProduced();
+        assertOnlyBuiltInFeatures();
     }
 
     @Test
-    void whatCanGoNeitherOnNorBackMakesWayForTheNext() throws Exception {
-        all.get(1).installer.gate(order -> order.getProperty("features").contains("0.1.1") ? "it throws" : "");
+    void aStoppedRolloutThatCannotBeRolledBackCanBeSuperseded() throws Exception {
+        all.get(1).installer.gate(order -> order.getProperty("features").contains("0.1.1") ? "activation failed" : "");
         leader.updates()
                 .start(
                         fleet.share(new ReleaseBuilder("0.1.1", 2)
@@ -219,15 +219,15 @@ class RollBackTest {
                 .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
 
         awaitState(State.DONE);
-        assertThat(all).allMatch(box -> box.installer.features().contains("content/0.1.2"));
+        assertThat(all).allMatch(node -> node.installer.features().contains("content/0.1.2"));
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
         assertThat(history())
-                .containsExactly("bowline 0.1.2: Done on 3 of 3", "bowline 0.1.1: edge-3 went back: it throws");
+                .containsExactly("bowline 0.1.2: Done on 3 of 3", "bowline 0.1.1: edge-3 rolled back: activation failed");
     }
 
     @Test
-    void whoHasWhatCannotBeTakenBackKeepsItThoughTheNextOneFails() throws Exception {
-        all.get(1).installer.gate(order -> "it throws");
+    void aHostKeepsAnIrreversibleReleaseIfTheNextOneFails() throws Exception {
+        all.get(1).installer.gate(order -> "activation failed");
         leader.updates()
                 .start(
                         fleet.share(new ReleaseBuilder("0.1.1", 2)
@@ -236,7 +236,7 @@ class RollBackTest {
                         0,
                         ADMIN);
         awaitState(State.STOPPED);
-        all.get(0).installer.gate(order -> "it throws too");
+        all.get(0).installer.gate(order -> "activation failed too");
 
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
@@ -244,12 +244,12 @@ class RollBackTest {
         awaitState(State.ENDED);
         soon(() -> assertThat(leader.view().hosts())
                 .extracting(host -> host.reason().orElse(""))
-                .anyMatch(why -> why.contains("cannot be taken back")));
+                .anyMatch(reason -> reason.contains("cannot be rolled back")));
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
     }
 
     @Test
-    void whatNobodyComesBackToIsDeleted() throws Exception {
+    void releasesThatNoRollbackNeedsAreDeleted() throws Exception {
         for (int next = 1; next <= 3; next++) {
             String version = "0.1." + next;
             ReleaseBuilder release = new ReleaseBuilder(version, next + 1).module("bowline-content", version);
@@ -257,19 +257,19 @@ class RollBackTest {
             awaitState(State.DONE);
         }
 
-        for (Fleet.Node box : all) {
-            await().ignoreExceptions() // files that go while they are listed
-                    .until(() -> files(box.folder.resolve("releases")).size() == 2);
-            assertThat(files(box.folder.resolve("repository")))
+        for (Fleet.Node node : all) {
+            await().ignoreExceptions() // files may be deleted while they are listed
+                    .until(() -> files(node.folder.resolve("releases")).size() == 2);
+            assertThat(files(node.folder.resolve("repository")))
                     .allMatch(file -> !file.toString().contains("0.1.1"));
         }
     }
 
     @Test
-    void whatTheInstallerComesBackToStays() throws Exception {
+    void theInstallersFallbackReleaseIsNotDeleted() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
-        soon(() -> assertThat(all).allMatch(box -> box.installer.phase().equals("watched")));
+        soon(() -> assertThat(all).allMatch(node -> node.installer.phase().equals("watched")));
 
         for (int again = 2; again <= 3; again++) {
             ReleaseBuilder sameModule =
@@ -279,10 +279,10 @@ class RollBackTest {
         }
 
         assertThat(all)
-                .as("no order, so that the installer knows of the first release alone")
-                .allMatch(box -> box.installer.orders().size() == 1)
-                .allMatch(box -> files(box.folder.resolve("releases")).size() == 1)
-                .allMatch(box -> files(box.folder.resolve("repository")).size() == 2);
+                .as("no new request was needed, so the installer knows only the first release")
+                .allMatch(node -> node.installer.orders().size() == 1)
+                .allMatch(node -> files(node.folder.resolve("releases")).size() == 1)
+                .allMatch(node -> files(node.folder.resolve("repository")).size() == 2);
     }
 
     private static List<Path> files(Path folder) {
@@ -294,13 +294,13 @@ class RollBackTest {
     }
 
     @Test
-    void withoutARolloutThereIsNoWayBack() throws Exception {
+    void aRollbackIsRefusedIfThereIsNothingToUndo() throws Exception {
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().planRollBack());
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().pause(ADMIN));
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().resume(ADMIN));
 
-        all.get(0).installer.gate(order -> "it throws");
+        all.get(0).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.ENDED);
 
@@ -309,7 +309,7 @@ class RollBackTest {
     }
 
     @Test
-    void aReleaseWithoutAWayBackIsNotTakenBack() throws Exception {
+    void anIrreversibleReleaseCannotBeRolledBack() throws Exception {
         Digest release = fleet.share(new ReleaseBuilder("0.1.1", 2)
                 .module("bowline-content", "0.1.1")
                 .noWayBack());
@@ -320,28 +320,28 @@ class RollBackTest {
 
         assertThat(leader.updates().planRollBack().refused().map(Reason::refusal))
                 .contains(Refusal.NO_WAY_BACK);
-        assertThat(all).allMatch(box -> box.installer.features().equals(CONTENT_NEXT));
+        assertThat(all).allMatch(node -> node.installer.features().equals(CONTENT_NEXT));
     }
 
     @Test
-    void whereOneHostMayFailTheOthersComeToTheEndUnderAnotherLeaderToo() throws Exception {
-        all.get(1).installer.gate(order -> "it throws");
+    void theFailureLimitSurvivesALeaderRestart() throws Exception {
+        all.get(1).installer.gate(order -> "activation failed");
         all.get(0).installer.sleep(true);
         leader.updates().start(next(), 1, ADMIN);
         awaitLane(all.get(0), HostRollout.State.INSTALLING);
 
-        leader.restart(); // whoever leads next knows what was agreed, and no more
+        leader.restart(); // the restarted leader knows only the replicated state
         all.get(0).installer.sleep(false);
 
         awaitState(State.DONE);
         assertThat(leader.lane(all.get(1)).state()).isEqualTo(HostRollout.State.RETURNED);
         assertThat(leader.view().history().get(0).outcome()).isEqualTo("Done on 2 of 3; not on " + all.get(1).name);
-        assertThat(leader.audit.acts()).anyMatch(event -> event.detail().endsWith(", may fail on 1"));
+        assertThat(leader.audit.acts()).anyMatch(event -> event.detail().endsWith("failures allowed: 1"));
     }
 
     @Test
-    void pausedBeforeEachHostAndResumedItComesToItsEnd() throws Exception {
-        all.forEach(box -> box.installer.sleep(true));
+    void aRolloutThatIsPausedAndResumedAtEachHostCompletes() throws Exception {
+        all.forEach(node -> node.installer.sleep(true));
         leader.updates().start(next(), 0, ADMIN);
         for (int at = 0; at < 3; at++) {
             Fleet.Node busy = all.get(at);
@@ -354,7 +354,7 @@ class RollBackTest {
             RolloutView paused = leader.rollout();
             assertThat(paused.state()).isEqualTo(State.PAUSED);
             assertThat(paused.reason()).contains("Paused by admin");
-            leader.restart(); // it has looked at everything once more
+            leader.restart(); // makes the leader re-evaluate the rollout
             for (Fleet.Node later : all.subList(at + 1, 3)) {
                 assertThat(leader.lane(later).state()).isEqualTo(HostRollout.State.WAITING);
                 assertThat(later.folder.resolve("order.properties")).doesNotExist();
@@ -363,7 +363,7 @@ class RollBackTest {
         }
 
         awaitState(State.DONE);
-        assertThat(all).allMatch(box -> box.installer.orders().size() == 1);
+        assertThat(all).allMatch(node -> node.installer.orders().size() == 1);
         assertThat(leader.view().history())
                 .extracting(UpdatesView.Ordered::outcome)
                 .containsExactly("Done on 3 of 3");

@@ -31,22 +31,22 @@ class RolloutOperationsTest {
     @TempDir
     Path base;
 
-    private static Operation told(State state, HostRollout.State lane, String reason) {
-        Optional<String> why = reason.isEmpty() ? Optional.empty() : Optional.of(reason);
+    private static Operation toOperation(State state, HostRollout.State lane, String text) {
+        Optional<String> reason = text.isEmpty() ? Optional.empty() : Optional.of(text);
         return RolloutOperations.operation(new RolloutView(
                 "r1",
                 Optional.empty(),
                 "bowline 0.1.1",
                 state,
-                why,
+                reason,
                 Actor.SYSTEM,
                 THEN,
-                List.of(new HostRollout(HOST, "alpha", 0, lane, why, THEN.plusSeconds(9)))));
+                List.of(new HostRollout(HOST, "alpha", 0, lane, reason, THEN.plusSeconds(9)))));
     }
 
     @Test
-    void whatGoesOnCanBeCancelledAndHasNoEnd() {
-        Operation running = told(State.RUNNING, HostRollout.State.INSTALLING, "");
+    void aRunningRolloutCanBeCancelledAndHasNoEndTime() {
+        Operation running = toOperation(State.RUNNING, HostRollout.State.INSTALLING, "");
 
         assertThat(running.title()).isEqualTo("Rollout: bowline 0.1.1");
         assertThat(running.status()).isEqualTo(Status.IN_PROGRESS);
@@ -59,8 +59,8 @@ class RolloutOperationsTest {
     }
 
     @Test
-    void aStoppedRolloutSaysWhyAndIsNotOver() {
-        Operation stopped = told(State.STOPPED, HostRollout.State.RETURNED, "It hung");
+    void aStoppedRolloutHasAReasonAndIsNotFinished() {
+        Operation stopped = toOperation(State.STOPPED, HostRollout.State.RETURNED, "It hung");
 
         assertThat(stopped.status()).isEqualTo(Status.PAUSED);
         assertThat(stopped.over()).isFalse();
@@ -69,21 +69,21 @@ class RolloutOperationsTest {
     }
 
     @Test
-    void whatHasEndedDidSoWithItsLastHost() {
-        Operation done = told(State.DONE, HostRollout.State.DONE, "");
+    void aRolloutEndsWhenItsLastHostFinishes() {
+        Operation done = toOperation(State.DONE, HostRollout.State.DONE, "");
 
         assertThat(done.status()).isEqualTo(Status.COMPLETED);
         assertThat(done.ended()).hasValue(THEN.plusSeconds(9));
         assertThat(done.cancelling()).isEmpty();
-        assertThat(told(State.ENDED, HostRollout.State.RETURNED, "It hung").status())
+        assertThat(toOperation(State.ENDED, HostRollout.State.RETURNED, "It hung").status())
                 .isEqualTo(Status.FAILED);
     }
 
     @Test
-    void oneThatEndedWhileNobodyLookedStaysAsItEndedWhenAnotherTakesItsPlace() throws Exception {
+    void anUnobservedRolloutKeepsItsOutcomeWhenTheNextOneStarts() throws Exception {
         try (Fleet fleet = new Fleet(base)) {
             Fleet.Node leader = fleet.host("edge-1");
-            RolloutOperations operations = begun(leader);
+            RolloutOperations operations = startOperations(leader);
             String first = leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
 
@@ -103,13 +103,13 @@ class RolloutOperationsTest {
     }
 
     @Test
-    void aHostThatWasCutOffWhenItEndedLearnsHow() throws Exception {
+    void aDisconnectedHostLearnsTheOutcomeFromTheHistory() throws Exception {
         try (Fleet fleet = new Fleet(base)) {
             List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
             Fleet.Node leader = all.get(0);
             Fleet.Node follower = all.get(1);
             fleet.awaitUpToDate(leader);
-            RolloutOperations operations = begun(follower);
+            RolloutOperations operations = startOperations(follower);
             leader.installer.sleep(true);
             leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             awaitInstalling(leader);
@@ -130,11 +130,11 @@ class RolloutOperationsTest {
     }
 
     @Test
-    void itHasEndedForAHostThatIsUnlinked() throws Exception {
+    void theOperationFailsOnAHostThatIsUnlinked() throws Exception {
         try (Fleet fleet = new Fleet(base)) {
             List<Fleet.Node> all = fleet.group("edge-1", "edge-2");
             Fleet.Node follower = all.get(1);
-            RolloutOperations operations = begun(follower);
+            RolloutOperations operations = startOperations(follower);
             follower.installer.sleep(true);
             all.get(0).updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             follower.group.starve(OptionalLong.of(0));
@@ -151,10 +151,10 @@ class RolloutOperationsTest {
     }
 
     @Test
-    void onlyWhatGoesOnIsCancelled() throws Exception {
+    void onlyARolloutInProgressCanBeCancelled() throws Exception {
         try (Fleet fleet = new Fleet(base)) {
             Fleet.Node leader = fleet.host("edge-1");
-            RolloutOperations operations = begun(leader);
+            RolloutOperations operations = startOperations(leader);
             String done = leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
             refused(Refusal.NO_ROLLOUT, () -> operations.cancel(done, ADMIN));
@@ -165,17 +165,17 @@ class RolloutOperationsTest {
             awaitInstalling(leader);
             operations.cancel(running, ADMIN);
 
-            assertThat(leader.rollout().title()).isEqualTo("back from bowline 0.1.2");
+            assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.2");
             operations.stop();
         }
     }
 
-    private static void awaitInstalling(Fleet.Node box) {
-        soon(() -> assertThat(box.lane(box).state()).isEqualTo(HostRollout.State.INSTALLING));
+    private static void awaitInstalling(Fleet.Node node) {
+        soon(() -> assertThat(node.lane(node).state()).isEqualTo(HostRollout.State.INSTALLING));
     }
 
-    private static RolloutOperations begun(Fleet.Node box) {
-        RolloutOperations operations = new RolloutOperations(box.updates());
+    private static RolloutOperations startOperations(Fleet.Node node) {
+        RolloutOperations operations = new RolloutOperations(node.updates());
         operations.start();
         return operations;
     }

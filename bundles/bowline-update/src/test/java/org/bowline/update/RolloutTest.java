@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the order to the last host, on whole modules. */
+/** Tests rollouts from the request to the last host, using the complete update module. */
 class RolloutTest {
     @TempDir
     Path base;
@@ -43,7 +43,7 @@ class RolloutTest {
     }
 
     @Test
-    void aHostOnItsOwnComesToWhatIsOrdered() throws Exception {
+    void aStandaloneHostInstallsTheRequestedRelease() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         Digest release = fleet.share(next());
 
@@ -86,25 +86,25 @@ class RolloutTest {
         soon(() -> assertThat(leader.lane(leader).state()).isEqualTo(HostRollout.State.INSTALLING));
         assertThat(all.get(1).installer.orders()).isEmpty();
         leader.installer.sleep(false);
-        soon(() -> assertThat(all).allMatch(box -> box.installer.features().equals(CONTENT_NEXT)));
+        soon(() -> assertThat(all).allMatch(node -> node.installer.features().equals(CONTENT_NEXT)));
     }
 
     @Test
-    void aReleaseThatSilencesTheLocalUiHasFailed() throws Exception {
+    void aReleaseThatBreaksTheLocalUiIsRolledBack() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        host.uiAnswers = () -> host.installer.orders().isEmpty();
+        host.uiResponds = () -> host.installer.orders().isEmpty();
 
         host.updates().start(fleet.share(next()), 0, ADMIN);
 
-        fleet.inTime(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
-        assertThat(host.rollout().reason().orElseThrow()).contains("Its Local UI does not answer any more");
-        assertThat(host.installer.features()).isEqualTo(Fleet.AS_PRODUCED);
+        fleet.whileTimePasses(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
+        assertThat(host.rollout().reason().orElseThrow()).contains("Local UI");
+        assertThat(host.installer.features()).isEqualTo(Fleet.BUILT_IN);
     }
 
     @Test
-    void aLocalUiThatWasSilentBeforeHoldsNothingUp() throws Exception {
+    void aLocalUiThatWasAlreadyDownDoesNotBlockTheRollout() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
-        host.uiAnswers = () -> false;
+        host.uiResponds = () -> false;
 
         host.updates().start(fleet.share(next()), 0, ADMIN);
 
@@ -128,7 +128,7 @@ class RolloutTest {
         assertThat(plan.refused()).isEmpty();
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(leader.rollout().lanes()).extracting(HostRollout::state).containsOnly(HostRollout.State.DONE);
-        assertThat(all).allMatch(box -> box.installer.features().equals(CONTENT_NEXT));
+        assertThat(all).allMatch(node -> node.installer.features().equals(CONTENT_NEXT));
         soon(() -> assertThat(all.get(1).view().hosts())
                 .allMatch(host -> host.upToDate().orElse(false)));
     }

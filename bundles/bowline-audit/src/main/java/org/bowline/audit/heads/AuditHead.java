@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * What a host said its newest line was.
+ * The newest line of a host's audit log, as published by that host.
  *
- * @param number of the line
- * @param hash of the line, as hex
- * @param heard when this host heard it first, by its own clock
- * @param missed whether a check did not find it: such a head is kept
+ * @param number the line number
+ * @param hash the hash of the line, in hexadecimal
+ * @param heard when this host first received the head, by its own clock
+ * @param missed whether verification failed to find the line; such heads are retained
  */
 public record AuditHead(long number, String hash, Instant heard, boolean missed) {
     private static final String HASH = "[0-9a-f]{64}";
@@ -17,7 +17,7 @@ public record AuditHead(long number, String hash, Instant heard, boolean missed)
     public AuditHead {
         Objects.requireNonNull(heard, "heard");
         if (number < 1 || !hash.matches(HASH)) {
-            throw new IllegalArgumentException("no head of an audit log: " + number + " " + hash);
+            throw new IllegalArgumentException("Invalid audit log head: " + number + " " + hash);
         }
     }
 

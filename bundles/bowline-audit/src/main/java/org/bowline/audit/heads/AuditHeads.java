@@ -22,23 +22,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the members said that their newest lines are: {@code heads.json}, such as {@code {"v":1,"heads":{"<host
- * id>":[{"number":7,"hash":"…","heard":"…","missed":false}]}}}. Those of up to {@value #MOST_GONE} hosts that are no
- * members any more stay, so that a host that comes back is measured by what it said before. Those of this host are kept
- * too: then a log that was rewritten while the agent was down is found here as well. Safe for use by any thread; only
- * {@link #load} and {@link #save} wait, for the disk.
+ * Stores the audit log heads that members have published, in {@code heads.json}. For example: {@code
+ * {"v":1,"heads":{"<host id>":[{"number":7,"hash":"…","heard":"…","missed":false}]}}}.
+ *
+ * <p>The heads of up to {@value #MAX_FORMER_MEMBERS} former members are retained, so that a host that is linked again is checked
+ * against its earlier heads. This host's own heads are stored too, to detect a log that was rewritten while the agent
+ * was down.
+ *
+ * <p>Thread-safe. Only {@link #load} and {@link #save} block on disk I/O.
  */
 public final class AuditHeads {
-    /** The key in presence; its value is such as {@code {"number":7,"hash":"…"}}. */
+    /** The presence key. An example value is {@code {"number":7,"hash":"…"}}. */
     public static final String KEY = "audit";
 
-    private static final int MOST_GONE = 16;
+    private static final int MAX_FORMER_MEMBERS = 16;
     private static final Logger LOG = LoggerFactory.getLogger(AuditHeads.class);
 
     private final StateFile file;
     private final Object saving = new Object();
     private Map<HostId, List<AuditHead>> heads = Map.of(); // guarded by this; never changed in place
-    private Map<HostId, byte[]> known = Map.of(); // guarded by this; what was read already
+    private Map<HostId, byte[]> known = Map.of(); // guarded by this; the values that were already parsed
     private boolean changed; // guarded by this
 
     private record Stored(int v, Map<HostId, List<AuditHead>> heads) {
@@ -53,18 +56,18 @@ public final class AuditHeads {
         file = new StateFile(directory.resolve("heads.json"));
     }
 
-    /** What a host says of its newest line, for presence. */
-    public static byte[] said(long number, String hash) {
+    /** Encodes a head for publication in presence. */
+    public static byte[] encode(long number, String hash) {
         return Json.bytes(new Reported(number, hash));
     }
 
-    /** Remembers what is new in what the members say, and forgets who left long ago. */
-    public synchronized void hear(Map<HostId, PresenceReport> said, Set<HostId> members, Instant now) {
+    /** Records new heads from the members' reports, and evicts the oldest former members. */
+    public synchronized void collect(Map<HostId, PresenceReport> reports, Set<HostId> members, Instant now) {
         Map<HostId, List<AuditHead>> next = new HashMap<>(heads);
         forget(next, members);
         Map<HostId, byte[]> values = new HashMap<>();
         for (HostId member : members) {
-            PresenceReport report = said.get(member);
+            PresenceReport report = reports.get(member);
             byte[] value = report == null ? null : report.values().get(KEY);
             if (value != null) {
                 values.put(member, value);
@@ -82,15 +85,15 @@ public final class AuditHeads {
     private static void forget(Map<HostId, List<AuditHead>> heads, Set<HostId> members) {
         heads.keySet().stream()
                 .filter(host -> !members.contains(host))
-                .sorted(Comparator.comparing((HostId host) -> heard(heads.get(host)))
+                .sorted(Comparator.comparing((HostId host) -> lastReceived(heads.get(host)))
                         .reversed()
                         .thenComparing(Comparator.naturalOrder()))
-                .skip(MOST_GONE)
+                .skip(MAX_FORMER_MEMBERS)
                 .toList()
                 .forEach(heads::remove);
     }
 
-    private static Instant heard(@Nullable List<AuditHead> list) {
+    private static Instant lastReceived(@Nullable List<AuditHead> list) {
         return list == null
                 ? Instant.MIN
                 : list.stream()
@@ -112,44 +115,44 @@ public final class AuditHeads {
             return Optional.of(new AuditHead(
                     node.path("number").asLong(), node.path("hash").asText(), now, false));
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.empty(); // that member's log has no line yet, or what it says is no head
+            return Optional.empty(); // the member's log is still empty, or its report is malformed
         }
     }
 
-    /** What that host was heard to say, the oldest line first. */
+    /** Returns the recorded heads of a host, oldest first. */
     public synchronized List<AuditHead> of(HostId host) {
         return heads.getOrDefault(host, List.of());
     }
 
-    /** A check did not find these: they are kept from now on, so that the next one says it too. */
-    public synchronized void missed(HostId host, Collection<AuditHead> those) {
-        if (those.isEmpty() || !heads.containsKey(host)) {
+    /** Marks heads that verification did not find. They are retained, so that later checks report them too. */
+    public synchronized void missed(HostId host, Collection<AuditHead> notFound) {
+        if (notFound.isEmpty() || !heads.containsKey(host)) {
             return;
         }
         Map<HostId, List<AuditHead>> next = new HashMap<>(heads);
         next.computeIfPresent(
                 host,
                 (id, all) -> all.stream()
-                        .map(head -> those.contains(head) ? head.asMissed() : head)
+                        .map(head -> notFound.contains(head) ? head.asMissed() : head)
                         .toList());
         replace(next);
     }
 
-    /** Reads what was saved; what a damaged file held is learned anew. */
+    /** Loads the saved heads. If the file is corrupt, heads are collected again from presence. */
     public synchronized void load() {
         try {
             heads = file.readOrDrop(
                             bytes -> Json.MAPPER.readValue(bytes, Stored.class).heads())
                     .orElse(heads);
         } catch (IOException e) {
-            LOG.warn("What others say of their logs is learned anew", e);
+            LOG.warn("Could not load the saved audit heads; collecting them again", e);
         }
     }
 
     /**
-     * Saves what changed, as a whole or not at all.
+     * Saves the heads atomically if they have changed.
      *
-     * @throws IOException if the disk fails; the next call tries again
+     * @throws IOException if the disk fails; the next call retries
      */
     public void save() throws IOException {
         synchronized (saving) {

@@ -8,23 +8,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The heads of one host that are worth keeping: the newest, and older ones at a distance that grows fourfold, so that
- * few of them cover much; and some that a check did not find. Behind a jump of more than {@value #JUMP} lines, which is
- * more than a log holds, another such row begins: a number that was made up, however large, pushes out no head before
- * it.
+ * Selects which heads of a host to retain: the newest, older ones at distances that grow by a factor of four, and some
+ * that verification did not find. A jump of more than {@value #JUMP} lines, which is more than a log holds, starts a
+ * new series. A forged line number therefore cannot evict earlier heads, however large it is.
  */
 final class RetainedHeads {
-    static final int MOST = 33; // of a row: one for each distance
+    static final int MAX_HEADS = 33; // per series: one for each distance
     static final long JUMP = 1_000_000;
-    private static final int MOST_ROWS = 4; // a head that would begin one more is not kept
-    private static final int MOST_MISSED = 8; // those that were heard first
+    private static final int MAX_SERIES = 4; // a head that would start another series is dropped
+    private static final int MAX_MISSED = 8; // the earliest ones are retained
 
     private static final Comparator<AuditHead> ORDER =
             Comparator.comparing(AuditHead::number).thenComparing(AuditHead::heard);
 
     private RetainedHeads() {}
 
-    /** That list with one more head, and without those that it makes needless. */
+    /** Returns the list with the new head added and redundant heads removed. */
     static List<AuditHead> with(List<AuditHead> heads, AuditHead next) {
         if (heads.stream().anyMatch(next::sameLine)) {
             return heads;
@@ -33,13 +32,13 @@ final class RetainedHeads {
                 Stream.concat(heads.stream(), Stream.of(next)).sorted(ORDER).toList();
         List<List<AuditHead>> rows =
                 rows(all.stream().filter(head -> !head.missed()).toList());
-        if (rows.size() > MOST_ROWS) {
+        if (rows.size() > MAX_SERIES) {
             return heads;
         }
         Stream<AuditHead> missed = all.stream()
                 .filter(AuditHead::missed)
                 .sorted(Comparator.comparing(AuditHead::heard))
-                .limit(MOST_MISSED);
+                .limit(MAX_MISSED);
         Stream<AuditHead> thin = rows.stream().flatMap(row -> thin(row).stream());
         return Stream.concat(missed, thin).sorted(ORDER).toList();
     }
@@ -57,7 +56,7 @@ final class RetainedHeads {
         return rows;
     }
 
-    /** The first of each distance stays, until it has grown into the next distance. */
+    /** Keeps only the oldest head in each distance bucket. */
     private static List<AuditHead> thin(List<AuditHead> row) {
         long newest = row.get(row.size() - 1).number();
         Set<Integer> distances = new HashSet<>();
@@ -66,7 +65,7 @@ final class RetainedHeads {
                 .toList();
     }
 
-    /** 0 for the newest itself, 1 for up to 3 lines, 2 for up to 15, and so on. */
+    /** Returns the distance bucket: 0 for the newest line, 1 for up to 3 lines, 2 for up to 15, and so on. */
     private static int distance(long lines) {
         return lines == 0 ? 0 : 1 + (63 - Long.numberOfLeadingZeros(lines)) / 2;
     }

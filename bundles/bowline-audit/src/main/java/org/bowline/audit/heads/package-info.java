@@ -1,4 +1,4 @@
-/** What other hosts said that their newest lines are. */
+/** Records the audit log heads that other hosts publish. */
 @NullMarked
 package org.bowline.audit.heads;
 

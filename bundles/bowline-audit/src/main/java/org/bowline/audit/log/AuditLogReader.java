@@ -13,10 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.bowline.audit.log.ClockJumpIndex.Run;
 
-/** Reads the log of this host. Safe for use by any thread; calls wait for the disk. */
+/** Reads this host's audit log. Thread-safe. Calls block on disk I/O. */
 public final class AuditLogReader {
-    /** Bytes of the lines of a page, which ends early when they are reached. */
-    public static final int MOST_BYTES = 1 << 20;
+    /** The maximum total size of the lines in a page, in bytes. */
+    public static final int MAX_PAGE_BYTES = 1 << 20;
 
     private final ChainLog log;
     private final Map<Path, ClockJumpIndex> indexes = new ConcurrentHashMap<>();
@@ -26,22 +26,21 @@ public final class AuditLogReader {
     }
 
     /**
-     * Lines, the newest first.
+     * A page of lines, newest first.
      *
-     * @param more whether there are older ones
-     * @param cut whether it ended early because of {@link #MOST_BYTES}
+     * @param more whether there are older lines
+     * @param cut whether the page was truncated at {@link #MAX_PAGE_BYTES}
      */
     public record Page(List<StoredLine> lines, boolean more, boolean cut) {}
 
     /**
-     * Reads the newest lines from the end, without reading the rest; those that cannot be understood are left out. The
-     * newest is the one of the latest time, also where the clock was set back on the way: else a reader that goes on by
-     * time would never see some of them.
+     * Reads the newest lines without scanning the whole log, and skips lines that cannot be parsed. Lines are ordered
+     * by timestamp even if the clock was set back, because a reader that pages by time would otherwise miss some.
      *
-     * @param before only lines of an earlier time, in ms
-     * @param after only lines of this time or later, in ms
+     * @param before the exclusive upper bound of the timestamps, in milliseconds
+     * @param after the inclusive lower bound of the timestamps, in milliseconds
      */
-    public Page page(int most, long before, long after) throws IOException {
+    public Page page(int maxLines, long before, long after) throws IOException {
         List<LogFileSnapshot> extents = log.extents();
         indexes.keySet().retainAll(extents.stream().map(LogFileSnapshot::file).collect(Collectors.toSet()));
         List<RunReader> runs = new ArrayList<>();
@@ -49,7 +48,7 @@ public final class AuditLogReader {
             for (LogFileSnapshot extent : extents) {
                 addRuns(extent, before, runs);
             }
-            return collect(runs, most, after);
+            return collect(runs, maxLines, after);
         } finally {
             for (RunReader run : runs) {
                 run.close();
@@ -66,11 +65,11 @@ public final class AuditLogReader {
                 }
             }
         } catch (NoSuchFileException e) {
-            indexes.remove(extent.file()); // the oldest was dropped a moment ago
+            indexes.remove(extent.file()); // the oldest file was just deleted by rotation
         }
     }
 
-    private static Page collect(List<RunReader> all, int most, long after) throws IOException {
+    private static Page collect(List<RunReader> all, int maxLines, long after) throws IOException {
         PriorityQueue<RunReader> runs = new PriorityQueue<>(Comparator.comparingLong(RunReader::newest)
                 .thenComparingLong(RunReader::place)
                 .reversed());
@@ -80,9 +79,9 @@ public final class AuditLogReader {
         for (RunReader run = runs.poll(); run != null; run = runs.poll()) {
             if (!run.isOpen()) {
                 run.open();
-            } else if (lines.size() == most || run.newest() < after) {
+            } else if (lines.size() == maxLines || run.newest() < after) {
                 return new Page(lines, true, false);
-            } else if (bytes > MOST_BYTES - LineCodec.LONGEST) {
+            } else if (bytes > MAX_PAGE_BYTES - LineCodec.MAX_LINE_SIZE) {
                 return new Page(lines, true, true);
             } else {
                 StoredLine line = run.next();
@@ -96,12 +95,12 @@ public final class AuditLogReader {
         return new Page(lines, false, false);
     }
 
-    /** Takes lines as they are in the file, without their line feeds. */
+    /** Receives raw lines without their line feeds. */
     public interface LineConsumer {
         void accept(byte[] line) throws IOException;
     }
 
-    /** Hands over every line, the oldest first; holds one block in memory per file. */
+    /** Passes every line to the consumer, oldest first. Buffers one block per file. */
     public void all(LineConsumer consumer) throws IOException {
         List<LineReader> files = open();
         try {
@@ -115,7 +114,7 @@ public final class AuditLogReader {
         }
     }
 
-    /** Opens all files at once, so that none is dropped while the ones before it are read. */
+    /** Opens all files up front, so that rotation cannot delete one while earlier files are being read. */
     private List<LineReader> open() throws IOException {
         while (true) {
             List<LogFileSnapshot> extents = log.extents();
@@ -127,7 +126,7 @@ public final class AuditLogReader {
                     }
                 }
             } catch (NoSuchFileException e) {
-                close(files); // dropped just now
+                close(files); // a file was just deleted by rotation
                 continue;
             } catch (IOException e) {
                 close(files);
@@ -135,7 +134,7 @@ public final class AuditLogReader {
             }
             boolean same = log.extents().get(0).file().equals(extents.get(0).file());
             if (files.size() == extents.size() || same) {
-                return files; // what is missing now was taken away by somebody else
+                return files; // any missing file was deleted by another process
             }
             close(files);
         }

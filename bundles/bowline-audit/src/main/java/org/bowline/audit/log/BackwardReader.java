@@ -7,16 +7,16 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a part of a file backward, line by line, in blocks. Does not own the file. */
+/** Reads a range of a file backwards, line by line. The caller closes the file. */
 final class BackwardReader {
-    private static final int BLOCK = LineCodec.LONGEST;
-    private static final byte FEED = '\n';
+    private static final int BLOCK = LineCodec.MAX_LINE_SIZE;
+    private static final byte LINE_FEED = '\n';
 
     private final FileChannel file;
     private final long start;
     private byte[] block = {};
-    private int left; // bytes of the block that are still to be given
-    private long at; // where the block begins in the file
+    private int left; // the number of bytes in the block that have not been returned yet
+    private long at; // the file offset of the block
 
     BackwardReader(FileChannel file, long start, long end) {
         this.file = file;
@@ -24,15 +24,15 @@ final class BackwardReader {
         at = end;
     }
 
-    /** The line before, without its line feed; null at the start. */
+    /** Returns the previous line without its line feed, or null at the start of the range. */
     byte @Nullable [] previous() throws IOException {
         while (true) {
-            int stop = left > 0 && block[left - 1] == FEED ? left - 1 : left;
+            int stop = left > 0 && block[left - 1] == LINE_FEED ? left - 1 : left;
             int from = stop;
-            while (from > 0 && block[from - 1] != FEED) {
+            while (from > 0 && block[from - 1] != LINE_FEED) {
                 from--;
             }
-            boolean whole = from > 0 || at == start || left == BLOCK; // or too long for any line
+            boolean whole = from > 0 || at == start || left == BLOCK; // a full block is an oversized line
             if (left > 0 && whole) {
                 left = from;
                 return Arrays.copyOfRange(block, from, stop);
@@ -44,7 +44,7 @@ final class BackwardReader {
         }
     }
 
-    /** Where the line begins that was given last. */
+    /** Returns the file offset of the line that was returned last. */
     long position() {
         return at + left;
     }
@@ -55,7 +55,7 @@ final class BackwardReader {
         ByteBuffer bytes = ByteBuffer.allocate((int) (end - begin));
         while (bytes.hasRemaining()) {
             if (file.read(bytes, begin + bytes.position()) < 0) {
-                throw new EOFException("the file became shorter while it was read");
+                throw new EOFException("the file was truncated while it was being read");
             }
         }
         block = bytes.array();

@@ -12,24 +12,24 @@ import org.bowline.api.identity.HostId;
 import org.bowline.audit.heads.AuditHead;
 import org.bowline.base.hash.Sha256;
 
-/** Checks a log line by line, the oldest first, in little memory. Not safe for use by several threads. */
+/** Verifies an audit log line by line, oldest first, in constant memory. Not thread-safe. */
 public final class ChainCheck {
-    private static final int MOST_FAULTS = 20;
+    private static final int MAX_FAULTS = 20;
 
     private final HostId host;
     private final List<AuditHead> heads;
     private final Set<AuditHead> seen = new HashSet<>();
     private final List<String> faults = new ArrayList<>();
-    private int unnamed; // faults over the most
+    private int omittedFaults; // the number of faults beyond the limit
     private long first;
     private long last;
-    private long kept = 1; // the oldest line that must be there
+    private long oldestRequired = 1; // the number of the oldest line that must exist
     private String hash = "";
 
     /**
-     * Begins a check.
+     * Starts a check.
      *
-     * @param heads what that host was heard to say of its newest line
+     * @param heads the heads that the host has published
      */
     public ChainCheck(HostId host, Collection<AuditHead> heads) {
         this.host = host;
@@ -37,15 +37,15 @@ public final class ChainCheck {
     }
 
     /**
-     * The next line.
+     * Checks the next line.
      *
-     * @param raw as it is in the file, without its line feed
+     * @param raw the line as stored in the file, without its line feed
      */
     public void line(byte[] raw) {
         try {
             check(LineCodec.read(raw));
         } catch (IOException e) {
-            fault("What follows line " + last + " cannot be read as a line");
+            fault("The line after line " + last + " cannot be parsed");
             last++;
             first = first == 0 ? last : first;
         }
@@ -55,7 +55,7 @@ public final class ChainCheck {
     private void check(StoredLine line) {
         AuditLine parsed = line.parsed();
         if (!parsed.host().equals(host)) {
-            fault("Line " + parsed.number() + " is of another host: " + parsed.host());
+            fault("Line " + parsed.number() + " belongs to another host: " + parsed.host());
         }
         if (first == 0) {
             begin(line);
@@ -64,7 +64,7 @@ public final class ChainCheck {
                 fault("Line " + last + " is followed by line " + parsed.number());
             }
             if (!line.prev().equals(hash)) {
-                fault("Line %d names another hash than that of the line before it: one of both was changed"
+                fault("Line %d does not match the hash of the previous line; one of the two was modified"
                         .formatted(parsed.number()));
             }
         }
@@ -82,50 +82,50 @@ public final class ChainCheck {
     private void begin(StoredLine line) {
         first = line.parsed().number();
         if (first == 1 && !line.prev().equals(LineCodec.NO_LINE)) {
-            fault("Line 1 names a line before it");
+            fault("Line 1 refers to a previous line");
         }
     }
 
     private void dropped(String subject) {
         if (subject.matches("[0-9]{1,18}")) {
-            kept = Math.max(kept, Long.parseLong(subject));
+            oldestRequired = Math.max(oldestRequired, Long.parseLong(subject));
         }
     }
 
     private void fault(String fault) {
-        if (faults.size() < MOST_FAULTS) {
+        if (faults.size() < MAX_FAULTS) {
             faults.add(fault);
         } else {
-            unnamed++;
+            omittedFaults++;
         }
     }
 
-    /** What was found; call it once, at the end. */
+    /** Returns the result. Call this once, after the last line. */
     public AuditVerdict verdict() {
-        if (first > kept) {
-            fault("The lines before number " + first + " are missing, and no line says why");
+        if (first > oldestRequired) {
+            fault("The lines before line " + first + " are missing, and no deletion was logged");
         }
-        List<String> ofHeads = new ArrayList<>(); // never behind the others: they are bounded
+        List<String> headFaults = new ArrayList<>(); // always reported, since their number is bounded
         for (AuditHead head : broken()) {
-            String missing = "is not there: the log was cut, or that host said a line that it never had;"
-                    + " %d of %d such lines are there";
-            ofHeads.add("Line %d, which this host was told of on %s, %s"
+            String missing = "is missing: either the log was truncated or the host reported a line that it never"
+            + " wrote (%d of %d reported lines were found)";
+            headFaults.add("Line %d, which was reported to this host at %s, %s"
                     .formatted(
                             head.number(),
                             head.heard(),
                             head.number() > last
                                     ? missing.formatted(seen.size(), heads.size())
-                                    : "is another one now: the log was rewritten"));
+                                    : "has changed: the log was rewritten"));
         }
         List<String> all = new ArrayList<>(faults);
-        if (unnamed > 0) {
-            all.add(unnamed + " more faults");
+        if (omittedFaults > 0) {
+            all.add(omittedFaults + " more faults");
         }
-        all.addAll(ofHeads);
+        all.addAll(headFaults);
         return new AuditVerdict(host, first, last, last == 0 ? "" : hash, all);
     }
 
-    /** The heads that should be in it and are not; those of files that were dropped may. */
+    /** Returns the heads that are missing from the log, ignoring those in files that rotation has deleted. */
     public List<AuditHead> broken() {
         return heads.stream()
                 .filter(head -> !seen.contains(head))

@@ -21,17 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the lines of this host, each naming the hash of the one before, over several files of a limited size; a line
- * deep in an old file is never touched again. Safe for use by any thread; calls wait for the disk.
+ * Appends hash-chained lines to this host's audit log and rotates its files. Existing lines are never modified.
+ * Thread-safe. Calls block on disk I/O.
  *
- * <p>What goes wrong stays in the log: a line that a crash left unfinished is cut off, a file that somebody else
- * changed is left as it is and a new one begun, and lines that could not be written are counted; each gives a line that
- * says so as soon as one can be written. A small reserve is kept on the disk, so that on a full one the first lost line
- * is reported at once, also to who reads the log after a restart.
+ * <p>The log records its own failures as soon as it can be written again. An incomplete line left by a crash is
+ * truncated, a file that was modified externally is left untouched and a new one is started, and lines that could not
+ * be written are counted. A small reserve file is released when the disk fills up, so that the first lost line is
+ * recorded immediately and is still visible after a restart.
  */
 public final class ChainLog implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ChainLog.class);
-    private static final long SMALL_STEP = 1000; // ms that a clock may go back without our saying
+    private static final long SMALL_STEP = 1000; // ms; smaller backward clock steps are smoothed over
 
     private final HostId host;
     private final LogFiles files;
@@ -40,29 +40,29 @@ public final class ChainLog implements Closeable {
 
     // guarded by this
     private Limits limits;
-    private final List<LogFileSnapshot> finished = new ArrayList<>(); // the oldest first
+    private final List<LogFileSnapshot> finished = new ArrayList<>(); // oldest first
     private @Nullable LogFileSnapshot newest;
     private @Nullable LogOutput output;
     private LogTail tail = LogTail.EMPTY;
-    private final List<AuditEvent> pending = new ArrayList<>(); // the log's own lines, still to be written
+    private final List<AuditEvent> pending = new ArrayList<>(); // the log's own events, not yet written
     private @Nullable LostLines gap;
-    private long reported; // lines of the gap that a line speaks of already
-    private @Nullable String trouble;
+    private long reported; // the number of lost lines that have already been logged
+    private @Nullable String lastError;
     private boolean closed;
 
     /**
-     * How much is kept.
+     * The retention limits.
      *
-     * @param fileBytes of one file
-     * @param files that are kept
+     * @param fileBytes the maximum size of a file
+     * @param files the number of files to keep
      */
     public record Limits(long fileBytes, int files) {}
 
     /**
-     * The newest line.
+     * The newest line in the log.
      *
-     * @param number 0 if there is none
-     * @param hash as hex
+     * @param number the line number; 0 if the log is empty
+     * @param hash the hash of the line, in hexadecimal
      */
     public record Newest(long number, String hash) {}
 
@@ -78,27 +78,27 @@ public final class ChainLog implements Closeable {
         this.opener = opener;
     }
 
-    /** Writes a line; if it cannot be, it counts as one of a {@link #gap}. */
+    /** Appends a line. If the write fails, the line is counted in the {@link #gap}. */
     public synchronized void append(AuditEvent event) {
         try {
-            ready();
-            settle();
+            ensureOpen();
+            writePending();
             write(event);
-            trouble = null;
+            lastError = null;
             if (gap != null) {
-                over(gap); // the line of the reserve says all of it
+                closeGap(gap); // the whole gap was already logged using the reserve
             }
         } catch (IOException e) {
             lost(e);
         }
     }
 
-    /** Opens the log if it is not, and writes what it owes, a gap too; tries again when called. */
-    public synchronized void mend() {
+    /** Opens the log if necessary and writes pending events, including a gap. If this fails, the next call retries. */
+    public synchronized void repair() {
         try {
-            ready();
-            settle();
-            trouble = null;
+            ensureOpen();
+            writePending();
+            lastError = null;
         } catch (IOException e) {
             fail(e);
             return;
@@ -110,36 +110,36 @@ public final class ChainLog implements Closeable {
         try {
             files.reserve();
             if (gap != null) {
-                over(gap); // there is space again, and the line of the reserve says all of it
+                closeGap(gap); // space is available again, and the whole gap was already logged
             }
         } catch (IOException e) {
-            LOG.debug("There is no space for a reserve of the audit log; tried again soon", e);
+            LOG.debug("Could not create the audit log's reserve file; retrying", e);
         }
     }
 
-    /** Why the log cannot be opened or written now, or empty if it can be. */
-    public synchronized Optional<String> trouble() {
-        return Optional.ofNullable(trouble);
+    /** Returns why the log currently cannot be opened or written, or empty if it is working. */
+    public synchronized Optional<String> lastError() {
+        return Optional.ofNullable(lastError);
     }
 
-    /** The lines that could not be written since the last one that could. */
+    /** Returns the lines that were lost since the last successful write. */
     public synchronized Optional<LostLines> gap() {
         return Optional.ofNullable(gap);
     }
 
-    /** The newest line that is safe on the disk. */
+    /** Returns the newest line that has been synced to disk. */
     public synchronized Newest newest() {
         return new Newest(tail.number(), tail.hash());
     }
 
     /**
-     * All files as they are now, the oldest first; they only grow, or are deleted.
+     * Returns a snapshot of all log files, oldest first. Files are only ever appended to or deleted.
      *
      * @throws IOException if the log cannot be opened
      */
     public synchronized List<LogFileSnapshot> extents() throws IOException {
         if (newest == null) {
-            ready();
+            ensureOpen();
         }
         List<LogFileSnapshot> all = new ArrayList<>(finished);
         if (newest != null) {
@@ -148,7 +148,7 @@ public final class ChainLog implements Closeable {
         return all;
     }
 
-    /** Keeps that much from the next new file on. */
+    /** Sets the retention limits, which apply from the next rotation. */
     public synchronized void limit(Limits next) {
         limits = next;
     }
@@ -157,23 +157,23 @@ public final class ChainLog implements Closeable {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         if (gap == null) {
             LOG.error(
-                    "The audit log in {} cannot be written; what is done meanwhile is only counted",
+                    "Cannot write the audit log in {}; events are only counted until it is writable again",
                     files.directory(),
                     e);
             gap = LostLines.begin(now, cause(e));
         } else {
             gap = gap.another(now);
         }
-        trouble = cause(e);
-        drop();
+        lastError = cause(e);
+        closeOutput();
         reportGap();
     }
 
-    /** Writes the gap's line into the space of the reserve, if there is one; the gap stays open. */
+    /** Releases the reserve file, if there is one, and uses its space to log the gap. The gap remains open. */
     private void reportGap() {
         try {
             if (gap != null && reported == 0 && files.release()) {
-                ready();
+                ensureOpen();
                 put(gap.event());
                 reported = gap.lines();
             }
@@ -182,7 +182,7 @@ public final class ChainLog implements Closeable {
         }
     }
 
-    /** The message of some is a file's name alone. */
+    /** Describes the failure. Adds the exception type if the message contains only a file name. */
     private static String cause(IOException e) {
         return e instanceof FileSystemException failed && failed.getReason() == null
                 ? e.getClass().getSimpleName() + " " + e.getMessage()
@@ -191,25 +191,25 @@ public final class ChainLog implements Closeable {
 
     private void fail(IOException e) {
         LOG.debug("The audit log still cannot be written", e);
-        trouble = cause(e);
-        drop();
+        lastError = cause(e);
+        closeOutput();
     }
 
-    /** After a failure the file is opened again, at the length that it had. */
-    private void drop() {
+    /** Closes the file after a failure. It is later reopened at its last known length. */
+    private void closeOutput() {
         if (output != null) {
             try {
                 output.close();
             } catch (IOException e) {
-                LOG.debug("Closing {} failed", newest, e);
+                LOG.debug("Could not close {}", newest, e);
             }
             output = null;
         }
     }
 
-    private void ready() throws IOException {
+    private void ensureOpen() throws IOException {
         if (closed) {
-            throw new IOException("this part of the agent is being stopped");
+            throw new IOException("the audit module is stopping");
         }
         if (newest == null) {
             files.prepare();
@@ -219,7 +219,7 @@ public final class ChainLog implements Closeable {
             try {
                 output = opener.open(newest);
             } catch (ForeignException e) {
-                beginAnew(e);
+                abandonFile(e);
             }
         }
     }
@@ -234,47 +234,47 @@ public final class ChainLog implements Closeable {
         newest = new LogFileSnapshot(last.file(), last.first(), last.length() - tail.torn());
         finished.addAll(all.subList(0, all.size() - 1));
         if (tail.torn() > 0) {
-            LOG.warn("{} bytes of an unfinished line are cut off {}", tail.torn(), last.file());
-            pending.add(mended(tail.torn() + " bytes of an unfinished line were cut off at the start of the agent"));
+            LOG.warn("Removing an incomplete line of {} bytes from {}", tail.torn(), last.file());
+            pending.add(repairEvent("An incomplete line of " + tail.torn() + " bytes was removed when the agent started"));
         }
     }
 
-    private static AuditEvent mended(String detail) {
-        return AuditEvent.done(Actor.SYSTEM, LineCodec.MENDED, "", detail);
+    private static AuditEvent repairEvent(String detail) {
+        return AuditEvent.done(Actor.SYSTEM, LineCodec.REPAIRED, "", detail);
     }
 
-    private void beginAnew(ForeignException e) throws IOException {
-        AuditEvent found = mended("The log was changed by somebody else: " + e.getMessage());
-        if (!pending.contains(found)) { // else it could not be written yet
-            LOG.error("The audit log was changed by somebody else: {}. It goes on in a new file", e.getMessage());
+    private void abandonFile(ForeignException e) throws IOException {
+        AuditEvent found = repairEvent("The log was modified externally: " + e.getMessage());
+        if (!pending.contains(found)) { // already pending if an earlier write failed
+            LOG.error("The audit log was modified externally: {}. Continuing in a new file", e.getMessage());
             pending.add(found);
         }
-        begin();
+        startFile();
     }
 
-    private void begin() throws IOException {
+    private void startFile() throws IOException {
         LogFileSnapshot next = files.create(tail.number() + 1);
         if (newest != null && !newest.file().equals(next.file())) {
             finished.add(newest);
         }
-        drop();
+        closeOutput();
         newest = next;
         output = opener.open(next);
     }
 
-    /** Writes what the log has to say of itself. */
-    private void settle() throws IOException {
+    /** Writes the log's own pending events. */
+    private void writePending() throws IOException {
         while (!pending.isEmpty()) {
             put(pending.get(0));
             pending.remove(0);
         }
         if (gap != null && gap.lines() > reported) {
             put(gap.event());
-            over(gap);
+            closeGap(gap);
         }
     }
 
-    private void over(LostLines ended) {
+    private void closeGap(LostLines ended) {
         LOG.info("The audit log can be written again; {} lines are missing", ended.lines());
         gap = null;
         reported = 0;
@@ -284,8 +284,8 @@ public final class ChainLog implements Closeable {
         try {
             put(event);
         } catch (ForeignException e) {
-            beginAnew(e);
-            settle();
+            abandonFile(e);
+            writePending();
             put(event);
         }
     }
@@ -293,9 +293,9 @@ public final class ChainLog implements Closeable {
     private void put(AuditEvent event) throws IOException {
         byte[] line = line(event);
         if (length() > 0 && length() + line.length + 1 > limits.fileBytes()) {
-            begin();
+            startFile();
             dropOldest();
-            line = line(event); // the number is another one now, if a line was written
+            line = line(event); // logging the deletion may have advanced the line number
         }
         put(line);
     }
@@ -322,27 +322,27 @@ public final class ChainLog implements Closeable {
         return output == null ? 0 : output.length();
     }
 
-    /** Each line a later one, so that pages by time lose none; a clock set back is followed. */
+    /** Returns a strictly increasing timestamp, so that paging by time skips no line, unless the clock was set back. */
     private Instant time() {
         long now = clock.millis();
         boolean soon = now <= tail.time() && tail.time() - now < SMALL_STEP;
         return Instant.ofEpochMilli(soon ? tail.time() + 1 : now);
     }
 
-    /** The line that says it comes first, so that no file is ever missing without one. */
+    /** Deletes the oldest files. The deletion is logged first, so that no file is ever missing without a record. */
     private void dropOldest() throws IOException {
-        int many = finished.size() + 1 - limits.files();
-        if (many <= 0 || newest == null) {
+        int excess = finished.size() + 1 - limits.files();
+        if (excess <= 0 || newest == null) {
             return;
         }
-        long kept = many < finished.size() ? finished.get(many).first() : newest.first();
+        long kept = excess < finished.size() ? finished.get(excess).first() : newest.first();
         put(line(AuditEvent.done(
                 Actor.SYSTEM,
                 LineCodec.DROPPED,
                 String.valueOf(kept),
-                "The lines before number %d are deleted: the log keeps %d files of %d bytes"
+                "Deleted the lines before line %d, because the log keeps only %d files of %d bytes"
                         .formatted(kept, limits.files(), limits.fileBytes()))));
-        for (; many > 0; many--) {
+        for (; excess > 0; excess--) {
             files.delete(finished.get(0));
             finished.remove(0);
         }
@@ -351,6 +351,6 @@ public final class ChainLog implements Closeable {
     @Override
     public synchronized void close() {
         closed = true;
-        drop();
+        closeOutput();
     }
 }

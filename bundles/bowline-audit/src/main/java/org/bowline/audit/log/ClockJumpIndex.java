@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Where in a file the clock of the host was set back: between such places lie runs whose lines are in the order of
- * their times. Read once, then only what was added. Safe for use by any thread.
+ * Indexes the positions in a log file at which the clock was set back. They divide the file into runs of lines in
+ * timestamp order. The file is scanned incrementally. Thread-safe.
  */
 final class ClockJumpIndex {
     private static final String MARK = "\"time\":\"";
-    private static final int HEAD = 64; // bytes of a line that hold its time
+    private static final int HEAD = 64; // the timestamp is within this many bytes of the start of a line
 
-    private static final int LENGTH = 24; // characters of a time
+    private static final int LENGTH = 24; // the length of a timestamp
 
     private final List<Span> spans = new ArrayList<>(); // guarded by this
     private List<Run> runs = List.of(); // guarded by this
     private long scanned; // guarded by this
 
-    /** A run whose times are still text, which has the same order and is cheap to compare. */
+    /** A run whose timestamps are kept as text, which sorts the same way and avoids parsing. */
     private record Span(long start, long end, String oldest, String newest) {
         Run run() {
             return new Run(start, end, millis(oldest).orElse(0), millis(newest).orElse(0));
@@ -30,16 +30,16 @@ final class ClockJumpIndex {
     }
 
     /**
-     * Lines whose times never go back.
+     * A sequence of lines with non-decreasing timestamps.
      *
-     * @param start where the first begins
-     * @param end behind the last
-     * @param oldest time of the first, in ms
-     * @param newest time of the last, in ms
+     * @param start the offset of the first line
+     * @param end the offset after the last line
+     * @param oldest the timestamp of the first line, in milliseconds
+     * @param newest the timestamp of the last line, in milliseconds
      */
     record Run(long start, long end, long oldest, long newest) {}
 
-    /** The runs of the file as it is now, the first in it first. */
+    /** Returns the runs of the file, in file order. */
     synchronized List<Run> of(LogFileSnapshot extent) throws IOException {
         if (scanned < extent.length()) {
             try (LineReader lines = new LineReader(extent, scanned)) {
@@ -64,7 +64,7 @@ final class ClockJumpIndex {
         }
     }
 
-    /** The time of a line in ms, without reading all of it; empty if it cannot be told. */
+    /** Returns a line's timestamp in milliseconds without parsing the whole line, or empty if it is invalid. */
     static OptionalLong time(byte[] line) {
         return millis(text(line));
     }
@@ -80,7 +80,7 @@ final class ClockJumpIndex {
         try {
             return OptionalLong.of(Instant.parse(time).toEpochMilli());
         } catch (DateTimeException | ArithmeticException e) {
-            return OptionalLong.empty(); // not one of ours; verify names it
+            return OptionalLong.empty(); // a malformed line, which verification reports
         }
     }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes to a file, each time down to the disk. Not by a FileChannel: the first interrupted thread would close that for
- * all.
+ * Appends to a file and syncs every write to disk. Does not use a FileChannel, because interrupting one writer would
+ * close the channel for all of them.
  */
 final class FileLogOutput implements LogOutput {
     private final Path path;
@@ -20,7 +20,7 @@ final class FileLogOutput implements LogOutput {
         this.end = end;
     }
 
-    /** Opens a file; what is behind its length is cut off. */
+    /** Opens a file and truncates it to the length in the snapshot. */
     static FileLogOutput open(LogFileSnapshot extent) throws IOException {
         if (found(extent.file()) < extent.length()) {
             throw foreign(extent.file(), extent.length());
@@ -53,10 +53,10 @@ final class FileLogOutput implements LogOutput {
         return Files.exists(path) ? Files.size(path) : -1;
     }
 
-    private static ForeignException foreign(Path path, long left) throws IOException {
+    private static ForeignException foreign(Path path, long expected) throws IOException {
         long found = found(path);
         return new ForeignException(path.getFileName()
-                + (found < 0 ? " was deleted" : " has " + found + " bytes, it was left with " + left));
+                + (found < 0 ? " was deleted" : " has " + found + " bytes, expected " + expected));
     }
 
     @Override

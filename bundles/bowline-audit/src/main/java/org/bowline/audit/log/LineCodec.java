@@ -21,38 +21,36 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a line is written in the file: one JSON object in UTF-8, ended by a line feed, its fields in this order.
+ * Encodes and decodes audit log lines. A line is one JSON object in UTF-8, followed by a line feed, with these fields:
  *
  * <ul>
- *   <li>{@code number}: counts the lines of the host, from 1, over all files
- *   <li>{@code time}: RFC 3339 in UTC with milliseconds; no two lines of a host have the same, as long as its clock is
- *       not set back
- *   <li>{@code host}: whose log it is
- *   <li>{@code actor}, {@code via}: who asked, and how it was asked for
- *   <li>{@code action}, {@code subject}, {@code outcome}, {@code cause}, {@code detail}: as {@link AuditEvent} says
- *   <li>{@code prev}: SHA-256 of the line before as it is in the file, without its line feed, as hex; 64 zeros in the
- *       first line of all
+ *   <li>{@code number}: the line number, which starts at 1 and continues across files
+ *   <li>{@code time}: RFC 3339 in UTC with milliseconds; unique per host unless the clock is set back
+ *   <li>{@code host}: the host that wrote the line
+ *   <li>{@code actor}, {@code via}: the user who made the request, and the interface that was used
+ *   <li>{@code action}, {@code subject}, {@code outcome}, {@code cause}, {@code detail}: see {@link AuditEvent}
+ *   <li>{@code prev}: the hexadecimal SHA-256 of the previous raw line, without its line feed; 64 zeros in line 1
  * </ul>
  *
- * <p>The log itself writes {@code audit.mended} (what was cut off or found changed), {@code audit.gap} (lines that
- * could not be written) and {@code audit.dropped} (old files deleted; the subject is the number of the oldest line that
- * is kept). Fields that a later release adds are passed over.
+ * <p>The log itself writes {@code audit.mended} (a truncated line or an external modification), {@code audit.gap}
+ * (lines that could not be written) and {@code audit.dropped} (old files were deleted; the subject is the number of the
+ * oldest remaining line). Unknown fields from newer releases are ignored.
  */
 public final class LineCodec {
-    /** What the first line of all names as the hash of the one before. */
+    /** The value of {@code prev} in the first line of a log. */
     public static final String NO_LINE = "0".repeat(64);
 
-    /** Bytes a line may have when read; none that is written comes near. */
-    public static final int LONGEST = 8 << 10;
+    /** The maximum size of a line that can be read, in bytes. Written lines are much shorter. */
+    public static final int MAX_LINE_SIZE = 8 << 10;
 
-    static final String MENDED = "audit.mended";
+    static final String REPAIRED = "audit.mended";
     static final String GAP = "audit.gap";
     static final String DROPPED = "audit.dropped";
 
-    private static final int MOST_TEXT = 300; // characters of a subject
-    private static final int MOST_CODE = 100; // characters of a cause, an action or via
-    private static final int MOST_NAME = 128; // characters of an actor
-    private static final int HASH = 64; // characters of a hash
+    private static final int MAX_SUBJECT_LENGTH = 300; // characters in a subject
+    private static final int MAX_CODE_LENGTH = 100; // characters in a cause, action or via
+    private static final int MAX_NAME_LENGTH = 128; // characters in an actor name
+    private static final int HASH = 64; // characters in a hash
     private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999Z");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
@@ -78,57 +76,57 @@ public final class LineCodec {
             String cause,
             String detail,
             String prev) {
-        boolean whole() {
+        boolean complete() {
             return number > 0
                     && Stream.of(time, host, actor, via, action, subject, outcome, cause, detail, prev)
                             .allMatch(Objects::nonNull);
         }
 
-        /** Whether no text is longer than those that are written. */
-        boolean small() {
-            return actor.length() <= MOST_NAME
-                    && via.length() <= MOST_CODE
-                    && action.length() <= MOST_CODE
-                    && subject.length() <= MOST_TEXT
-                    && cause.length() <= MOST_CODE
+        /** Returns whether all fields are within the length limits that apply when writing. */
+        boolean withinLimits() {
+            return actor.length() <= MAX_NAME_LENGTH
+                    && via.length() <= MAX_CODE_LENGTH
+                    && action.length() <= MAX_CODE_LENGTH
+                    && subject.length() <= MAX_SUBJECT_LENGTH
+                    && cause.length() <= MAX_CODE_LENGTH
                     && detail.length() <= AuditEvent.MOST_DETAIL
                     && prev.length() == HASH;
         }
     }
 
-    /** The bytes of a line, without its line feed. */
+    /** Encodes a line, without its line feed. */
     static byte[] write(HostId host, long number, Instant time, AuditEvent event, String prev) throws IOException {
         return WRITER.writeValueAsBytes(new Fields(
                 number,
                 TIME.format(time),
                 host,
-                clean(event.actor().name(), MOST_NAME),
-                clean(event.actor().via(), MOST_CODE),
+                clean(event.actor().name(), MAX_NAME_LENGTH),
+                clean(event.actor().via(), MAX_CODE_LENGTH),
                 event.action(),
-                clean(event.subject(), MOST_TEXT),
+                clean(event.subject(), MAX_SUBJECT_LENGTH),
                 event.outcome(),
-                clean(event.cause(), MOST_CODE),
+                clean(event.cause(), MAX_CODE_LENGTH),
                 clean(event.detail(), AuditEvent.MOST_DETAIL),
                 prev));
     }
 
-    /** Cut to its most; half letters, which JSON cannot carry, become question marks. */
-    private static String clean(String text, int most) {
-        return UntrustedText.wellFormed(text.substring(0, Math.min(most, text.length())));
+    /** Truncates the text and replaces unpaired surrogates, which JSON cannot represent, with question marks. */
+    private static String clean(String text, int maxLength) {
+        return UntrustedText.wellFormed(text.substring(0, Math.min(maxLength, text.length())));
     }
 
     /**
-     * Reads a line.
+     * Parses a line.
      *
-     * @throws IOException if it is none
+     * @throws IOException if the line is malformed
      */
     public static StoredLine read(byte[] raw) throws IOException {
-        if (raw.length > LONGEST) {
-            throw new IOException("a line of " + raw.length + " bytes, at most " + LONGEST);
+        if (raw.length > MAX_LINE_SIZE) {
+            throw new IOException("the audit line has " + raw.length + " bytes, but the limit is " + MAX_LINE_SIZE);
         }
         Fields fields = READER.readValue(raw);
-        if (fields == null || !fields.whole() || !fields.small() || !UntrustedText.isWellFormed(fields.toString())) {
-            throw new IOException("not a line of an audit log");
+        if (fields == null || !fields.complete() || !fields.withinLimits() || !UntrustedText.isWellFormed(fields.toString())) {
+            throw new IOException("malformed audit line");
         }
         try {
             AuditEvent event = new AuditEvent(
@@ -140,16 +138,16 @@ public final class LineCodec {
                     fields.detail);
             Instant time = Instant.parse(fields.time);
             if (time.isBefore(EARLIEST) || time.isAfter(LATEST)) {
-                throw new IOException("a line of " + time + ", expected the years 0000 to 9999");
+                throw new IOException("the audit timestamp " + time + " is outside the years 0000 to 9999");
             }
             return new StoredLine(
                     raw, new AuditLine(fields.host, fields.number, time, event, Sha256.hex(raw)), fields.prev);
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw new IOException("not a line of an audit log", e);
+            throw new IOException("malformed audit line", e);
         }
     }
 
-    /** What a line says; null if it is none, which {@link ChainCheck} reports. */
+    /** Parses a line, or returns null if it is malformed. {@link ChainCheck} reports malformed lines. */
     static @Nullable StoredLine readOrNull(byte[] raw) {
         try {
             return read(raw);

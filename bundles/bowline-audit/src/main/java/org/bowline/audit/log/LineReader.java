@@ -9,19 +9,19 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a file forward, line by line. Of a line that is longer than {@link LineCodec#LONGEST} only the beginning is
- * given; a last one without its line feed counts as a line.
+ * Reads a file line by line. Lines longer than {@link LineCodec#MAX_LINE_SIZE} are truncated. A final line without a line
+ * feed is returned too.
  */
 public final class LineReader implements Closeable {
-    private static final byte FEED = '\n';
+    private static final byte LINE_FEED = '\n';
 
     private final FileChannel file;
     private final long end;
     private final ByteBuffer block = ByteBuffer.allocate(64 << 10).limit(0);
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    private long read; // bytes of the file that went into the block
+    private long read; // the file offset after the buffered block
 
-    /** Reads what is part of the log. */
+    /** Reads the file up to the length in the snapshot. */
     public LineReader(LogFileSnapshot extent) throws IOException {
         this(extent, 0);
     }
@@ -32,7 +32,7 @@ public final class LineReader implements Closeable {
         read = from;
     }
 
-    /** The next line without its line feed; null at the end. */
+    /** Returns the next line without its line feed, or null at the end. */
     public byte @Nullable [] next() throws IOException {
         line.reset();
 
@@ -41,10 +41,10 @@ public final class LineReader implements Closeable {
             any = true;
             int from = block.position();
             int to = from;
-            while (to < block.limit() && block.get(to) != FEED) {
+            while (to < block.limit() && block.get(to) != LINE_FEED) {
                 to++;
             }
-            int space = LineCodec.LONGEST - line.size();
+            int space = LineCodec.MAX_LINE_SIZE - line.size();
             line.write(block.array(), from, Math.min(space, to - from));
             boolean feed = to < block.limit();
             block.position(feed ? to + 1 : to);
@@ -55,7 +55,7 @@ public final class LineReader implements Closeable {
         return any ? line.toByteArray() : null;
     }
 
-    /** Where the next line begins. */
+    /** Returns the file offset of the next line. */
     long position() {
         return read - block.remaining();
     }

@@ -3,10 +3,10 @@ package org.bowline.audit.log;
 import java.nio.file.Path;
 
 /**
- * A file of the log as it was at one moment: what is behind that length is not yet part of it.
+ * A log file at one point in time. Bytes beyond its length are not part of the log yet.
  *
- * @param file where it lies
- * @param first number of its first line
- * @param length bytes that are safe on the disk
+ * @param file the path of the file
+ * @param first the number of its first line
+ * @param length the number of bytes that have been synced to disk
  */
 public record LogFileSnapshot(Path file, long first, long length) {}

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 
 /**
- * The directory of the log, which its owner alone may enter, and its files {@code <number of the first line, 16
- * digits>.jsonl}, which its owner alone may read.
+ * Manages the log directory and its files, which only their owner can access. Each file is named {@code <number of the
+ * first line, 16 digits>.jsonl}.
  */
 record LogFiles(Path directory) {
     private static final Pattern NAME = Pattern.compile("[0-9]{16}\\.jsonl");
@@ -28,7 +28,7 @@ record LogFiles(Path directory) {
     private static final String RESERVE = "reserve";
     private static final int RESERVE_BYTES = 64 << 10;
 
-    /** Makes the directory if need be, and shuts it to others. */
+    /** Creates the directory if necessary and restricts access to its owner. */
     void prepare() throws IOException {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectories(directory, mode("rwx------"));
@@ -36,7 +36,7 @@ record LogFiles(Path directory) {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** All files, the oldest first. */
+    /** Returns all log files, oldest first. */
     List<LogFileSnapshot> list() throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             List<LogFileSnapshot> found = new ArrayList<>();
@@ -47,11 +47,11 @@ record LogFiles(Path directory) {
             }
             return found;
         } catch (UncheckedIOException e) {
-            throw e.getCause(); // of a disk that fails while it is listed
+            throw e.getCause(); // the disk failed during the listing
         }
     }
 
-    /** A new, empty file; safe when this returns. An empty one that is there already is taken. */
+    /** Durably creates an empty log file, or reuses an existing empty one. */
     LogFileSnapshot create(long first) throws IOException {
         Path file = directory.resolve(String.format(Locale.ROOT, "%016d.jsonl", first));
         if (!Files.exists(file) || Files.size(file) > 0) {
@@ -62,9 +62,9 @@ record LogFiles(Path directory) {
     }
 
     /**
-     * Lays bytes by, for the one line that says that the disk is full.
+     * Creates the reserve file, which holds disk space for the line that reports a full disk.
      *
-     * @throws IOException if there is no space for them; nothing is left of them
+     * @throws IOException if there is not enough space; no partial file is left behind
      */
     void reserve() throws IOException {
         Path file = directory.resolve(RESERVE);
@@ -76,7 +76,7 @@ record LogFiles(Path directory) {
         AtomicFiles.replace(file, bytes);
     }
 
-    /** Deletes the reserve, so that its space is free; whether there was one. */
+    /** Deletes the reserve file to free its space, and returns whether it existed. */
     boolean release() throws IOException {
         boolean released = Files.deleteIfExists(directory.resolve(RESERVE));
         if (released) {
@@ -91,13 +91,13 @@ record LogFiles(Path directory) {
     }
 
     /**
-     * Only a channel can do that to a directory, and an interrupt closes it. Whoever writes a line may be interrupted
-     * and loses no line by it, so that waits until this is done.
+     * Syncs the directory. This requires a channel, which an interrupt closes. An interrupted writer must not lose its
+     * line, so the interrupt is deferred until the sync completes.
      */
     private void force() throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
-            while (!forced()) {
+            while (!tryForce()) {
                 interrupted = Thread.interrupted();
             }
         } finally {
@@ -107,8 +107,8 @@ record LogFiles(Path directory) {
         }
     }
 
-    /** Whether it was done before an interrupt came. */
-    private boolean forced() throws IOException {
+    /** Syncs the directory, and returns false if the thread was interrupted first. */
+    private boolean tryForce() throws IOException {
         try {
             AtomicFiles.force(directory);
             return true;

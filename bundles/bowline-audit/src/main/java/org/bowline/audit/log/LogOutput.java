@@ -3,31 +3,31 @@ package org.bowline.audit.log;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** The end of the newest file. Not safe for use by several threads. */
+/** Appends to the newest log file. Not thread-safe. */
 interface LogOutput extends Closeable {
     /**
-     * Adds bytes; on the disk when this returns.
+     * Appends bytes and syncs them to disk before returning.
      *
-     * @throws ForeignException if the file is not as it was left; nothing was added
-     * @throws IOException if they cannot be written; the sink is of no use any more, and opening the file at its old
-     *     length makes it as it was
+     * @throws ForeignException if the file was modified externally; nothing was appended
+     * @throws IOException if the write fails; this output is then unusable, and reopening the file at its previous
+     *     length discards the partial write
      */
     void append(byte[] bytes) throws IOException;
 
-    /** Bytes in the file. */
+    /** Returns the length of the file in bytes. */
     long length();
 
-    /** Opens sinks; a test opens failing ones. */
+    /** Opens outputs. Tests use it to inject failures. */
     interface Opener {
         /**
-         * Opens a file at its end.
+         * Opens a file for appending.
          *
-         * @throws ForeignException if it is shorter than that, or gone
+         * @throws ForeignException if the file is missing or shorter than the snapshot
          */
         LogOutput open(LogFileSnapshot extent) throws IOException;
     }
 
-    /** Somebody else changed the file. */
+    /** Thrown when the file was modified externally. */
     final class ForeignException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -9,21 +9,21 @@ import org.bowline.api.audit.AuditLine;
 import org.bowline.base.hash.Sha256;
 
 /**
- * Where a log goes on.
+ * The end of a log, where the next line is appended.
  *
- * @param number of its last line; 0 if there is none
- * @param hash of its last line
- * @param time of its last line, in ms; 0 if it cannot be told
- * @param torn bytes at the end of the newest file that are no finished line
+ * @param number the number of the last line; 0 if the log is empty
+ * @param hash the hash of the last line
+ * @param time the timestamp of the last line in milliseconds; 0 if unknown
+ * @param torn the length of an incomplete line at the end of the newest file, in bytes
  */
 record LogTail(long number, String hash, long time, long torn) {
     static final LogTail EMPTY = new LogTail(0, LineCodec.NO_LINE, 0, 0);
 
     /**
-     * Finds the last line. A finished line that cannot be read counts, and stays: no crash leaves one, so verify shall
-     * find it.
+     * Finds the last line. A complete but malformed line is counted and kept: a crash cannot produce one, so
+     * verification should report it.
      *
-     * @param files the oldest first
+     * @param files the log files, oldest first
      */
     static LogTail of(List<LogFileSnapshot> files) throws IOException {
         if (files.isEmpty()) {
@@ -54,13 +54,13 @@ record LogTail(long number, String hash, long time, long torn) {
 
     private static long torn(LogFileSnapshot file) throws IOException {
         long end = file.length();
-        ByteBuffer block = ByteBuffer.allocate(LineCodec.LONGEST);
+        ByteBuffer block = ByteBuffer.allocate(LineCodec.MAX_LINE_SIZE);
         try (FileChannel channel = FileChannel.open(file.file(), StandardOpenOption.READ)) {
             while (end > 0) {
                 long begin = Math.max(0, end - block.capacity());
                 block.clear().limit((int) (end - begin));
                 while (block.hasRemaining() && channel.read(block, begin + block.position()) >= 0) {
-                    // as often as it takes
+                    // keep reading until the block is full
                 }
                 for (int i = block.position(); i > 0; i--) {
                     if (block.get(i - 1) == '\n') {

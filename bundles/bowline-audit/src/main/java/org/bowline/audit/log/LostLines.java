@@ -5,12 +5,12 @@ import org.bowline.api.Actor;
 import org.bowline.api.audit.AuditEvent;
 
 /**
- * Lines that could not be written.
+ * A sequence of lines that could not be written.
  *
- * @param lines how many
- * @param from time of the first
- * @param to time of the last
- * @param cause why the first could not
+ * @param lines the number of lost lines
+ * @param from the time of the first lost line
+ * @param to the time of the last lost line
+ * @param cause why the first write failed
  */
 public record LostLines(long lines, Instant from, Instant to, String cause) {
     static LostLines begin(Instant now, String cause) {

@@ -12,27 +12,27 @@ import org.bowline.api.Actor;
 import org.bowline.api.audit.AuditEvent;
 
 /**
- * Keeps a flood from rotating the log away. What was not done is written at once the first time; what is like it (same
- * actor, via, action, subject, outcome and cause) in the ten seconds from then on is only counted, and one more line
- * names the count. Of events that differ in actor or subject only, more than {@value #MOST} in those ten seconds are
- * counted together, in a line of the system. What was done is never counted instead.
+ * Prevents a flood of refusals or failures from rotating older entries out of the log. The first such event is written
+ * immediately. Identical events (same actor, via, action, subject, outcome and cause) in the next ten seconds are only
+ * counted, and the count is written as one line. If more than {@value #MAX_DISTINCT} events in that window differ only in actor
+ * or subject, the rest share one count, attributed to the system. Successful actions are always written.
  *
- * <p>Whoever floods a host for days may change actor and subject each time, so each kind (action, outcome and cause)
- * also has at most {@value #AN_HOUR} first lines an hour and {@value #A_DAY} a day; what is more is counted, in one
- * line per ten minutes. With the lines of the counts that is less than 600 lines a day of a kind. A kill loses the
- * counts that are open. Safe for use by any thread.
+ * <p>An attacker can vary the actor and subject for days, so each kind of event (action, outcome and cause) is also
+ * limited to {@value #MAX_PER_HOUR} individual lines per hour and {@value #MAX_PER_DAY} per day. Further events are counted, with
+ * one line every ten minutes. Each kind therefore produces fewer than 600 lines per day. Pending counts are lost if the
+ * agent is killed. Thread-safe.
  */
 public final class RepeatFilter {
     static final long WINDOW_SECONDS = 10;
-    static final int MOST = 32;
-    static final int AN_HOUR = 100;
-    static final int A_DAY = 200;
+    static final int MAX_DISTINCT = 32;
+    static final int MAX_PER_HOUR = 100;
+    static final int MAX_PER_DAY = 200;
     private static final long LONG_WINDOW_SECONDS = 600;
 
     private final LongSupplier nanos;
     private final Map<Key, Repeats> open = new HashMap<>(); // guarded by this
     private final Map<Key, Integer> kinds = new HashMap<>(); // guarded by this
-    private final Map<Key, Budget> budgets = new HashMap<>(); // of each kind; guarded by this
+    private final Map<Key, Budget> budgets = new HashMap<>(); // by kind; guarded by this
     private final Deque<Repeats> byAge = new ArrayDeque<>(); // guarded by this
     private final Deque<Repeats> longByAge = new ArrayDeque<>(); // guarded by this
 
@@ -46,7 +46,7 @@ public final class RepeatFilter {
         }
     }
 
-    /** The first lines that a kind has still to give. */
+    /** The hourly and daily allowance of individual lines for one kind of event. */
     private static final class Budget {
         private long hour;
         private long day;
@@ -58,7 +58,7 @@ public final class RepeatFilter {
             day = now;
         }
 
-        boolean isLeft(long now) {
+        boolean hasRemaining(long now) {
             if (now - hour >= TimeUnit.HOURS.toNanos(1)) {
                 hour = now;
                 inHour = 0;
@@ -67,7 +67,7 @@ public final class RepeatFilter {
                 day = now;
                 inDay = 0;
             }
-            return inHour < AN_HOUR && inDay < A_DAY;
+            return inHour < MAX_PER_HOUR && inDay < MAX_PER_DAY;
         }
 
         void take() {
@@ -93,7 +93,7 @@ public final class RepeatFilter {
                     + " within "
                     + seconds
                     + " s"
-                    + (key.equals(key.kind()) ? ", by several or on several" : "");
+                    + (key.equals(key.kind()) ? ", for various actors or subjects" : "");
             return new AuditEvent(key.actor, key.action, key.subject, key.outcome, key.cause, detail);
         }
     }
@@ -102,7 +102,7 @@ public final class RepeatFilter {
         this.nanos = nanos;
     }
 
-    /** Whether that event is to be written now; else it was counted. */
+    /** Returns true if the event should be written now, or false if it was counted as a repeat. */
     public synchronized boolean admit(AuditEvent event) {
         if (event.outcome() == AuditEvent.Outcome.DONE) {
             return true;
@@ -112,8 +112,8 @@ public final class RepeatFilter {
         Repeats repeats = open.get(key);
         long now = nanos.getAsLong();
         Budget budget = budgets.computeIfAbsent(kind, any -> new Budget(now));
-        boolean left = budget.isLeft(now);
-        if (repeats == null && left && kinds.getOrDefault(kind, 0) < MOST) {
+        boolean left = budget.hasRemaining(now);
+        if (repeats == null && left && kinds.getOrDefault(kind, 0) < MAX_DISTINCT) {
             byAge.add(begin(key, now, WINDOW_SECONDS));
             kinds.merge(kind, 1, Integer::sum);
             budget.take();
@@ -134,7 +134,7 @@ public final class RepeatFilter {
         return repeats;
     }
 
-    /** The lines of those whose time is over, to be written now. */
+    /** Removes and returns the summary events whose window has expired. */
     public synchronized List<AuditEvent> due() {
         long now = nanos.getAsLong();
         List<AuditEvent> lines = take(byAge, now - TimeUnit.SECONDS.toNanos(WINDOW_SECONDS));
@@ -142,7 +142,7 @@ public final class RepeatFilter {
         return lines;
     }
 
-    /** The lines of all, at the end. */
+    /** Removes and returns all pending summary events. Called on shutdown. */
     public synchronized List<AuditEvent> all() {
         List<AuditEvent> lines = take(byAge, nanos.getAsLong());
         lines.addAll(take(longByAge, nanos.getAsLong()));

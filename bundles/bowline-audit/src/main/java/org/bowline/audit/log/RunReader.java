@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.bowline.audit.log.ClockJumpIndex.Run;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one run backward, from the newest line that is older than a time. Opened when needed. */
+/** Reads one run backwards, starting at the newest line before a given time. The file is opened lazily. */
 final class RunReader implements Closeable {
     private final LogFileSnapshot extent;
     private final Run run;
@@ -18,9 +18,9 @@ final class RunReader implements Closeable {
     private @Nullable StoredLine next;
 
     /**
-     * Reads nothing yet.
+     * Creates a reader without opening the file.
      *
-     * @param before time in ms
+     * @param before the exclusive upper bound of the timestamps, in milliseconds
      */
     RunReader(LogFileSnapshot extent, Run run, long before) {
         this.extent = extent;
@@ -32,21 +32,21 @@ final class RunReader implements Closeable {
         return file != null;
     }
 
-    /** The time of the next line, or one that is not older before the first was read. */
+    /** Returns the timestamp of the next line, or an upper bound if the reader has not been opened yet. */
     long newest() {
         return next == null
                 ? Math.min(run.newest(), before)
                 : next.parsed().time().toEpochMilli();
     }
 
-    /** The place of this run among all of them. */
+    /** Returns the position of this run relative to the other runs. */
     long place() {
         return extent.first() + run.start();
     }
 
     void open() throws IOException {
         file = FileChannel.open(extent.file(), StandardOpenOption.READ);
-        lines = new BackwardReader(file, run.start(), cut(file));
+        lines = new BackwardReader(file, run.start(), findEnd(file));
         next = read();
     }
 
@@ -55,13 +55,13 @@ final class RunReader implements Closeable {
     }
 
     StoredLine next() throws IOException {
-        StoredLine given = Objects.requireNonNull(next, "nothing is left of this run");
+        StoredLine line = Objects.requireNonNull(next, "no more lines in this run");
         next = read();
-        return given;
+        return line;
     }
 
-    /** Where the lines end that are older, by halves. */
-    private long cut(FileChannel from) throws IOException {
+    /** Uses binary search to find the offset after the last line that is older than the upper bound. */
+    private long findEnd(FileChannel from) throws IOException {
         long low = run.start();
         long high = run.end();
         if (run.newest() < before) {

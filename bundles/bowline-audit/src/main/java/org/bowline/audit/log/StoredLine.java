@@ -3,10 +3,10 @@ package org.bowline.audit.log;
 import org.bowline.api.audit.AuditLine;
 
 /**
- * A line as it was read.
+ * A line that was read from a log.
  *
- * @param raw as it is in the file, without its line feed
- * @param parsed what it says, with its own hash
- * @param prev the hash of the line before, as this one names it
+ * @param raw the bytes in the file, without the line feed
+ * @param parsed the parsed line, including its own hash
+ * @param prev the hash of the previous line, as recorded in this line
  */
 public record StoredLine(byte[] raw, AuditLine parsed, String prev) {}

@@ -1,4 +1,4 @@
-/** The lines on this host's disk: written, mended, read and checked. */
+/** Writes, repairs, reads and verifies the audit log files on this host. */
 @NullMarked
 package org.bowline.audit.log;
 

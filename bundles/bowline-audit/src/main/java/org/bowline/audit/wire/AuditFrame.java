@@ -12,57 +12,57 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message of {@code audit/1}: four bytes length of what follows, one byte kind, payload. The side that opened the
- * channel asks with {@link #PAGE} or {@link #ALL}; the answer is a {@link #LINE} for each line, as it is in the file,
- * and {@link #END}. Then it may ask again.
+ * A message of the {@code audit/1} protocol: a four-byte length, a one-byte kind and the payload. The client sends
+ * {@link #PAGE} or {@link #ALL}. The server responds with one {@link #LINE} per raw log line, followed by {@link #END}.
+ * The client may then send another request.
  *
- * @param kind what it is; what a release does not know it answers with {@link #FAILED}
- * @param payload JSON in UTF-8, at most {@link LineCodec#LONGEST} bytes
+ * @param kind the message type; the server responds to unknown types with {@link #FAILED}
+ * @param payload JSON in UTF-8, at most {@link LineCodec#MAX_LINE_SIZE} bytes
  */
 record AuditFrame(byte kind, byte[] payload) {
-    /** Asks for the newest lines, the newest first: a {@link Page}. */
+    /** Requests the newest lines, newest first. The payload is a {@link Page}. */
     static final byte PAGE = 1;
 
-    /** Asks for all lines, the oldest first; empty object. */
+    /** Requests all lines, oldest first. The payload is ignored. */
     static final byte ALL = 2;
 
-    /** A line. */
+    /** Carries one raw log line. */
     static final byte LINE = 17;
 
-    /** An {@link End}. */
+    /** Ends a response. The payload is an {@link End}. */
     static final byte END = 18;
 
-    /** In place of the rest of an answer: a {@link Failed}. */
+    /** Aborts a response. The payload is a {@link Failed}. */
     static final byte FAILED = 19;
 
     /**
-     * Which lines.
+     * Selects the lines of a page.
      *
-     * @param most lines
-     * @param before only lines of an earlier time, in ms since 1970; absent for the newest
-     * @param after only lines of this time or later, in ms since 1970; absent for all
+     * @param most the maximum number of lines
+     * @param before the exclusive upper time bound, in milliseconds since the epoch; null for no bound
+     * @param after the inclusive lower time bound, in milliseconds since the epoch; null for no bound
      */
     record Page(int most, @Nullable Long before, @Nullable Long after) {}
 
     /**
-     * The answer is whole.
+     * Marks the end of a complete response.
      *
      * @param more whether there are older lines
-     * @param cut whether it ended early because it had enough bytes; absent for no
+     * @param cut whether the page was truncated at the size limit; false if absent
      */
     record End(boolean more, boolean cut) {}
 
     /**
-     * There is no answer.
+     * Reports that a request failed.
      *
-     * @param cause a sentence for people, at most {@value #LONGEST_CAUSE} characters
+     * @param cause a human-readable message of at most {@value #MAX_CAUSE_LENGTH} characters
      */
     record Failed(String cause) {
-        private static final int LONGEST_CAUSE = 300;
+        private static final int MAX_CAUSE_LENGTH = 300;
 
         Failed {
             String whole = UntrustedText.wellFormed(cause);
-            cause = whole.substring(0, Math.min(LONGEST_CAUSE, whole.length()));
+            cause = whole.substring(0, Math.min(MAX_CAUSE_LENGTH, whole.length()));
         }
     }
 
@@ -74,14 +74,14 @@ record AuditFrame(byte kind, byte[] payload) {
         return Json.read(payload, type);
     }
 
-    /** Writes the frame; the stream buffers, so that many lines become one record. */
+    /** Writes the frame without flushing, so that many lines can be sent in one record. */
     void write(OutputStream out) throws IOException {
         out.write(Frames.of(kind, payload));
     }
 
-    /** Reads the next frame; null at the end of the stream. */
+    /** Reads the next frame, or returns null at the end of the stream. */
     static @Nullable AuditFrame read(Channel channel, InputStream in) throws IOException {
-        return Frames.read(channel, in, 1 + LineCodec.LONGEST)
+        return Frames.read(channel, in, 1 + LineCodec.MAX_LINE_SIZE)
                 .map(frame -> new AuditFrame(frame[0], Arrays.copyOfRange(frame, 1, frame.length)))
                 .orElse(null);
     }

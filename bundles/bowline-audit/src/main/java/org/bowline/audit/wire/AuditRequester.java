@@ -22,90 +22,90 @@ import org.bowline.audit.log.LineCodec;
 import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.connection.ConnectionDeadlines.Deadline;
 
-/** The asking side of {@code audit/1}. What a host answers is believed only of itself. */
+/** The client side of {@code audit/1}. A page from a host may contain only that host's own lines. */
 public final class AuditRequester {
-    private static final Duration SILENCE = Duration.ofSeconds(5); // between two pieces
-    static final Duration LONGEST_PAGE = Duration.ofSeconds(5);
-    static final Duration LONGEST_CHECK = Duration.ofMinutes(2);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration PAGE_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration CHECK_TIMEOUT = Duration.ofMinutes(2);
     private static final int BUFFER = 16 << 10; // bytes
 
     private final Peers peers;
     private final ConnectionDeadlines timeouts = new ConnectionDeadlines("bowline-audit-limit");
 
-    private interface Taker {
-        /** Whether more shall come. */
-        boolean take(byte[] line) throws IOException;
+    private interface LineHandler {
+        /** Accepts a line and returns whether to continue reading. */
+        boolean receive(byte[] line) throws IOException;
     }
 
     public AuditRequester(Peers peers) {
         this.peers = peers;
     }
 
-    /** Ends the thread. */
+    /** Stops the timeout thread. */
     public void stop() {
         timeouts.close();
     }
 
     /**
-     * Asks a host for its newest lines, and adds them to a page.
+     * Requests the newest lines from a host and adds them to a page.
      *
-     * @throws IOException if it cannot be reached, or answers nonsense; a sentence for people
+     * @throws IOException with a human-readable message, if the host is unreachable or its response is invalid
      */
-    void page(HostId host, int most, Optional<Instant> before, PageMerge into) throws IOException {
-        AuditFrame question = AuditFrame.of(
+    void page(HostId host, int maxLines, Optional<Instant> before, PageMerge into) throws IOException {
+        AuditFrame request = AuditFrame.of(
                 AuditFrame.PAGE,
                 new AuditFrame.Page(
-                        most,
+                        maxLines,
                         before.map(time -> PagePosition.before(host, time)).orElse(null),
                         into.oldestNeeded().map(Instant::toEpochMilli).orElse(null)));
         List<AuditLine> lines = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
-        AuditFrame.End end = ask(host, question, LONGEST_PAGE, raw -> {
+        AuditFrame.End end = send(host, request, PAGE_TIMEOUT, raw -> {
             AuditLine line = LineCodec.read(raw).parsed();
-            boolean asked = lines.size() < most
+            boolean requested = lines.size() < maxLines
                     && before.map(PagePosition.of(line)::isBefore).orElse(true);
-            if (!asked || !line.host().equals(host)) {
-                throw new IOException("it answers lines that it was not asked for");
+            if (!requested || !line.host().equals(host)) {
+                throw new IOException("the host sent lines that were not requested");
             }
             lines.add(line);
-            return bytes.addAndGet(raw.length) <= AuditLogReader.MOST_BYTES;
+            return bytes.addAndGet(raw.length) <= AuditLogReader.MAX_PAGE_BYTES;
         });
         into.add(lines, end.more(), end.cut());
     }
 
-    /** Hands every line of a host's log to that check, one after the other. */
+    /** Streams every line of a host's log to the check, in order. */
     public void check(HostId host, ChainCheck check) throws IOException {
-        ask(host, AuditFrame.of(AuditFrame.ALL, new AuditFrame.End(false, false)), LONGEST_CHECK, raw -> {
+        send(host, AuditFrame.of(AuditFrame.ALL, new AuditFrame.End(false, false)), CHECK_TIMEOUT, raw -> {
             check.line(raw);
             return true;
         });
     }
 
-    private AuditFrame.End ask(HostId host, AuditFrame question, Duration longest, Taker taker) throws IOException {
+    private AuditFrame.End send(HostId host, AuditFrame request, Duration timeout, LineHandler handler) throws IOException {
         try (Channel channel = peers.open(host, AuditResponder.PROTOCOL);
-                Deadline deadline = timeouts.closeAfter(longest, channel::close)) {
+                Deadline deadline = timeouts.closeAfter(timeout, channel::close)) {
             try {
-                channel.readTimeout(SILENCE);
-                question.write(channel.output());
-                return take(channel, taker);
+                channel.readTimeout(READ_TIMEOUT);
+                request.write(channel.output());
+                return receive(channel, handler);
             } catch (SocketTimeoutException e) {
-                throw new IOException("it does not answer", e);
-            } catch (JsonProcessingException e) { // its message would quote what the host said
-                throw new IOException("it answers what cannot be read", e);
+                throw new IOException("the host is not responding", e);
+            } catch (JsonProcessingException e) { // its message would quote untrusted input
+                throw new IOException("the host sent a malformed response", e);
             } catch (IOException e) {
                 throw deadline.expired()
-                        ? new IOException("its answer takes longer than " + longest.toSeconds() + " s", e)
+                        ? new IOException("the host's response took longer than " + timeout.toSeconds() + " s", e)
                         : e;
             }
         }
     }
 
-    private static AuditFrame.End take(Channel channel, Taker taker) throws IOException {
+    private static AuditFrame.End receive(Channel channel, LineHandler handler) throws IOException {
         InputStream in = new BufferedInputStream(channel.input(), BUFFER);
         for (AuditFrame frame = AuditFrame.read(channel, in); frame != null; frame = AuditFrame.read(channel, in)) {
             switch (frame.kind()) {
                 case AuditFrame.LINE -> {
-                    if (!taker.take(frame.payload())) {
+                    if (!handler.receive(frame.payload())) {
                         return new AuditFrame.End(true, true);
                     }
                 }
@@ -114,9 +114,9 @@ public final class AuditRequester {
                 }
                 case AuditFrame.FAILED ->
                     throw new IOException(frame.as(AuditFrame.Failed.class).cause());
-                default -> throw new IOException("it answers in the way of a later release");
+                default -> throw new IOException("the host sent an unknown message type from a newer release");
             }
         }
-        throw new EOFException("it went away while it answered");
+        throw new EOFException("the host disconnected before completing its response");
     }
 }

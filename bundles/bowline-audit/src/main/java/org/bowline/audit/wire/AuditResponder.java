@@ -19,105 +19,106 @@ import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.connection.ConnectionDeadlines.Deadline;
 
 /**
- * The answering side of {@code audit/1}. Holds a page or a block of a file per channel. A peer has one whole log and
- * two pages at once at most, and its channel is closed when an answer takes longer than an honest asker waits for it.
+ * The server side of {@code audit/1}. Buffers one page or one file block per channel. Each peer may run at most one
+ * full read and two page requests concurrently. A channel is closed if a response takes longer than a well-behaved
+ * client would wait.
  */
 public final class AuditResponder {
-    /** The protocol's name. */
+    /** The protocol name. */
     public static final String PROTOCOL = "audit/1";
 
     private static final Duration IDLE = Duration.ofSeconds(30);
-    private static final int MOST_LINES = 1000;
-    private static final Duration PATIENCE = Duration.ofSeconds(2); // for a turn
+    private static final int MAX_LINES = 1000;
+    private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(2);
     private static final int BUFFER = 16 << 10; // bytes
 
     private final AuditLogReader log;
-    private final Semaphore pages = new Semaphore(8); // each a page in memory
-    private final Semaphore checks = new Semaphore(4); // each a disk that reads all
+    private final Semaphore pages = new Semaphore(8); // each permit holds a page in memory
+    private final Semaphore checks = new Semaphore(4); // each permit reads the whole log from disk
 
-    private final Map<HostId, Turns> peers = new ConcurrentHashMap<>(); // members alone get here
+    private final Map<HostId, Permits> peers = new ConcurrentHashMap<>(); // bounded, since only members can connect
     private final ConnectionDeadlines timeouts = new ConnectionDeadlines("bowline-audit-answer");
-    private final Duration longestPage;
-    private final Duration longestCheck;
+    private final Duration pageTimeout;
+    private final Duration checkTimeout;
 
-    /** What one peer may ask at once. */
-    private record Turns(Semaphore pages, Semaphore checks) {}
+    /** The concurrency limits of one peer. */
+    private record Permits(Semaphore pages, Semaphore checks) {}
 
-    private interface Answer {
-        void give() throws IOException;
+    private interface Response {
+        void send() throws IOException;
     }
 
     public AuditResponder(AuditLogReader log) {
-        this(log, AuditRequester.LONGEST_PAGE, AuditRequester.LONGEST_CHECK);
+        this(log, AuditRequester.PAGE_TIMEOUT, AuditRequester.CHECK_TIMEOUT);
     }
 
-    AuditResponder(AuditLogReader log, Duration longestPage, Duration longestCheck) {
+    AuditResponder(AuditLogReader log, Duration pageTimeout, Duration checkTimeout) {
         this.log = log;
-        this.longestPage = longestPage;
-        this.longestCheck = longestCheck;
+        this.pageTimeout = pageTimeout;
+        this.checkTimeout = checkTimeout;
     }
 
-    /** Ends the thread. */
+    /** Stops the timeout thread. */
     public void stop() {
         timeouts.close();
     }
 
-    /** Answers until the asker goes. */
+    /** Serves requests until the peer closes the channel. */
     public void handle(Channel channel) throws IOException {
         channel.readTimeout(IDLE);
         InputStream in = new BufferedInputStream(channel.input(), BUFFER);
         OutputStream out = new BufferedOutputStream(channel.output(), BUFFER);
-        Turns own = peers.computeIfAbsent(channel.peer(), peer -> new Turns(new Semaphore(2), new Semaphore(1)));
-        for (AuditFrame asked = AuditFrame.read(channel, in); asked != null; asked = AuditFrame.read(channel, in)) {
-            switch (asked.kind()) {
+        Permits own = peers.computeIfAbsent(channel.peer(), peer -> new Permits(new Semaphore(2), new Semaphore(1)));
+        for (AuditFrame request = AuditFrame.read(channel, in); request != null; request = AuditFrame.read(channel, in)) {
+            switch (request.kind()) {
                 case AuditFrame.PAGE -> {
-                    AuditFrame.Page page = asked.as(AuditFrame.Page.class);
-                    Answer answer = () -> within(longestPage, channel, () -> page(page, out), out);
-                    inTurn(own.pages(), () -> inTurn(pages, answer, out), out);
+                    AuditFrame.Page page = request.as(AuditFrame.Page.class);
+                    Response response = () -> within(pageTimeout, channel, () -> page(page, out), out);
+                    withPermit(own.pages(), () -> withPermit(pages, response, out), out);
                 }
                 case AuditFrame.ALL -> {
-                    Answer answer = () -> within(longestCheck, channel, () -> all(out), out);
-                    inTurn(own.checks(), () -> inTurn(checks, answer, out), out);
+                    Response response = () -> within(checkTimeout, channel, () -> all(out), out);
+                    withPermit(own.checks(), () -> withPermit(checks, response, out), out);
                 }
-                default -> fail("it does not know questions of kind " + asked.kind(), out);
+                default -> fail("the host does not support requests of kind " + request.kind(), out);
             }
         }
     }
 
-    private static void inTurn(Semaphore turns, Answer answer, OutputStream out) throws IOException {
+    private static void withPermit(Semaphore permits, Response response, OutputStream out) throws IOException {
         try {
-            if (!turns.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                fail("too many questions are asked of it now; ask again", out);
+            if (!permits.tryAcquire(PERMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                fail("the host is handling too many requests; try again", out);
                 return;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("this part of the agent is being stopped");
+            throw new InterruptedIOException("the audit module is stopping");
         }
         try {
-            answer.give();
+            response.send();
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 
-    /** Gives up on a peer that does not read, so that it keeps nobody else's turn. */
-    private void within(Duration longest, Channel channel, Answer answer, OutputStream out) throws IOException {
-        try (Deadline deadline = timeouts.closeAfter(longest, channel::close)) {
-            answer.give();
+    /** Sends a response with a timeout, so that a peer that stops reading cannot hold a permit forever. */
+    private void within(Duration timeout, Channel channel, Response response, OutputStream out) throws IOException {
+        try (Deadline deadline = timeouts.closeAfter(timeout, channel::close)) {
+            response.send();
             out.flush();
         }
     }
 
-    private void page(AuditFrame.Page asked, OutputStream out) throws IOException {
+    private void page(AuditFrame.Page request, OutputStream out) throws IOException {
         AuditLogReader.Page page;
         try {
             page = log.page(
-                    Math.max(1, Math.min(MOST_LINES, asked.most())),
-                    asked.before() == null ? Long.MAX_VALUE : asked.before(),
-                    asked.after() == null ? Long.MIN_VALUE : asked.after());
+                    Math.max(1, Math.min(MAX_LINES, request.most())),
+                    request.before() == null ? Long.MAX_VALUE : request.before(),
+                    request.after() == null ? Long.MIN_VALUE : request.after());
         } catch (IOException e) {
-            fail("its log cannot be read: " + e.getMessage(), out);
+            fail("the host's audit log cannot be read: " + e.getMessage(), out);
             return;
         }
         for (StoredLine found : page.lines()) {

@@ -17,10 +17,10 @@ import org.bowline.base.thread.ThreadPools;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks many hosts at once for a page. Owns a few threads {@code bowline-audit-ask}, which end when nobody is asked. */
+/** Requests a page from many hosts in parallel. Owns the {@code bowline-audit-ask} threads, which exit when idle. */
 public final class PageFanOut {
     private static final Logger LOG = LoggerFactory.getLogger(PageFanOut.class);
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int THREADS = 16;
 
     private final AuditRequester requester;
@@ -30,50 +30,50 @@ public final class PageFanOut {
         this.requester = requester;
     }
 
-    /** Ends the threads. */
+    /** Stops the threads. */
     public void stop() {
         threads.shutdownNow();
     }
 
-    /** Asks them all, and waits at most five seconds; who did not answer by then is missing. */
-    public void ask(Collection<HostId> hosts, int most, Optional<Instant> before, PageMerge into) {
-        long end = System.nanoTime() + LONGEST.toNanos();
-        Map<HostId, Future<?>> asked = new HashMap<>();
+    /** Queries all hosts and waits up to five seconds. Hosts that do not respond in time are reported as missing. */
+    public void request(Collection<HostId> hosts, int maxLines, Optional<Instant> before, PageMerge into) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        Map<HostId, Future<?>> pending = new HashMap<>();
         for (HostId host : hosts) {
-            asked.put(host, threads.submit(() -> one(host, most, before, into, end)));
+            pending.put(host, threads.submit(() -> fetch(host, maxLines, before, into, end)));
         }
-        asked.forEach((host, answer) -> await(host, answer, into, end));
+        pending.forEach((host, response) -> await(host, response, into, end));
     }
 
-    private static void await(HostId host, Future<?> answer, PageMerge into, long end) {
+    private static void await(HostId host, Future<?> response, PageMerge into, long end) {
         try {
-            answer.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+            response.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            answer.cancel(false);
-            into.missing(host, tooLate());
+            response.cancel(false);
+            into.missing(host, timeoutMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            into.missing(host, "it was not waited for");
+            into.missing(host, "the request was interrupted");
         } catch (ExecutionException e) {
-            LOG.warn("Asking {} for its audit log failed", host, e);
-            into.missing(host, "asking it failed: " + e.getCause());
+            LOG.warn("Could not fetch the audit log of {}", host, e);
+            into.missing(host, "the request failed: " + e.getCause());
         }
     }
 
-    private void one(HostId host, int most, Optional<Instant> before, PageMerge into, long end) {
+    private void fetch(HostId host, int maxLines, Optional<Instant> before, PageMerge into, long end) {
         if (System.nanoTime() - end >= 0) {
-            into.missing(host, tooLate());
+            into.missing(host, timeoutMessage());
             return;
         }
         try {
-            requester.page(host, most, before, into);
+            requester.page(host, maxLines, before, into);
         } catch (IOException e) {
-            LOG.debug("No lines of {}", host, e);
+            LOG.debug("Could not fetch audit lines from {}", host, e);
             into.missing(host, String.valueOf(e.getMessage()));
         }
     }
 
-    private static String tooLate() {
-        return "no answer within " + LONGEST.toSeconds() + " s";
+    private static String timeoutMessage() {
+        return "no response within " + TIMEOUT.toSeconds() + " s";
     }
 }

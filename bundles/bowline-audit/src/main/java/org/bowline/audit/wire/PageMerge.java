@@ -12,39 +12,39 @@ import org.bowline.api.audit.AuditPage;
 import org.bowline.api.identity.HostId;
 
 /**
- * Merges the lines of many hosts as they come, and holds no more than are wanted, and not more than
- * {@value #MOST_LETTERS} letters. Where a host's lines were cut, the page ends: what is older comes with the next one,
- * so that no line is passed over. Safe for use by any thread.
+ * Merges lines from many hosts as they arrive, keeping at most the requested number of lines and {@value #MAX_CHARACTERS}
+ * characters. If a host's response was truncated, the page ends at that point, so that the next page skips no lines.
+ * Thread-safe.
  */
 public final class PageMerge {
-    static final long MOST_LETTERS = 4 << 20;
-    private static final int FRAME = 256; // letters of a line beside its free text
+    static final long MAX_CHARACTERS = 4 << 20;
+    private static final int FRAME = 256; // characters per line in addition to its free text
 
-    private final int most;
+    private final int maxLines;
     private final TreeSet<AuditLine> lines = new TreeSet<>(PagePosition.NEWEST_FIRST); // guarded by this
     private final Map<HostId, String> missing = new TreeMap<>(); // guarded by this
     private boolean more; // guarded by this
-    private long letters; // guarded by this
-    private Instant horizon = Instant.MIN; // of older lines not all are known; guarded by this
+    private long characters; // guarded by this
+    private Instant horizon = Instant.MIN; // lines before this time may be incomplete; guarded by this
 
-    public PageMerge(int most) {
-        this.most = most;
+    public PageMerge(int maxLines) {
+        this.maxLines = maxLines;
     }
 
     /**
-     * The lines of one host, the newest first.
+     * Adds the lines of one host, newest first.
      *
-     * @param hasMore whether it has older ones
-     * @param cut whether older ones that belong here were left out
+     * @param hasMore whether the host has older lines
+     * @param cut whether the response omitted older lines that belong on this page
      */
-    public synchronized void add(List<AuditLine> some, boolean hasMore, boolean cut) {
-        if (cut && !some.isEmpty()) {
-            end(PagePosition.of(some.get(some.size() - 1)));
+    public synchronized void add(List<AuditLine> hostLines, boolean hasMore, boolean cut) {
+        if (cut && !hostLines.isEmpty()) {
+            end(PagePosition.of(hostLines.get(hostLines.size() - 1)));
         }
         more |= hasMore || cut;
-        for (AuditLine line : some) {
+        for (AuditLine line : hostLines) {
             if (lines.add(line)) {
-                letters += letters(line);
+                characters += characters(line);
                 trim();
             }
         }
@@ -52,14 +52,14 @@ public final class PageMerge {
     }
 
     private void trim() {
-        while (lines.size() > most
-                || letters > MOST_LETTERS
+        while (lines.size() > maxLines
+                || characters > MAX_CHARACTERS
                 || !lines.isEmpty() && PagePosition.of(lines.last()).isBefore(horizon)) {
             AuditLine oldest = lines.last();
             lines.remove(oldest);
-            letters -= letters(oldest);
+            characters -= characters(oldest);
             more = true;
-            if (lines.size() < most) { // what comes later and is older has no place any more
+            if (lines.size() < maxLines) { // the page ends here, so reject older lines that arrive later
                 end(PagePosition.of(oldest).plusNanos(1));
             }
         }
@@ -69,7 +69,7 @@ public final class PageMerge {
         horizon = at.isAfter(horizon) ? at : horizon;
     }
 
-    private static long letters(AuditLine line) {
+    private static long characters(AuditLine line) {
         AuditEvent event = line.event();
         return FRAME
                 + event.actor().name().length()
@@ -79,17 +79,17 @@ public final class PageMerge {
                 + event.detail().length();
     }
 
-    /** That host's lines are not in it. */
+    /** Records that a host's lines are missing from the page. */
     public synchronized void missing(HostId host, String cause) {
         missing.put(host, cause);
     }
 
-    /** Older lines are of no use any more; empty if all are. */
+    /** Returns the time before which no more lines are needed, or empty if the page is not full yet. */
     public synchronized Optional<Instant> oldestNeeded() {
-        return lines.size() < most ? Optional.empty() : Optional.of(lines.last().time());
+        return lines.size() < maxLines ? Optional.empty() : Optional.of(lines.last().time());
     }
 
-    /** What is there now; what comes later is not in it. */
+    /** Returns a snapshot of the page. Lines that arrive later are not included. */
     public synchronized AuditPage page() {
         Optional<Instant> before =
                 more && !lines.isEmpty() ? Optional.of(PagePosition.of(lines.last())) : Optional.empty();

@@ -6,11 +6,11 @@ import org.bowline.api.audit.AuditLine;
 import org.bowline.api.identity.HostId;
 
 /**
- * The order of the lines of all hosts. Lines have milliseconds; the nanoseconds below them are the host's, so that two
- * hosts' lines of one millisecond have an order, and a page that ends between them can be gone on from.
+ * Orders the lines of all hosts. Timestamps have millisecond precision, so the nanosecond part is derived from the host
+ * ID. This orders lines that different hosts wrote in the same millisecond, and lets a page end between them.
  */
 public final class PagePosition {
-    /** The newest first. */
+    /** Orders lines from newest to oldest. */
     public static final Comparator<AuditLine> NEWEST_FIRST = Comparator.comparing(PagePosition::of)
             .thenComparing(AuditLine::host)
             .thenComparing(AuditLine::number)
@@ -23,12 +23,12 @@ public final class PagePosition {
 
     private PagePosition() {}
 
-    /** The time of a line with its host's nanoseconds. */
+    /** Returns the line's timestamp plus its host's nanosecond offset. */
     public static Instant of(AuditLine line) {
         return line.time().plusNanos(nanos(line.host()));
     }
 
-    /** Lines of that host before that time are those of fewer milliseconds than this. */
+    /** Converts a page position to the exclusive upper bound, in milliseconds, for the given host's lines. */
     public static long before(HostId host, Instant limit) {
         if (limit.isAfter(LATEST)) {
             return Long.MAX_VALUE;

@@ -1,4 +1,4 @@
-/** Reading other hosts' logs, over {@code audit/1}. */
+/** Reads the audit logs of other hosts over {@code audit/1}. */
 @NullMarked
 package org.bowline.audit.wire;
 

@@ -26,12 +26,12 @@ class AuditHeadsTest {
     @TempDir
     Path directory;
 
-    private static Map<HostId, PresenceReport> saying(HostId host, byte[] value) {
+    private static Map<HostId, PresenceReport> reporting(HostId host, byte[] value) {
         return Map.of(host, new PresenceReport("boot", Map.of(AuditHeads.KEY, value), Duration.ZERO, true));
     }
 
-    private static void hear(AuditHeads heads, long number) {
-        heads.hear(saying(A, AuditHeads.said(number, hash(number))), Set.of(A), NOW);
+    private static void collect(AuditHeads heads, long number) {
+        heads.collect(reporting(A, AuditHeads.encode(number, hash(number))), Set.of(A), NOW);
     }
 
     private static String hash(long number) {
@@ -43,15 +43,15 @@ class AuditHeadsTest {
     }
 
     @Test
-    void fewHeadsCoverMuch() {
+    void aFewHeadsCoverALongLog() {
         AuditHeads heads = new AuditHeads(directory);
 
         for (long number = 1; number <= 20_000; number++) {
-            hear(heads, number);
+            collect(heads, number);
         }
 
         assertThat(numbers(heads))
-                .hasSizeBetween(6, RetainedHeads.MOST)
+                .hasSizeBetween(6, RetainedHeads.MAX_HEADS)
                 .isSorted()
                 .endsWith(20_000L);
         assertThat(numbers(heads).get(0)).isLessThan(10_000);
@@ -59,72 +59,72 @@ class AuditHeadsTest {
     }
 
     @Test
-    void aLogThatCountsFromTheStartAgainDoesNotPushOutWhatItSaidBefore() {
+    void aLogThatRestartsItsNumberingDoesNotEvictEarlierHeads() {
         AuditHeads heads = new AuditHeads(directory);
-        hear(heads, 500);
+        collect(heads, 500);
 
         for (long number = 1; number < 400; number++) {
-            heads.hear(saying(A, AuditHeads.said(number, hash(number + 7000))), Set.of(A), NOW);
+            heads.collect(reporting(A, AuditHeads.encode(number, hash(number + 7000))), Set.of(A), NOW);
         }
 
         assertThat(heads.of(A)).contains(new AuditHead(500, hash(500), NOW, false));
-        assertThat(heads.of(A)).hasSizeLessThanOrEqualTo(RetainedHeads.MOST);
+        assertThat(heads.of(A)).hasSizeLessThanOrEqualTo(RetainedHeads.MAX_HEADS);
     }
 
     @Test
-    void aHeadThatJumpsFarPushesOutNone() {
+    void aHugeLineNumberDoesNotEvictEarlierHeads() {
         AuditHeads heads = new AuditHeads(directory);
         for (long number = 1; number <= 500; number++) {
-            hear(heads, number);
+            collect(heads, number);
         }
         List<Long> real = numbers(heads);
 
         for (long i = 0; i < 100; i++) {
-            hear(heads, Long.MAX_VALUE - i * 10_000_000);
+            collect(heads, Long.MAX_VALUE - i * 10_000_000);
         }
 
         assertThat(numbers(heads)).containsAll(real).contains(Long.MAX_VALUE);
-        assertThat(numbers(heads)).hasSizeLessThan(5 * RetainedHeads.MOST);
-        hear(heads, 501);
+        assertThat(numbers(heads)).hasSizeLessThan(5 * RetainedHeads.MAX_HEADS);
+        collect(heads, 501);
         assertThat(numbers(heads)).contains(501L);
     }
 
     @Test
-    void aHeadThatWasMissedStays() {
+    void aHeadThatVerificationMissedIsRetained() {
         AuditHeads heads = new AuditHeads(directory);
-        hear(heads, 5);
+        collect(heads, 5);
         heads.missed(A, heads.of(A));
 
         for (long number = 6; number <= 1_000_000; number += 999) {
-            hear(heads, number);
+            collect(heads, number);
         }
 
         assertThat(heads.of(A)).contains(new AuditHead(5, hash(5), NOW, true));
     }
 
     @Test
-    void onlyMembersAreRemembered() {
+    void onlyHeadsOfMembersAndRecentFormerMembersAreStored() {
         AuditHeads heads = new AuditHeads(directory);
-        hear(heads, 5);
+        collect(heads, 5);
 
-        heads.hear(saying(B, AuditHeads.said(1, hash(1))), Set.of(A), NOW);
+        heads.collect(reporting(B, AuditHeads.encode(1, hash(1))), Set.of(A), NOW);
         assertThat(heads.of(B)).isEmpty();
 
-        heads.hear(Map.of(), Set.of(B), NOW);
-        assertThat(heads.of(A)).as("it may come back").hasSize(1);
+        heads.collect(Map.of(), Set.of(B), NOW);
+        assertThat(heads.of(A)).as("a former member may be linked again").hasSize(1);
 
         for (int i = 0; i < 16; i++) {
             HostId next = new HostId((char) ('c' + i) + "b".repeat(25));
-            heads.hear(saying(next, AuditHeads.said(1, hash(1))), Set.of(next), NOW.plusSeconds(i + 1));
+            heads.collect(reporting(next, AuditHeads.encode(1, hash(1))), Set.of(next), NOW.plusSeconds(i + 1));
         }
-        heads.hear(Map.of(), Set.of(B), NOW);
+        heads.collect(Map.of(), Set.of(B), NOW);
         assertThat(heads.of(A))
-                .as("of too many that left the first is forgotten")
+                .as("the oldest former member is evicted")
                 .isEmpty();
     }
 
     @Test
-    void nonsenseIsNotRemembered() {
+    void malformedHeadsAreIgnored() {
         AuditHeads heads = new AuditHeads(directory);
         for (String bad : List.of(
                 "",
@@ -133,17 +133,17 @@ class AuditHeadsTest {
                 "{}",
                 "{\"number\":-1,\"hash\":\"" + hash(1) + "\"}",
                 "{\"number\":1,\"hash\":\"x\"}")) {
-            heads.hear(saying(A, bad.getBytes(StandardCharsets.UTF_8)), Set.of(A), NOW);
+            heads.collect(reporting(A, bad.getBytes(StandardCharsets.UTF_8)), Set.of(A), NOW);
         }
 
         assertThat(heads.of(A)).isEmpty();
     }
 
     @Test
-    void theyAreKeptOverARestart() throws IOException {
+    void headsSurviveARestart() throws IOException {
         AuditHeads heads = new AuditHeads(directory);
-        hear(heads, 5);
-        hear(heads, 9);
+        collect(heads, 5);
+        collect(heads, 9);
         heads.missed(A, List.of(heads.of(A).get(0)));
         heads.save();
 
@@ -158,12 +158,12 @@ class AuditHeadsTest {
     }
 
     @Test
-    void anUnreadableFileIsLearnedAnew() throws IOException {
+    void aCorruptFileIsRebuilt() throws IOException {
         for (String bad : List.of("", "{}", "null", "{\"v\":1,\"heads\":{\"x\":[]}}", "{\"v\":1")) {
             Files.writeString(directory.resolve("heads.json"), bad);
             AuditHeads heads = new AuditHeads(directory);
             heads.load();
-            hear(heads, 3);
+            collect(heads, 3);
             heads.save();
 
             AuditHeads next = new AuditHeads(directory);
@@ -175,26 +175,26 @@ class AuditHeadsTest {
     @Test
     void nothingIsWrittenWhenNothingChanged() throws IOException {
         AuditHeads heads = new AuditHeads(directory);
-        hear(heads, 5);
+        collect(heads, 5);
         heads.save();
         Files.delete(directory.resolve("heads.json"));
 
-        hear(heads, 5);
+        collect(heads, 5);
         heads.save();
 
         assertThat(directory.resolve("heads.json")).doesNotExist();
     }
 
     @Test
-    void anyWordOfAnotherHost() {
+    void survivesFuzzedHeads() {
         AuditHeads heads = new AuditHeads(directory);
 
         Fuzz.feed(
-                said -> {
-                    heads.hear(saying(A, said), Set.of(A), NOW);
+                value -> {
+                    heads.collect(reporting(A, value), Set.of(A), NOW);
                     return heads.of(A);
                 },
-                AuditHeads.said(7, hash(7)));
+                AuditHeads.encode(7, hash(7)));
         assertThat(heads.of(A)).hasSizeLessThan(200);
     }
 }

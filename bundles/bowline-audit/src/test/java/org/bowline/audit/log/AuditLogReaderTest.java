@@ -25,13 +25,13 @@ class AuditLogReaderTest {
         testLog = new TestLog(data);
     }
 
-    private static List<Long> allByPages(ChainLog log, int most) throws IOException {
-        AuditLogReader reading = new AuditLogReader(log);
+    private static List<Long> allByPages(ChainLog log, int maxLines) throws IOException {
+        AuditLogReader reader = new AuditLogReader(log);
         List<Long> numbers = new ArrayList<>();
         long before = Long.MAX_VALUE;
         boolean more = true;
         while (more) {
-            AuditLogReader.Page page = reading.page(most, before, Long.MIN_VALUE);
+            AuditLogReader.Page page = reader.page(maxLines, before, Long.MIN_VALUE);
             for (StoredLine found : page.lines()) {
                 numbers.add(found.parsed().number());
                 before = found.parsed().time().toEpochMilli();
@@ -41,43 +41,43 @@ class AuditLogReaderTest {
         return numbers;
     }
 
-    private static List<Long> down(long from) {
+    private static List<Long> descendingFrom(long from) {
         return LongStream.rangeClosed(1, from).mapToObj(n -> from + 1 - n).toList();
     }
 
     @Test
-    void pagesGoOnWhereTheOneBeforeEnded() throws IOException {
-        ChainLog log = testLog.open(new ChainLog.Limits(64 << 10, 16)); // over several files
+    void eachPageContinuesWhereThePreviousOneEnded() throws IOException {
+        ChainLog log = testLog.open(new ChainLog.Limits(64 << 10, 16)); // spans several files
         for (int i = 0; i < 500; i++) {
-            log.append(TestLog.event("line " + i)); // at the same time
+            log.append(TestLog.event("line " + i)); // the clock does not advance
         }
 
         assertThat(testLog.files()).hasSizeGreaterThan(2);
-        for (int most : new int[] {1, 7, 50, 500, 1000}) {
-            assertThat(allByPages(log, most)).as("pages of " + most).isEqualTo(down(500));
+        for (int maxLines : new int[] {1, 7, 50, 500, 1000}) {
+            assertThat(allByPages(log, maxLines)).as("pages of " + maxLines).isEqualTo(descendingFrom(500));
         }
     }
 
     @Test
-    void onlyOlderLinesAreGiven() throws IOException {
+    void onlyLinesBeforeTheUpperBoundAreReturned() throws IOException {
         ChainLog log = testLog.open();
         Instant start = testLog.instant();
         for (int i = 1; i <= 400; i++) {
             testLog.clock(start.plus(Duration.ofMinutes(i)));
             log.append(TestLog.event("x".repeat(i)));
         }
-        AuditLogReader reading = new AuditLogReader(log);
+        AuditLogReader reader = new AuditLogReader(log);
 
         for (int i : new int[] {1, 2, 3, 57, 200, 399, 400, 401}) {
             long at = start.plus(Duration.ofMinutes(i)).toEpochMilli();
-            AuditLogReader.Page page = reading.page(1000, at, Long.MIN_VALUE);
+            AuditLogReader.Page page = reader.page(1000, at, Long.MIN_VALUE);
             assertThat(page.lines()).as("before line " + i).hasSize(i - 1);
             assertThat(page.more()).isFalse();
         }
     }
 
     @Test
-    void linesBeforeTheEarliestAskedForAreNotRead() throws IOException {
+    void linesBeforeTheLowerBoundAreNotReturned() throws IOException {
         ChainLog log = testLog.open();
         Instant start = testLog.instant();
         for (int i = 1; i <= 10; i++) {
@@ -93,7 +93,7 @@ class AuditLogReaderTest {
     }
 
     @Test
-    void noLineIsLostWhereTheClockWasSetBack() throws IOException {
+    void noLineIsSkippedWhenTheClockWasSetBack() throws IOException {
         ChainLog log = testLog.open();
         testLog.clock(Instant.parse("2031-01-01T00:00:00Z"));
         append(log, 30);
@@ -105,9 +105,9 @@ class AuditLogReaderTest {
         List<Long> numbers = allByPages(log, 7);
 
         assertThat(numbers).hasSize(90).doesNotHaveDuplicates();
-        assertThat(numbers.subList(0, 30)).isEqualTo(down(30)); // of 2031
-        assertThat(numbers.get(30)).isEqualTo(90); // of 2029
-        assertThat(numbers.get(60)).isEqualTo(60); // of 2026
+        assertThat(numbers.subList(0, 30)).isEqualTo(descendingFrom(30)); // written in 2031
+        assertThat(numbers.get(30)).isEqualTo(90); // written in 2029
+        assertThat(numbers.get(60)).isEqualTo(60); // written in 2026
     }
 
     private static void append(ChainLog log, int lines) {
@@ -117,12 +117,12 @@ class AuditLogReaderTest {
     }
 
     @Test
-    void linesThatAreAddedAreInTheNextPage() throws IOException {
+    void appendedLinesAreVisibleToTheNextRead() throws IOException {
         ChainLog log = testLog.open();
-        AuditLogReader reading = new AuditLogReader(log);
+        AuditLogReader reader = new AuditLogReader(log);
         for (int i = 1; i <= 10; i++) {
             log.append(TestLog.event("line " + i));
-            AuditLogReader.Page page = reading.page(1, Long.MAX_VALUE, Long.MIN_VALUE);
+            AuditLogReader.Page page = reader.page(1, Long.MAX_VALUE, Long.MIN_VALUE);
             assertThat(page.lines().get(0).parsed())
                     .extracting(AuditLine::number)
                     .isEqualTo((long) i);

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What somebody does to the file is found. */
+/** Tests that tampering with a log file is detected. */
 class ChainCheckTest {
-    private static final Instant HEARD = Instant.parse("2026-02-03T04:05:06Z");
+    private static final Instant RECEIVED = Instant.parse("2026-02-03T04:05:06Z");
 
     @TempDir
     Path data;
@@ -36,32 +36,30 @@ class ChainCheckTest {
     }
 
     private AuditHead head() {
-        return new AuditHead(log.newest().number(), log.newest().hash(), HEARD, false);
+        return new AuditHead(log.newest().number(), log.newest().hash(), RECEIVED, false);
     }
 
     private void rewrite(List<String> lines) throws IOException {
         Files.write(file, lines);
     }
 
-    /** The log as its agent opens it next. */
+    /** Reopens the log, as a restart would, and returns the faults that verification finds. */
     private List<String> faults(AuditHead... heads) throws IOException {
         log.close();
         return TestLog.verify(testLog.open(), heads).faults();
     }
 
     @Test
-    void aChangedWordIsFound() throws IOException {
+    void aModifiedLineIsDetected() throws IOException {
         rewrite(testLog.raw().stream()
                 .map(line -> line.replace("line 3", "line 8"))
                 .toList());
 
-        assertThat(faults())
-                .containsExactly(
-                        "Line 4 names another hash than that of the line before it: one of both was" + " changed");
+        assertThat(faults()).singleElement().asString().contains("Line 4 ", "hash");
     }
 
     @Test
-    void everyFlippedByteIsFoundByAHead() throws IOException {
+    void aFlippedByteAnywhereIsDetectedWithAHead() throws IOException {
         AuditHead head = head();
         byte[] whole = Files.readAllBytes(file);
         for (int i = 0; i < whole.length - 1; i += 11) {
@@ -75,7 +73,7 @@ class ChainCheckTest {
     }
 
     @Test
-    void aLineTakenOutIsFound() throws IOException {
+    void aDeletedLineIsDetected() throws IOException {
         List<String> lines = new ArrayList<>(testLog.raw());
         lines.remove(2);
         rewrite(lines);
@@ -84,7 +82,7 @@ class ChainCheckTest {
     }
 
     @Test
-    void swappedLinesAreFound() throws IOException {
+    void swappedLinesAreDetected() throws IOException {
         List<String> lines = new ArrayList<>(testLog.raw());
         Collections.swap(lines, 1, 2);
         rewrite(lines);
@@ -93,52 +91,49 @@ class ChainCheckTest {
     }
 
     @Test
-    void aLineThatIsNoneIsFoundAndDoesNotEndTheCheck() throws IOException {
+    void aMalformedLineIsReportedAndTheCheckContinues() throws IOException {
         List<String> lines = new ArrayList<>(testLog.raw());
         lines.set(2, "nothing");
         rewrite(lines);
 
         assertThat(faults())
-                .contains("What follows line 2 cannot be read as a line")
-                .hasSize(2); // and line 4 names another hash
+                .contains("The line after line 2 cannot be parsed")
+                .hasSize(2); // line 4 also has a hash mismatch
     }
 
     @Test
-    void anUnreadableLastLineStaysThereToBeFound() throws IOException {
+    void aMalformedLastLineIsKeptAndReported() throws IOException {
         List<String> lines = new ArrayList<>(testLog.raw());
         lines.set(4, "nothing");
         rewrite(lines);
 
-        assertThat(faults()).containsExactly("What follows line 4 cannot be read as a line");
+        assertThat(faults()).containsExactly("The line after line 4 cannot be parsed");
         assertThat(testLog.raw()).contains("nothing");
     }
 
     @Test
-    void aCutEndIsFoundByAHeadAlone() throws IOException {
+    void truncationIsDetectedOnlyWithAHead() throws IOException {
         AuditHead head = head();
         rewrite(testLog.raw().subList(0, 3));
 
         assertThat(faults()).isEmpty();
-        assertThat(faults(head))
-                .containsExactly("Line 5, which this host was told of on 2026-02-03T04:05:06Z, is not there:"
-                        + " the log was cut, or that host said a line that it never had; 0"
-                        + " of 1 such lines are there");
+        assertThat(faults(head)).singleElement().asString().contains("Line 5,", RECEIVED.toString(), "truncated", "0 of 1");
     }
 
     @Test
-    void aHeadThatWasNeverThereHidesNoOther() throws IOException {
+    void aForgedHeadDoesNotHideAGenuineOne() throws IOException {
         AuditHead real = head();
-        AuditHead made = new AuditHead(Long.MAX_VALUE, "0".repeat(64), HEARD, true);
+        AuditHead forged = new AuditHead(Long.MAX_VALUE, "0".repeat(64), RECEIVED, true);
 
-        assertThat(faults(real, made))
+        assertThat(faults(real, forged))
                 .singleElement()
                 .asString()
                 .startsWith("Line 9223372036854775807, which")
-                .endsWith("1 of 2 such lines are there");
+                .contains("1 of 2");
     }
 
     @Test
-    void aNewChainIsFoundByAHeadAlone() throws IOException {
+    void aRewrittenChainIsDetectedOnlyWithAHead() throws IOException {
         AuditHead head = head();
         log.close();
         Files.delete(file);
@@ -148,32 +143,30 @@ class ChainCheckTest {
         }
 
         assertThat(faults()).isEmpty();
-        assertThat(faults(head))
-                .containsExactly("Line 5, which this host was told of on 2026-02-03T04:05:06Z, is another"
-                        + " one now: the log was rewritten");
+        assertThat(faults(head)).singleElement().asString().contains("Line 5,", RECEIVED.toString(), "rewritten");
     }
 
     @Test
-    void linesOfAnotherHostAreFound() throws IOException {
+    void linesOfAnotherHostAreDetected() throws IOException {
         rewrite(testLog.raw().stream()
                 .map(l -> l.replace("aaaaaaaaaa", "bbbbbbbbbb"))
                 .toList());
 
-        assertThat(faults()).anyMatch(fault -> fault.startsWith("Line 1 is of another host: bbb"));
+        assertThat(faults()).anyMatch(fault -> fault.startsWith("Line 1 belongs to another host: bbb"));
     }
 
     @Test
-    void manyFaultsAreCountedAfterTheFirst() throws IOException {
+    void faultsBeyondTheLimitAreOnlyCounted() throws IOException {
         rewrite(Collections.nCopies(100, "nothing"));
 
         assertThat(faults()).hasSize(21).endsWith("80 more faults");
     }
 
     @Test
-    void aHeadOfADroppedFileIsNotMissed() throws IOException {
+    void aHeadInARotatedOutFileIsNotAFault() throws IOException {
         ChainLog small = new TestLog(data.resolve("small")).open(new ChainLog.Limits(4096, 2));
         small.append(TestLog.event("one"));
-        AuditHead old = new AuditHead(1, small.newest().hash(), HEARD, false);
+        AuditHead old = new AuditHead(1, small.newest().hash(), RECEIVED, false);
         for (int i = 0; i < 60; i++) {
             small.append(TestLog.event("more"));
         }

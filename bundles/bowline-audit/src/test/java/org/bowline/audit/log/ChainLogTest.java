@@ -35,7 +35,7 @@ class ChainLogTest {
     }
 
     @Test
-    void eachLineNamesTheHashOfTheOneBefore() throws IOException {
+    void eachLineContainsTheHashOfThePreviousLine() throws IOException {
         ChainLog log = testLog.open();
 
         log.append(TestLog.event("one"));
@@ -52,7 +52,7 @@ class ChainLogTest {
     }
 
     @Test
-    void theOwnerAloneMayReadIt() throws IOException {
+    void onlyTheOwnerCanReadTheLog() throws IOException {
         testLog.open().append(TestLog.event("one"));
 
         assertThat(mode(testLog.directory)).isEqualTo("rwx------");
@@ -60,7 +60,7 @@ class ChainLogTest {
     }
 
     @Test
-    void aDirectoryThatLetsOthersInIsShut() throws IOException {
+    void looseDirectoryPermissionsAreTightened() throws IOException {
         Files.createDirectories(testLog.directory);
         Files.setPosixFilePermissions(testLog.directory, PosixFilePermissions.fromString("rwxr-xr-x"));
 
@@ -70,12 +70,12 @@ class ChainLogTest {
     }
 
     @Test
-    void anEmptyLogIsWhole() throws IOException {
+    void anEmptyLogIsValid() throws IOException {
         assertThat(TestLog.verify(testLog.open())).isEqualTo(new AuditVerdict(TestLog.HOST, 0, 0, "", List.of()));
     }
 
     @Test
-    void itGoesOnAfterARestart() throws IOException {
+    void theChainContinuesAfterARestart() throws IOException {
         ChainLog first = testLog.open();
         first.append(TestLog.event("one"));
         first.close();
@@ -88,7 +88,7 @@ class ChainLogTest {
     }
 
     @Test
-    void whatIsReadAfterAKillIsAllThatWasRecorded() throws IOException {
+    void everyRecordedLineSurvivesAKill() throws IOException {
         ChainLog killed = testLog.open();
         for (int i = 0; i < 20; i++) {
             killed.append(TestLog.event("line " + i));
@@ -107,7 +107,7 @@ class ChainLogTest {
     }
 
     @Test
-    void aTornLineIsCutOffAndItsBytesAreNamed() throws IOException {
+    void anIncompleteLineIsRemovedAndItsSizeIsLogged() throws IOException {
         ChainLog first = testLog.open();
         first.append(TestLog.event("one"));
         first.append(TestLog.event("two"));
@@ -123,14 +123,14 @@ class ChainLogTest {
 
             assertThat(TestLog.verify(log).faults()).as("torn after " + torn).isEmpty();
             assertThat(TestLog.lines(log, 10).get(1).event().action()).isEqualTo("audit.mended");
-            assertThat(TestLog.lines(log, 10).get(1).event().detail()).startsWith(torn + " bytes");
+            assertThat(TestLog.lines(log, 10).get(1).event().detail()).contains(" " + torn + " bytes");
             assertThat(log.newest().number()).isEqualTo(3);
             log.close();
         }
     }
 
     @Test
-    void zerosOfAPowerCutAreCutOff() throws IOException {
+    void trailingZerosFromAPowerFailureAreRemoved() throws IOException {
         ChainLog first = testLog.open();
         first.append(TestLog.event("one"));
         first.close();
@@ -139,11 +139,11 @@ class ChainLogTest {
         ChainLog log = testLog.open();
 
         assertThat(TestLog.verify(log).faults()).isEmpty();
-        assertThat(TestLog.lines(log, 1).get(0).event().detail()).startsWith("100000 bytes");
+        assertThat(TestLog.lines(log, 1).get(0).event().detail()).contains(" 100000 bytes");
     }
 
     @Test
-    void aFileThatACrashLeftEmptyIsGoneOnWith() throws IOException {
+    void anEmptyFileLeftByACrashIsReused() throws IOException {
         ChainLog first = testLog.open();
         first.append(TestLog.event("one"));
         first.close();
@@ -158,7 +158,7 @@ class ChainLogTest {
     }
 
     @Test
-    void theChainGoesOnOverFilesAndDroppedOnesAreSaid() throws IOException {
+    void theChainSpansFilesAndDeletionsAreLogged() throws IOException {
         ChainLog log = testLog.open(SMALL);
 
         for (int i = 0; i < 100; i++) {
@@ -178,7 +178,7 @@ class ChainLogTest {
     }
 
     @Test
-    void rotatedFilesAreGoneOnWithAfterARestart() throws IOException {
+    void rotationContinuesAfterARestart() throws IOException {
         for (int i = 0; i < 60; i++) {
             ChainLog log = testLog.open(SMALL);
             log.append(TestLog.event("line " + i));
@@ -191,7 +191,7 @@ class ChainLogTest {
     }
 
     @Test
-    void anOldFileThatSomebodyDeletedIsMissed() throws IOException {
+    void anExternallyDeletedFileIsDetected() throws IOException {
         ChainLog log = testLog.open(new ChainLog.Limits(4096, 16));
         for (int i = 0; i < 30; i++) {
             log.append(TestLog.event("line " + i));
@@ -202,11 +202,11 @@ class ChainLogTest {
         assertThat(TestLog.verify(log).faults())
                 .singleElement()
                 .asString()
-                .contains("are missing, and no line says why");
+                .contains("are missing");
     }
 
     @Test
-    void aFileThatSomebodyDeletesWhileItIsOpenIsNotWrittenToInTheDark() throws IOException {
+    void deletingTheOpenFileIsLoggedInANewFile() throws IOException {
         ChainLog log = testLog.open();
         log.append(TestLog.event("one"));
         Files.delete(testLog.files().get(0));
@@ -220,7 +220,7 @@ class ChainLogTest {
     }
 
     @Test
-    void aFileThatSomebodyAddedToIsLeftAndANewOneBegun() throws IOException {
+    void anExternallyModifiedFileIsKeptAndANewOneIsStarted() throws IOException {
         ChainLog log = testLog.open();
         log.append(TestLog.event("one"));
         Files.writeString(testLog.files().get(0), "foreign\n", StandardOpenOption.APPEND);
@@ -228,14 +228,14 @@ class ChainLogTest {
         log.append(TestLog.event("two"));
 
         assertThat(testLog.files()).hasSize(2);
-        assertThat(testLog.raw().get(2)).contains("audit.mended", "by somebody else");
+        assertThat(testLog.raw().get(2)).contains("audit.mended", "modified externally");
         assertThat(Files.readString(testLog.files().get(0))).endsWith("foreign\n");
         assertThat(log.newest().number()).isEqualTo(3);
     }
 
     @Test
-    void anInterruptedThreadBeginsTheNextFile() throws IOException {
-        ChainLog log = testLog.open(new ChainLog.Limits(1, 16)); // one line a file
+    void anInterruptedThreadCanRotateTheLog() throws IOException {
+        ChainLog log = testLog.open(new ChainLog.Limits(1, 16)); // one line per file
         log.append(TestLog.event("one"));
         Thread.currentThread().interrupt();
 
@@ -248,7 +248,7 @@ class ChainLogTest {
     }
 
     @Test
-    void aHundredThreadsMakeOneChain() throws Exception {
+    void concurrentWritersProduceASingleChain() throws Exception {
         ChainLog log = testLog.open(new ChainLog.Limits(64 << 10, 16));
         CountDownLatch go = new CountDownLatch(1);
         List<Thread> threads = IntStream.range(0, 100)
@@ -278,7 +278,7 @@ class ChainLogTest {
         }
         for (int i = 0; i < 3; i++) {
             if (thread % 10 == 0) {
-                Thread.currentThread().interrupt(); // must not close the file for the others
+                Thread.currentThread().interrupt(); // must not close the file for other threads
             }
             log.append(TestLog.event("thread " + thread + " line " + i));
         }

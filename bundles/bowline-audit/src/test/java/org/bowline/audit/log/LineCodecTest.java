@@ -21,7 +21,7 @@ class LineCodecTest {
             + "\"prev\":\"0000000000000000000000000000000000000000000000000000000000000000\"}";
 
     @Test
-    void aLineStandsAsItAlwaysStood() throws IOException {
+    void theLineFormatIsStable() throws IOException {
         AuditEvent event = AuditEvent.refused(TestLog.ANNA, "link.join", "bbbb", "token-expired", "The token expired.");
 
         byte[] line = LineCodec.write(TestLog.HOST, 7, NOON, event, LineCodec.NO_LINE);
@@ -31,7 +31,7 @@ class LineCodecTest {
     }
 
     @Test
-    void whatIsReadIsWhatWasWritten() throws IOException {
+    void decodesAllFields() throws IOException {
         StoredLine line = LineCodec.read(GOLDEN.getBytes(StandardCharsets.UTF_8));
 
         assertThat(line.prev()).isEqualTo(LineCodec.NO_LINE);
@@ -44,7 +44,7 @@ class LineCodecTest {
     }
 
     @Test
-    void fieldsOfALaterReleaseArePassedOver() throws IOException {
+    void unknownFieldsAreIgnored() throws IOException {
         String later = GOLDEN.replace("\"prev\"", "\"colour\":\"red\",\"prev\"");
 
         assertThat(LineCodec.read(later.getBytes(StandardCharsets.UTF_8))
@@ -54,7 +54,7 @@ class LineCodecTest {
     }
 
     @Test
-    void lineFeedsQuotesAndHalfLettersMakeNoSecondLine() throws IOException {
+    void lineFeedsQuotesAndUnpairedSurrogatesCannotBreakALine() throws IOException {
         AuditEvent event = AuditEvent.done(new Actor("a\nb", "rest"), "link.join", "\"}\r\n", "half a letter: \ud83d");
 
         byte[] line = LineCodec.write(TestLog.HOST, 1, NOON, event, LineCodec.NO_LINE);
@@ -74,13 +74,13 @@ class LineCodecTest {
 
         byte[] line = LineCodec.write(TestLog.HOST, Long.MAX_VALUE, NOON, event, LineCodec.NO_LINE);
 
-        assertThat(line.length).isLessThan(LineCodec.LONGEST);
+        assertThat(line.length).isLessThan(LineCodec.MAX_LINE_SIZE);
         assertThat(LineCodec.read(line).parsed().event().detail()).hasSize(AuditEvent.MOST_DETAIL);
         assertThat(ClockJumpIndex.time(line)).hasValue(NOON.toEpochMilli());
     }
 
     @Test
-    void whatIsNoLineIsRefused() {
+    void malformedLinesAreRejected() {
         for (String bad : new String[] {
             "",
             "null",
@@ -93,7 +93,7 @@ class LineCodecTest {
             GOLDEN.replace("2026", "-0001"),
             GOLDEN.replace("bbbb", "b".repeat(301)),
             GOLDEN.replace("anna", "a".repeat(129)),
-            GOLDEN.replace("{", "{" + " ".repeat(LineCodec.LONGEST)),
+            GOLDEN.replace("{", "{" + " ".repeat(LineCodec.MAX_LINE_SIZE)),
             GOLDEN.replace("link.join", "LINK"),
             GOLDEN.replace("\"number\":7", "\"number\":0")
         }) {

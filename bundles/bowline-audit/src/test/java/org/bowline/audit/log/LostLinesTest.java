@@ -16,14 +16,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that is full for a while. */
+/** Tests the audit log on a disk that is temporarily full. */
 class LostLinesTest {
     @TempDir
     Path data;
 
     private TestLog testLog;
     private boolean full;
-    private @Nullable Path untilFree; // space for one line, once that file is gone
+    private @Nullable Path untilFree; // deleting this file frees space for one line
 
     /** Writes half of a line and fails, as a full disk does. */
     private final class FullSink implements LogOutput {
@@ -65,12 +65,12 @@ class LostLinesTest {
 
     private ChainLog open() {
         ChainLog log = new ChainLog(TestLog.HOST, testLog.directory, TestLog.WIDE, testLog, FullSink::new);
-        log.mend();
+        log.repair();
         return log;
     }
 
     @Test
-    void linesOfAFullDiskAreCountedAndTheGapIsSaid() throws IOException {
+    void linesLostOnAFullDiskAreCountedAndTheGapIsLogged() throws IOException {
         ChainLog log = open();
         log.append(TestLog.event("before"));
         Instant from = testLog.instant();
@@ -96,15 +96,15 @@ class LostLinesTest {
     }
 
     @Test
-    void theGapIsSaidEvenIfNothingMoreIsDone() throws IOException {
+    void theGapIsLoggedEvenWithoutFurtherEvents() throws IOException {
         ChainLog log = open();
         full = true;
         log.append(TestLog.event("lost"));
-        log.mend();
+        log.repair();
         assertThat(log.gap()).isPresent();
 
         full = false;
-        log.mend();
+        log.repair();
 
         assertThat(TestLog.lines(log, 10))
                 .extracting(line -> line.event().action())
@@ -112,7 +112,7 @@ class LostLinesTest {
     }
 
     @Test
-    void aGapIsKnownAfterARestartOnAFullDisk() throws IOException {
+    void aGapOnAFullDiskSurvivesARestart() throws IOException {
         ChainLog log = open();
         Path reserve = testLog.directory.resolve("reserve");
         assertThat(Files.size(reserve)).isEqualTo(64 << 10);
@@ -135,20 +135,20 @@ class LostLinesTest {
     }
 
     @Test
-    void aLogThatCannotBeOpenedSaysSoFromTheStart() throws IOException {
+    void aFailureToOpenTheLogIsReportedImmediately() throws IOException {
         Files.writeString(testLog.directory, "a file where the directory should be");
         ChainLog log = open();
         assertThat(log.gap()).isEmpty();
-        assertThat(log.trouble()).isPresent();
+        assertThat(log.lastError()).isPresent();
 
         Files.delete(testLog.directory);
-        log.mend();
+        log.repair();
 
-        assertThat(log.trouble()).isEmpty();
+        assertThat(log.lastError()).isEmpty();
     }
 
     @Test
-    void aLogThatCannotBeOpenedTakesLinesLater() throws IOException {
+    void aLogThatCouldNotBeOpenedRecovers() throws IOException {
         Files.writeString(testLog.directory, "a file where the directory should be");
         ChainLog log = open();
         log.append(TestLog.event("lost"));

@@ -15,7 +15,7 @@ import org.bowline.api.audit.AuditVerdict;
 import org.bowline.api.identity.HostId;
 import org.bowline.audit.heads.AuditHead;
 
-/** A log on a disk, with a clock that the test moves. */
+/** A log on disk with a clock that the test controls. */
 final class TestLog implements InstantSource {
     static final HostId HOST = new HostId("a".repeat(26));
     static final Actor ANNA = new Actor("anna", "rest");
@@ -30,7 +30,7 @@ final class TestLog implements InstantSource {
 
     ChainLog open(ChainLog.Limits limits) {
         ChainLog log = new ChainLog(HOST, directory, limits, this);
-        log.mend();
+        log.repair();
         return log;
     }
 
@@ -59,7 +59,7 @@ final class TestLog implements InstantSource {
         }
     }
 
-    /** All lines as they stand on the disk. */
+    /** Returns all raw lines from the log files. */
     List<String> raw() throws IOException {
         List<String> lines = new ArrayList<>();
         for (Path file : files()) {
@@ -68,9 +68,9 @@ final class TestLog implements InstantSource {
         return lines;
     }
 
-    static List<AuditLine> lines(ChainLog log, int most) throws IOException {
+    static List<AuditLine> lines(ChainLog log, int maxLines) throws IOException {
         return new AuditLogReader(log)
-                .page(most, Long.MAX_VALUE, Long.MIN_VALUE).lines().stream()
+                .page(maxLines, Long.MAX_VALUE, Long.MIN_VALUE).lines().stream()
                         .map(found -> found.parsed())
                         .toList();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever is asked or answered over {@code audit/1}. */
+/** Fuzzes the requests and responses of {@code audit/1}. */
 class AuditFuzzTest {
     private static final HostId HOST = new HostId("a".repeat(HostId.LENGTH));
     private static final byte[] PAGE = "{\"most\":10,\"before\":1800000000000}".getBytes();
@@ -29,59 +29,59 @@ class AuditFuzzTest {
     Path data;
 
     private ChainLog log;
-    private AuditResponder answering;
+    private AuditResponder responder;
 
     @BeforeEach
     void log() {
         log = new ChainLog(HOST, data, new ChainLog.Limits(1 << 20, 2), Instant::now);
-        log.mend();
-        log.append(AuditEvent.done(new Actor("anna", "rest"), "host.unlink", "beta", "it was asked for"));
-        answering = new AuditResponder(new AuditLogReader(log));
+        log.repair();
+        log.append(AuditEvent.done(new Actor("anna", "rest"), "host.unlink", "beta", "requested by anna"));
+        responder = new AuditResponder(new AuditLogReader(log));
     }
 
     @AfterEach
     void stop() {
-        answering.stop();
+        responder.stop();
         log.close();
     }
 
-    private static byte[] question(byte kind, byte[] payload) throws IOException {
-        ByteArrayOutputStream question = new ByteArrayOutputStream();
-        new AuditFrame(kind, payload).write(question);
-        return question.toByteArray();
+    private static byte[] request(byte kind, byte[] payload) throws IOException {
+        ByteArrayOutputStream request = new ByteArrayOutputStream();
+        new AuditFrame(kind, payload).write(request);
+        return request.toByteArray();
     }
 
-    private byte[] answer(byte[] question) throws IOException {
-        ByteArrayOutputStream answer = new ByteArrayOutputStream();
-        answering.handle(new ScriptedChannel(new ByteArrayInputStream(question), answer));
-        return answer.toByteArray();
-    }
-
-    @Test
-    void anyQuestion() throws IOException {
-        Fuzz.feed(
-                question -> answer(question).length,
-                question(AuditFrame.PAGE, PAGE),
-                question(AuditFrame.ALL, "{}".getBytes()));
+    private byte[] response(byte[] request) throws IOException {
+        ByteArrayOutputStream response = new ByteArrayOutputStream();
+        responder.handle(new ScriptedChannel(new ByteArrayInputStream(request), response));
+        return response.toByteArray();
     }
 
     @Test
-    void anyAnswer() throws IOException {
+    void survivesFuzzedRequests() throws IOException {
         Fuzz.feed(
-                answer -> {
-                    AuditRequester asking = new AuditRequester(ScriptedChannel.peers(answer));
+                request -> response(request).length,
+                request(AuditFrame.PAGE, PAGE),
+                request(AuditFrame.ALL, "{}".getBytes()));
+    }
+
+    @Test
+    void survivesFuzzedResponses() throws IOException {
+        Fuzz.feed(
+                response -> {
+                    AuditRequester requester = new AuditRequester(ScriptedChannel.peers(response));
                     ChainCheck check = new ChainCheck(HOST, List.of());
                     try {
-                        asking.check(HOST, check);
+                        requester.check(HOST, check);
                         PageMerge merge = new PageMerge(10);
-                        asking.page(HOST, 10, Optional.empty(), merge);
+                        requester.page(HOST, 10, Optional.empty(), merge);
                         return List.of(check.verdict(), merge.page());
                     } catch (IOException e) {
-                        return e.getMessage(); // which people read
+                        return e.getMessage(); // shown to users
                     } finally {
-                        asking.stop();
+                        requester.stop();
                     }
                 },
-                answer(question(AuditFrame.PAGE, PAGE)));
+                response(request(AuditFrame.PAGE, PAGE)));
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer that asks and does not read what it is answered. */
+/** Tests the responder with a peer that sends requests but does not read the responses. */
 class AuditResponderTest {
     private static final HostId SLOW = new HostId("b".repeat(26));
     private static final HostId OTHER = new HostId("c".repeat(26));
@@ -34,40 +34,40 @@ class AuditResponderTest {
     Path data;
 
     private ChainLog log;
-    private AuditResponder answering;
+    private AuditResponder responder;
 
     @BeforeEach
     void log() {
         log = new ChainLog(new HostId("a".repeat(26)), data, new ChainLog.Limits(1 << 20, 2), Instant::now);
-        log.mend();
+        log.repair();
     }
 
     @AfterEach
     void stop() {
-        answering.stop();
+        responder.stop();
         log.close();
     }
 
-    private static final class Asker implements Channel {
+    private static final class Client implements Channel {
         private final HostId peer;
         private final boolean reads;
         private final CountDownLatch writing = new CountDownLatch(1);
         private final CountDownLatch closed = new CountDownLatch(1);
-        private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
-        private final InputStream question;
+        private final ByteArrayOutputStream response = new ByteArrayOutputStream();
+        private final InputStream request;
 
-        Asker(HostId peer, boolean reads) throws IOException {
+        Client(HostId peer, boolean reads) throws IOException {
             this.peer = peer;
             this.reads = reads;
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             AuditFrame.of(AuditFrame.ALL, new AuditFrame.End(false, false)).write(out);
-            question = new ByteArrayInputStream(out.toByteArray());
+            request = new ByteArrayInputStream(out.toByteArray());
         }
 
         private void written(byte[] bytes, int from, int length) throws IOException {
             writing.countDown();
             if (reads) {
-                answer.write(bytes, from, length);
+                response.write(bytes, from, length);
                 return;
             }
             try {
@@ -100,7 +100,7 @@ class AuditResponderTest {
 
         @Override
         public InputStream input() {
-            return question;
+            return request;
         }
 
         @Override
@@ -128,21 +128,21 @@ class AuditResponderTest {
     }
 
     @Test
-    void aPeerThatDoesNotReadIsGivenUp() throws IOException {
-        answering = new AuditResponder(new AuditLogReader(log), Duration.ZERO, Duration.ofMillis(50));
-        Asker slow = new Asker(SLOW, false);
+    void aPeerThatDoesNotReadIsDisconnected() throws IOException {
+        responder = new AuditResponder(new AuditLogReader(log), Duration.ZERO, Duration.ofMillis(50));
+        Client slow = new Client(SLOW, false);
 
-        assertThatThrownBy(() -> answering.handle(slow)).hasMessage("closed");
+        assertThatThrownBy(() -> responder.handle(slow)).hasMessage("closed");
     }
 
     @Test
-    void aPeerHasOneWholeLogAtOnceAndOthersHaveTheirTurn() throws Exception {
-        answering = new AuditResponder(new AuditLogReader(log));
-        Asker slow = new Asker(SLOW, false);
+    void eachPeerIsLimitedToOneFullReadWithoutBlockingOthers() throws Exception {
+        responder = new AuditResponder(new AuditLogReader(log));
+        Client slow = new Client(SLOW, false);
         AtomicReference<String> end = new AtomicReference<>("");
         Thread first = new Thread(() -> {
             try {
-                answering.handle(slow);
+                responder.handle(slow);
             } catch (IOException e) {
                 end.set(String.valueOf(e.getMessage()));
             }
@@ -151,13 +151,13 @@ class AuditResponderTest {
         first.start();
         slow.writing.await();
 
-        Asker second = new Asker(SLOW, true);
-        answering.handle(second);
-        Asker other = new Asker(OTHER, true);
-        answering.handle(other);
+        Client second = new Client(SLOW, true);
+        responder.handle(second);
+        Client other = new Client(OTHER, true);
+        responder.handle(other);
 
-        assertThat(second.answer.toString(StandardCharsets.UTF_8)).contains("too many questions are asked of it now");
-        assertThat(other.answer.toString(StandardCharsets.UTF_8)).contains("\"more\":false");
+        assertThat(second.response.toString(StandardCharsets.UTF_8)).contains("too many requests");
+        assertThat(other.response.toString(StandardCharsets.UTF_8)).contains("\"more\":false");
         slow.close();
         await().until(() -> "closed".equals(end.get()));
     }

@@ -30,7 +30,7 @@ class PageMergeTest {
     }
 
     @Test
-    void aPageEndsWhereTheLinesOfAHostWereCut() {
+    void aPageEndsWhereAHostsResponseWasTruncated() {
         PageMerge merge = new PageMerge(10);
         merge.add(List.of(line(A, 9), line(A, 2)), false, false);
         merge.add(List.of(line(B, 8), line(B, 5)), true, true);
@@ -45,11 +45,11 @@ class PageMergeTest {
     }
 
     @Test
-    void aPageOfTooManyLettersEndsEarlyAndLosesNone() {
-        String much = "x".repeat(100_000);
+    void anOversizedPageEndsEarlyWithoutSkippingLines() {
+        String longText = "x".repeat(100_000);
         PageMerge merge = new PageMerge(1000);
         List<AuditLine> lines =
-                IntStream.range(0, 100).mapToObj(i -> line(A, 200 - i, much)).toList();
+                IntStream.range(0, 100).mapToObj(i -> line(A, 200 - i, longText)).toList();
         merge.add(lines, false, false);
         merge.add(List.of(line(B, 300), line(B, 10)), false, false);
 

@@ -9,12 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which home this host runs, and which it shall run: {@link #OWN}, the one that its operator unpacked, or that of a
- * release, named by its version. Of the operator's and the group's the newer one runs. Only the thread of the module
- * uses it.
+ * Tracks which installation directory ("home") this host runs from, and which it should run from. A home is either
+ * {@link #OWN} or a release, named by its version. If they differ, the newer version is used. Used only by the {@code
+ * bowline-update} thread.
  */
 public final class ActiveHome {
-    /** The home that the operator unpacked. */
+    /** The name of the installation directory that the operator unpacked. */
     public static final String OWN = "own";
 
     private static final Logger LOG = LoggerFactory.getLogger(ActiveHome.class);
@@ -26,9 +26,9 @@ public final class ActiveHome {
     private final String ownVersion;
 
     /**
-     * @param running name of the home that runs
-     * @param product what it brings
-     * @param own where the operator's is
+     * @param running the name of the current installation directory
+     * @param product the agent in the current installation directory
+     * @param own the path of the operator's installation directory
      */
     public ActiveHome(ReleaseHomes releases, String running, InstalledProduct product, Path own) {
         this.releases = releases;
@@ -38,17 +38,17 @@ public final class ActiveHome {
         this.ownVersion = running.equals(OWN) ? product.version() : versionOf(own);
     }
 
-    /** A home that cannot be read counts as the oldest. */
+    /** Returns the agent version in the directory. An unreadable directory is treated as the oldest version. */
     private static String versionOf(Path own) {
         try {
             return InstalledProduct.read(own).version();
         } catch (IOException e) {
-            LOG.warn("The home of this host's operator, {}, cannot be read", own, e);
+            LOG.warn("Cannot read the installation directory {}", own, e);
             return "0";
         }
     }
 
-    /** The name of the home that shall run. */
+    /** Returns the name of the installation directory that the agent should run from. */
     String wanted(WantedReleases want) {
         String version = want.agent().orElse(product.version());
         if (InstalledProduct.newer(ownVersion, version) && InstalledProduct.newer(ownVersion, product.version())) {
@@ -60,7 +60,7 @@ public final class ActiveHome {
         return want.home().isEmpty() || !InstalledProduct.newer(version, ownVersion) ? OWN : version;
     }
 
-    /** The version of what that home brings. */
+    /** Returns the agent version in the given installation directory. */
     String version(String home) {
         if (runs(home)) {
             return product.version();
@@ -72,7 +72,7 @@ public final class ActiveHome {
         return home.equals(running);
     }
 
-    /** The product in that home, which must be unpacked. */
+    /** Returns the agent in the given installation directory, which must already be unpacked. */
     InstalledProduct product(String home) throws IOException {
         if (runs(home)) {
             return product;
@@ -80,15 +80,15 @@ public final class ActiveHome {
         return InstalledProduct.read(home.equals(OWN) ? own : releases.home(home));
     }
 
-    /** The home with its version, because the operator may unpack another one. */
+    /** Returns a name that includes the version, because the operator may unpack a different version at any time. */
     String title(String home) {
         return home.equals(OWN) ? OWN + " " + ownVersion : home;
     }
 
     /**
-     * Deletes the homes of releases that nobody comes back to.
+     * Deletes the unpacked agent releases that are no longer needed for a rollback.
      *
-     * @param next from which the host shall run
+     * @param next the installation directory that the agent should run from
      */
     void prune(String next) throws IOException {
         releases.prune(running, next);

@@ -13,17 +13,17 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a host says of its release in presence, under {@link #KEY}.
+ * The update status that a host publishes in presence under {@link #KEY}.
  *
- * @param rollout by which it does what it does; empty if it follows what the group wants
- * @param set names what it is to come to
- * @param state {@code DONE} if it has that
- * @param reason why it is not further; empty if nothing is wrong
- * @param product the version of its product
- * @param beyond its features that are not its product's, as far as they fit
- * @param keys the first letters of its publisher keys' ids
- * @param free megabytes free on its disk, see {@link org.bowline.update.release.StagingFolder#freeMegabytes}; null if
- *     it is not known
+ * @param rollout the ID of the rollout that the host is executing; empty if it follows the group's desired state
+ * @param set the identifier of the host's target set of releases
+ * @param state {@code DONE} if the target is installed
+ * @param reason why the host is not making progress; empty if there is no problem
+ * @param product the agent version
+ * @param beyond the installed features that are not part of the agent; truncated to fit
+ * @param keys the ID prefixes of the host's publisher keys
+ * @param free the free disk space in megabytes (see {@link org.bowline.update.release.StagingFolder#freeMegabytes});
+ *     null if unknown
  */
 public record HostReport(
         String rollout,
@@ -37,63 +37,65 @@ public record HostReport(
         @Nullable Integer free) {
     public static final String KEY = "update";
 
-    /** Letters of a key's id that are reported. */
-    public static final int KEY_LETTERS = 8;
+    /** The number of leading characters of a key ID that are reported. */
+    public static final int KEY_PREFIX_LENGTH = 8;
 
-    private static final int LONGEST_REASON = 240;
-    private static final int MOST_KEYS = 8;
+    private static final int MAX_REASON_LENGTH = 240;
+    private static final int MAX_KEYS = 8;
 
     public HostReport {
         Objects.requireNonNull(rollout);
         Objects.requireNonNull(set);
         Objects.requireNonNull(state);
-        reason = UntrustedText.wellFormed(reason); // it may have been cut
-        // another release may leave these out
+        reason = UntrustedText.wellFormed(reason); // truncation may have split a surrogate pair
+        // other agent versions may omit these fields
         product = Objects.requireNonNullElse(product, "");
         beyond = Map.copyOf(Objects.requireNonNullElse(beyond, Map.of()));
         keys = List.copyOf(Objects.requireNonNullElse(keys, List.of()));
     }
 
-    /** Whether it has the publisher's key of that id. */
+    /** Returns whether the host has the publisher key with the given ID. */
     public boolean knows(String key) {
-        return keys.contains(key.substring(0, Math.min(KEY_LETTERS, key.length())));
+        return keys.contains(key.substring(0, Math.min(KEY_PREFIX_LENGTH, key.length())));
     }
 
-    /** That so many bytes do not fit on its disk; empty if they do, or it did not say. */
+    /**
+     * Returns a message if the host lacks disk space for that many bytes; empty if they fit or the space is unknown.
+     */
     public Optional<String> lacks(long bytes) {
         long needed = (bytes >> 20) + 1;
         return Optional.ofNullable(free)
-                .filter(there -> there < Math.min(needed, 1024))
-                .map(there -> "It takes %d MB on the disk there, of which %d MB are free".formatted(needed, there));
+                .filter(available -> available < Math.min(needed, 1024))
+                .map(available -> "The release needs %d MB of disk space, but only %d MB are free".formatted(needed, available));
     }
 
-    /** Whether it is about that attempt of that rollout. */
+    /** Returns whether this report refers to the given rollout and attempt. */
     public boolean isOf(String id, int number) {
         return rollout.equals(id) && attempt == number;
     }
 
-    /** What that host said; empty if nothing, or as another release says it. */
-    public static Optional<HostReport> of(@Nullable PresenceReport said) {
-        return Optional.ofNullable(said)
-                .flatMap(heard -> heard.text(KEY))
+    /** Parses a host's report. Returns empty if there is none or its format is not understood. */
+    public static Optional<HostReport> of(@Nullable PresenceReport presence) {
+        return Optional.ofNullable(presence)
+                .flatMap(values -> values.text(KEY))
                 .flatMap(text -> Json.parse(text, HostReport.class))
                 .filter(report -> UntrustedText.isWellFormed(report.toString()));
     }
 
-    /** At most {@link Presence#MAX_VALUE} bytes: what does not fit is left out. */
+    /** Serialises this report, truncating it to at most {@link Presence#MAX_VALUE} bytes. */
     byte[] bytes() {
-        String cut = reason.length() > LONGEST_REASON ? reason.substring(0, LONGEST_REASON) : reason;
-        List<String> few = keys.stream().limit(MOST_KEYS).toList();
+        String shortReason = reason.length() > MAX_REASON_LENGTH ? reason.substring(0, MAX_REASON_LENGTH) : reason;
+        List<String> firstKeys = keys.stream().limit(MAX_KEYS).toList();
         TreeMap<String, String> fitting = new TreeMap<>(beyond);
         while (true) {
-            byte[] bytes = Json.bytes(new HostReport(rollout, attempt, set, state, cut, product, fitting, few, free));
+            byte[] bytes = Json.bytes(new HostReport(rollout, attempt, set, state, shortReason, product, fitting, firstKeys, free));
             if (bytes.length <= Presence.MAX_VALUE) {
                 return bytes;
             }
             if (!fitting.isEmpty()) {
                 fitting.pollLastEntry();
             } else {
-                cut = cut.substring(0, cut.length() / 2);
+                shortReason = shortReason.substring(0, shortReason.length() / 2);
             }
         }
     }

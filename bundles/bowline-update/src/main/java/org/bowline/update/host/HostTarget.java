@@ -8,14 +8,14 @@ import org.bowline.update.state.Rollout;
 import org.bowline.update.state.WantedReleases;
 
 /**
- * What the group wants of one host now.
+ * The desired state of one host.
  *
- * @param set names it
- * @param rollout by which it is wanted; empty if it is what the group wants of every host
- * @param release whether that rollout brings a release, rather than leading back
+ * @param set the identifier of the desired set of releases
+ * @param rollout the ID of the rollout that requests this state; empty if it is the desired state of all hosts
+ * @param release whether the rollout installs a new release, as opposed to a rollback or a removal
  */
 public record HostTarget(String set, WantedReleases want, String rollout, int attempt, boolean release) {
-    /** The target of that host. */
+    /** Returns the target of the given host. */
     public static HostTarget of(ReleaseSlice.Snapshot now, HostId host) {
         return now.run()
                 .filter(run -> run.released(host))
@@ -24,10 +24,10 @@ public record HostTarget(String set, WantedReleases want, String rollout, int at
     }
 
     /**
-     * That of this host, which stays with what it has while it waits for its turn, and never comes to what the others
-     * are leaving.
+     * Returns the target of this host. A host keeps its current releases until its turn comes, and never installs a
+     * release that is being rolled back.
      *
-     * @param held what it has, if it knows
+     * @param held the releases installed on this host, if known
      */
     static HostTarget of(ReleaseSlice.Snapshot now, HostId self, Optional<WantedReleases> held) {
         Optional<Rollout> run = now.run().filter(one -> !one.released(self));

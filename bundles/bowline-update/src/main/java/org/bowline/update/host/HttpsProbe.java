@@ -18,20 +18,17 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.base.connection.AcceptAnyCertificate;
 
 /**
- * This host's own REST and Local UI over HTTPS. It asks as a stranger would, and believes nothing of what it hears but
- * that somebody answered; so no certificate is looked at.
+ * Probes this host's own REST API and Local UI over HTTPS. The requests are unauthenticated and only check that the
+ * server responds, so the certificate is not verified.
  */
 public final class HttpsProbe {
-    private static final int LIMIT = 3000; // milliseconds
-    private static final int LONGEST = 4096; // bytes
+    private static final int TIMEOUT = 3000; // milliseconds
+    private static final int MAX_BODY_SIZE = 4096; // bytes
 
     private final Supplier<List<String>> addresses;
     private final int port;
 
-    /**
-     * @param facts of this host; its addresses may change, and others may reach it at some that it does not reach
-     *     itself
-     */
+    /** @param facts supplies this host's current addresses, some of which may be reachable only from other hosts */
     public HttpsProbe(Supplier<HostFacts> facts) {
         this(
                 () -> Stream.concat(
@@ -47,47 +44,47 @@ public final class HttpsProbe {
         this.port = port;
     }
 
-    /** Whether REST says that it is ready; waits for it, some seconds at most. */
-    public boolean answers() {
+    /** Returns whether the REST API reports that it is ready. Blocks for up to a few seconds. */
+    public boolean isRestReady() {
         return get("/api/v1/health")
-                .anyMatch(answer -> answer.replaceAll("\\s", "").contains("\"ready\":true"));
+                .anyMatch(body -> body.replaceAll("\\s", "").contains("\"ready\":true"));
     }
 
-    /** Whether the Local UI sends its first page; waits as long. */
+    /** Returns whether the Local UI serves its start page. Blocks for up to a few seconds. */
     public boolean servesUi() {
         return get("/").findAny().isPresent();
     }
 
-    /** The bodies of the answers with status 200; an address is asked only when its answer is needed. */
+    /** Returns the bodies of the responses with status 200. Addresses are queried lazily. */
     private Stream<String> get(String path) {
         return addresses.get().stream().map(ip -> get(ip, path)).flatMap(Optional::stream);
     }
 
-    /** The beginning of the body; empty unless the status is 200. */
+    /** Returns the start of the response body, or empty if the status is not 200. */
     private Optional<String> get(String ip, String path) {
         try {
             HttpsURLConnection request = (HttpsURLConnection)
                     new URI("https", null, ip, port, path, null, null).toURL().openConnection(Proxy.NO_PROXY);
-            request.setSSLSocketFactory(anyone().getSocketFactory());
+            request.setSSLSocketFactory(trustAllContext().getSocketFactory());
             request.setHostnameVerifier((name, session) -> true);
-            request.setConnectTimeout(LIMIT);
-            request.setReadTimeout(LIMIT);
+            request.setConnectTimeout(TIMEOUT);
+            request.setReadTimeout(TIMEOUT);
             request.setInstanceFollowRedirects(false);
             request.setRequestProperty("Accept", "*/*");
             request.setRequestProperty("Connection", "close");
             try {
                 return request.getResponseCode() == HttpsURLConnection.HTTP_OK
-                        ? Optional.of(new String(request.getInputStream().readNBytes(LONGEST), StandardCharsets.UTF_8))
+                        ? Optional.of(new String(request.getInputStream().readNBytes(MAX_BODY_SIZE), StandardCharsets.UTF_8))
                         : Optional.empty();
             } finally {
                 request.disconnect();
             }
         } catch (IOException | URISyntaxException | GeneralSecurityException e) {
-            return Optional.empty(); // not yet
+            return Optional.empty(); // the server is not ready yet
         }
     }
 
-    private static SSLContext anyone() throws GeneralSecurityException {
+    private static SSLContext trustAllContext() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, null);
         return context;

@@ -15,21 +15,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the last order through the installer, tells the installer whether to keep it, and stores how it ended. Only
- * the thread of the module uses it.
+ * Tracks the latest install request, tells the installer whether to keep the result, and stores the outcome. Used only
+ * by the {@code bowline-update} thread.
  */
 public final class InstallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(InstallMonitor.class);
 
-    /** The installer takes an order within this time, also if the agent has to restart for it. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    /** How long the installer may take to accept a request, including a restart of the agent. */
+    private static final Duration ACCEPT_TIMEOUT = Duration.ofMinutes(5);
 
     private final InstallerFiles installer;
     private final PeerProbe probe;
     private final Audit audit;
     private final LongSupplier nanos;
     private final UpdateStateStore storage;
-    private String awaited = ""; // an order that the installer has not taken yet
+    private String awaited = ""; // a request that the installer has not accepted yet
     private long since;
 
     public InstallMonitor(
@@ -41,7 +41,7 @@ public final class InstallMonitor {
         this.storage = storage;
     }
 
-    /** Follows the order one step, and returns the installer's state; empty if the installer has never written one. */
+    /** Checks the request's progress and returns the installer's state, or empty if the installer never wrote one. */
     Optional<InstallerState> poll() throws IOException {
         Optional<InstallerState> state = installer.state();
         if (state.isPresent()) {
@@ -56,28 +56,28 @@ public final class InstallMonitor {
             return;
         }
         if (last.outcome() == Outcome.OPEN && isLost(last, state)) {
-            storage.save(saved.forgetting());
+            storage.save(saved.withoutAttempt());
         } else if (state.order().equals(last.order())) {
             follow(saved, last, state);
         } else if (last.outcome() == Outcome.OPEN && isIgnored(last)) {
             installer.withdraw();
-            returned(saved, last, "The installer did not begin with it");
+            recordRollback(saved, last, "The installer did not start the installation");
         }
     }
 
     private void follow(UpdateStateFile saved, UpdateAttempt last, InstallerState state) throws IOException {
         switch (state.phase()) {
             case INSTALLED -> decide(saved, last);
-            case WATCHED -> kept(saved, last);
+            case WATCHED -> recordSuccess(saved, last);
             case RETURNED, FAILED ->
-                returned(saved, last, state.reason().isEmpty() ? "It did not work" : state.reason());
+                recordRollback(saved, last, state.reason().isEmpty() ? "The installation failed" : state.reason());
             default -> {}
         }
     }
 
     /**
-     * Whether nobody carries that order out: the agent died after it noted it and before it wrote it, or another
-     * product was unpacked in place and knows nothing of it but its id.
+     * Returns whether the request was lost. Either the agent crashed between recording the attempt and writing the
+     * request, or the operator unpacked another agent version that knows only the request's ID.
      */
     private boolean isLost(UpdateAttempt last, InstallerState state) throws IOException {
         return state.order().equals(last.order())
@@ -90,42 +90,42 @@ public final class InstallMonitor {
             awaited = last.order();
             since = nanos.getAsLong();
         }
-        return nanos.getAsLong() - since > PATIENCE.toNanos();
+        return nanos.getAsLong() - since > ACCEPT_TIMEOUT.toNanos();
     }
 
     private void decide(UpdateStateFile saved, UpdateAttempt last) throws IOException {
         if (last.outcome() != Outcome.OPEN) {
             return;
         }
-        Optional<String> wrong = probe.wrong(last);
-        if (wrong.isEmpty()) {
+        Optional<String> problem = probe.problem(last);
+        if (problem.isEmpty()) {
             return;
         }
-        boolean well = wrong.get().isEmpty();
-        installer.verdict(new TrialVerdict(last.order(), well, wrong.get()));
-        if (well) {
-            kept(saved, last);
+        boolean healthy = problem.get().isEmpty();
+        installer.verdict(new TrialVerdict(last.order(), healthy, problem.get()));
+        if (healthy) {
+            recordSuccess(saved, last);
         }
     }
 
-    private void kept(UpdateStateFile saved, UpdateAttempt last) throws IOException {
+    private void recordSuccess(UpdateStateFile saved, UpdateAttempt last) throws IOException {
         if (last.outcome() == Outcome.OPEN) {
             storage.save(saved.with(last.to(Outcome.KEPT, "")));
             audit.record(AuditEvent.done(
                     Actor.SYSTEM, "update.install", last.rollout(), last.want().text()));
-            LOG.info("Installed, order {}", last.order());
+            LOG.info("Install request {} succeeded", last.order());
         }
     }
 
-    private void returned(UpdateStateFile saved, UpdateAttempt last, String why) throws IOException {
-        storage.save(saved.with(last.to(Outcome.RETURNED, why)));
+    private void recordRollback(UpdateStateFile saved, UpdateAttempt last, String reason) throws IOException {
+        storage.save(saved.with(last.to(Outcome.RETURNED, reason)));
         audit.record(new AuditEvent(
                 Actor.SYSTEM,
                 "update.install",
                 last.rollout(),
                 AuditEvent.Outcome.FAILED,
                 "",
-                "Went back to what was there: " + why));
-        LOG.error("What was ordered did not work, what was there before is back: {}", why);
+                "Rolled back to the previous version: " + reason));
+        LOG.error("The installation failed and was rolled back: {}", reason);
     }
 }

@@ -21,7 +21,7 @@ import org.bowline.update.release.ReleaseStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives prepared releases to the installer. Only the thread {@code bowline-update} uses it. */
+/** Submits prepared releases to the installer. Used only by the {@code bowline-update} thread. */
 public record InstallOrders(
         ReleaseStore releases,
         RolloutTiming timing,
@@ -30,14 +30,14 @@ public record InstallOrders(
         UpdateStateStore state) {
     private static final Logger LOG = LoggerFactory.getLogger(InstallOrders.class);
 
-    /** Bundles of a product that come with whatever features it has. */
-    private static final Set<String> ALWAYS = Set.of("bowline-api", "bowline-installer");
+    /** The features that every agent includes, regardless of its other features. */
+    private static final Set<String> CORE_FEATURES = Set.of("bowline-api", "bowline-installer");
 
     /**
-     * Records the attempt, and writes the order.
+     * Records the attempt and writes the install request.
      *
-     * @param home from which the agent has to start for it; empty if it stays where it is
-     * @param title the title of that home; empty if the agent stays where it is
+     * @param home the installation directory to restart the agent from; empty if no restart is needed
+     * @param title the display name of that directory; empty if no restart is needed
      */
     void order(Round round, ReleasePreparation.Prepared prepared, String home, String title) throws IOException {
         HostTarget target = round.target();
@@ -48,11 +48,11 @@ public record InstallOrders(
         for (ReleaseManifest manifest : prepared.byDigest().values()) {
             next = next.seen(manifest.name(), manifest.sequence());
         }
-        // before the order itself: one that was never written is made again
-        state.save(next.trying(
+        // save the attempt first: if the agent crashes before writing the request, the request is created again
+        state.save(next.withNewAttempt(
                 round.attempt(id, UpdateAttempt.Outcome.OPEN, "", title, probe.reached(), probe.servesUi())));
         installer.order(order);
-        LOG.info("Order {}: {}{}", id, home.isEmpty() ? "" : "from another home, " + title + ", ", order.features());
+        LOG.info("Install request {}: {}{}", id, home.isEmpty() ? "" : "restart from installation " + title + ", ", order.features());
     }
 
     private InstallRequest request(
@@ -63,7 +63,7 @@ public record InstallOrders(
         if (home.isEmpty()) {
             changed.removeIf(feature -> wanted.get(feature).equals(now.get(feature)));
         } else {
-            changed.addAll(ALWAYS);
+            changed.addAll(CORE_FEATURES);
         }
         prepared.parts().forEach(part -> changed.remove(part.feature()));
         Map<String, String> bundles = bundlesOfParts(prepared);
@@ -75,7 +75,7 @@ public record InstallOrders(
                 new FeatureVersions(wanted),
                 prepared.byDigest().values().stream()
                         .map(ReleaseManifest::repository)
-                        .filter(repository -> !repository.isEmpty()) // one that brings an agent alone has none
+                        .filter(repository -> !repository.isEmpty()) // an agent-only release has no repository
                         .collect(Collectors.toSet()),
                 new FeatureVersions(bundles),
                 new InstallerTimeouts(timing.install(), timing.steady(), verdict(home), timing.watch()),
@@ -83,14 +83,14 @@ public record InstallOrders(
                 timing.trial());
     }
 
-    /** After a start of the whole agent the other hosts have to find it again. */
+    /** Returns the health check timeout, which is longer after an agent restart because peers must reconnect. */
     private Duration verdict(String home) {
-        Duration patience = PeerProbe.AFTER_A_START.plusSeconds(5);
-        boolean longer = !home.isEmpty() && patience.compareTo(timing.verdict()) > 0;
-        return longer ? patience : timing.verdict();
+        Duration afterRestart = PeerProbe.RESTART_TIMEOUT.plusSeconds(5);
+        boolean longer = !home.isEmpty() && afterRestart.compareTo(timing.verdict()) > 0;
+        return longer ? afterRestart : timing.verdict();
     }
 
-    /** The bundles of releases that must be active, version by name. */
+    /** Returns the versions of the OSGi bundles that must become active, by symbolic name. */
     private Map<String, String> bundlesOfParts(ReleasePreparation.Prepared prepared) throws IOException {
         Map<String, String> bundles = new TreeMap<>();
         for (ExtraFeature part : prepared.parts()) {

@@ -13,18 +13,18 @@ import org.bowline.base.installer.InstallerState;
 import org.bowline.base.installer.TrialVerdict;
 
 /**
- * The folder {@code data/update}, through which this module orders installations and hears what became of them.
+ * The {@code data/update} directory, through which this module sends requests to the installer and reads the results.
  *
- * @param wake tells the installer, if it is there, that a file has changed
+ * @param wake notifies the installer, if it is available, that a file has changed
  */
 public record InstallerFiles(Path folder, Runnable wake) {
 
-    /** What the installer says; empty if there never was one. */
+    /** Returns the installer's state, or empty if the installer has never run. */
     Optional<InstallerState> state() throws IOException {
         return read(InstallerState.FILE, InstallerState::read);
     }
 
-    /** The id of the order in the folder. */
+    /** Returns the ID of the current install request. */
     Optional<String> ordered() throws IOException {
         return read(InstallRequest.FILE, InstallRequest::idOf);
     }
@@ -33,7 +33,7 @@ public record InstallerFiles(Path folder, Runnable wake) {
         write(InstallRequest.FILE, order.write());
     }
 
-    /** The installer takes back what it has begun of it. */
+    /** Withdraws the request. The installer reverts any changes that it has already made. */
     void withdraw() throws IOException {
         Files.deleteIfExists(folder.resolve(InstallRequest.FILE));
     }
@@ -46,7 +46,7 @@ public record InstallerFiles(Path folder, Runnable wake) {
         try {
             return PropertiesFile.read(folder.resolve(name)).map(type);
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw new IOException(name + " cannot be read", e);
+            throw new IOException("Cannot read " + name, e);
         }
     }
 

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.util.Map;
 
 /**
- * Has Jackson forget the classes of modules that were replaced: it keeps the last 200 types that any module has read,
- * and each keeps the whole class loader of its module.
+ * Evicts the classes of replaced modules from Jackson's type cache. Jackson caches the last 200 types that any module
+ * has read, and each of them retains its module's class loader.
  */
 final class JacksonCacheCleaner {
-    private Map<String, String> of = Map.of();
+    private Map<String, String> lastFeatures = Map.of();
 
-    /** Forgets all types if other features are installed than the last time; those in use are found again. */
-    void forgetOthersThan(Map<String, String> features) {
-        if (!features.equals(of)) {
-            of = features;
+    /** Clears the cache if the installed features have changed since the last call. */
+    void clearIfChanged(Map<String, String> features) {
+        if (!features.equals(lastFeatures)) {
+            lastFeatures = features;
             TypeFactory.defaultInstance().clearCache();
         }
     }

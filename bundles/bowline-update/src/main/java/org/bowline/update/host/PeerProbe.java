@@ -11,19 +11,19 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 
 /**
- * Whether this host still hears others once something was installed: of those whom it heard before, one at least must
- * have reported since. Where the whole agent started again, its own REST must answer too. So must the Local UI, if it
- * did before. Only the thread of the module uses it.
+ * Checks connectivity after an installation. At least one previously reachable peer must have reported since the
+ * installation. After an agent restart, this host's REST API must also respond. The Local UI must respond if it did
+ * before. Used only by the {@code bowline-update} thread.
  */
 public final class PeerProbe {
-    /** How long it waits for a report. */
-    static final Duration PATIENCE = Duration.ofSeconds(15);
+    /** How long to wait for a report from a peer. */
+    static final Duration PEER_TIMEOUT = Duration.ofSeconds(15);
 
-    /** The same for the Local UI, whose web server may have to start again. The installer waits 30 s for a verdict. */
-    static final Duration FOR_THE_UI = Duration.ofSeconds(22);
+    /** How long to wait for the Local UI, whose web server may restart. The installer waits 30 s for a verdict. */
+    static final Duration UI_TIMEOUT = Duration.ofSeconds(22);
 
-    /** The same after a start of the whole agent, which other hosts dial less and less often. */
-    static final Duration AFTER_A_START = Duration.ofSeconds(40);
+    /** How long to wait after an agent restart, when peers reconnect with increasing backoff. */
+    static final Duration RESTART_TIMEOUT = Duration.ofSeconds(40);
 
     private final Presence presence;
     private final BooleanSupplier rest;
@@ -34,7 +34,7 @@ public final class PeerProbe {
     private String order = "";
     private long since;
 
-    /** @param steady for how long all was well when the installer said so: reports of that time count */
+    /** @param steady the installer's stabilisation period; reports received during that period are accepted too */
     public PeerProbe(Presence presence, ThisHost host, HostId self, LongSupplier nanos, Duration steady) {
         this.presence = presence;
         this.rest = host.rest();
@@ -44,7 +44,7 @@ public final class PeerProbe {
         this.steady = steady;
     }
 
-    /** Who can be reached now. */
+    /** Returns the peers that are currently reachable. */
     List<HostId> reached() {
         return presence.heard().entrySet().stream()
                 .filter(each -> !each.getKey().equals(self) && each.getValue().reachable())
@@ -53,38 +53,38 @@ public final class PeerProbe {
                 .toList();
     }
 
-    /** Whether the Local UI answers now. */
+    /** Returns whether the Local UI currently responds. */
     boolean servesUi() {
         return ui.getAsBoolean();
     }
 
-    /** What is wrong after that order: an empty text if nothing is; empty while it is not known. */
-    Optional<String> wrong(UpdateAttempt last) {
+    /** Returns the problem found after the attempt, an empty string if there is none, or empty if undecided. */
+    Optional<String> problem(UpdateAttempt last) {
         if (!last.order().equals(order)) {
             order = last.order();
             since = nanos.getAsLong();
         }
-        Duration passed = Duration.ofNanos(nanos.getAsLong() - since);
-        if (!last.peers().isEmpty() && !spoke(last, passed)) {
-            return late(last, passed, PATIENCE, "None of the hosts that it could reach before answers any more");
+        Duration elapsed = Duration.ofNanos(nanos.getAsLong() - since);
+        if (!last.peers().isEmpty() && !anyPeerReported(last, elapsed)) {
+            return failIfTimedOut(last, elapsed, PEER_TIMEOUT, "All previously reachable hosts are now unreachable");
         }
         if (last.cold() && !rest.getAsBoolean()) {
-            return late(last, passed, PATIENCE, "Its own REST does not answer");
+            return failIfTimedOut(last, elapsed, PEER_TIMEOUT, "The host's REST API is not responding");
         }
         return last.ui() && !servesUi()
-                ? late(last, passed, FOR_THE_UI, "Its Local UI does not answer any more")
+                ? failIfTimedOut(last, elapsed, UI_TIMEOUT, "The host's Local UI is no longer responding")
                 : Optional.of("");
     }
 
-    private static Optional<String> late(UpdateAttempt last, Duration passed, Duration usual, String why) {
-        Duration patience = last.cold() ? AFTER_A_START : usual;
-        return passed.compareTo(patience) < 0 ? Optional.empty() : Optional.of(why);
+    private static Optional<String> failIfTimedOut(UpdateAttempt last, Duration elapsed, Duration usual, String reason) {
+        Duration timeout = last.cold() ? RESTART_TIMEOUT : usual;
+        return elapsed.compareTo(timeout) < 0 ? Optional.empty() : Optional.of(reason);
     }
 
-    private boolean spoke(UpdateAttempt last, Duration passed) {
-        Map<HostId, PresenceReport> heard = presence.heard();
+    private boolean anyPeerReported(UpdateAttempt last, Duration elapsed) {
+        Map<HostId, PresenceReport> reports = presence.heard();
         return last.peers().stream()
-                .map(heard::get)
-                .anyMatch(said -> said != null && said.reachable() && said.age().compareTo(passed.plus(steady)) <= 0);
+                .map(reports::get)
+                .anyMatch(report -> report != null && report.reachable() && report.age().compareTo(elapsed.plus(steady)) <= 0);
     }
 }

@@ -23,16 +23,16 @@ import org.bowline.update.release.ReleaseStore;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.WantedReleases;
 
-/** Gets the releases of a target ready to be installed, and deletes others. Waits for the disk. */
+/** Stages the releases of a target for installation and deletes unneeded ones. Blocks on disk I/O. */
 public record ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveHome homes) {
 
     /**
-     * Releases that are ready to be installed.
+     * Releases that are ready to install.
      *
-     * @param byDigest their manifests
-     * @param missing content that is not here yet
-     * @param product what the home brings that shall run; empty while something is missing
-     * @param parts those of the target that this product does not outdo
+     * @param byDigest the release manifests, by digest
+     * @param missing the content that has not been synced to this host yet
+     * @param product the agent that should run; empty while its content is missing
+     * @param parts the target's features that this agent does not supersede
      */
     record Prepared(
             Map<Digest, ReleaseManifest> byDigest,
@@ -41,18 +41,17 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
             List<ExtraFeature> parts) {}
 
     /**
-     * Gets ready what is here; believes nothing of the target that no publisher signed.
+     * Stages the releases that are available locally. Only what a publisher has signed is trusted.
      *
-     * @param home from which the host shall run
-     * @param settled releases that were come to before: what else is wanted must not be older than what this host has
-     *     seen
-     * @throws RefusedException if this host must not install it
+     * @param home the installation directory that the agent should run from
+     * @param settled the previously accepted releases, which are exempt from the downgrade check
+     * @throws RefusedException if this host must not install the target
      */
     Prepared prepare(HostTarget target, String home, Publishers publishers, UpdateStateFile saved, Set<Digest> settled)
             throws IOException {
         Map<Digest, ReleaseManifest> byDigest = new HashMap<>();
         List<Digest> missing = new ArrayList<>();
-        requireWayBack(home, saved);
+        requireRollbackAllowed(home, saved);
         if (!homes.runs(home) && !home.equals(ActiveHome.OWN)) {
             Digest digest = target.want().home().orElseThrow();
             Optional<ReleaseManifest> ready = ready(digest, publishers, true);
@@ -64,13 +63,13 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         }
         InstalledProduct product = homes.product(home);
         List<ExtraFeature> parts = FeatureSets.beyond(product, target.want().parts());
-        requireWayBack(FeatureSets.full(product, parts), parts, saved);
+        requireRollbackAllowed(FeatureSets.full(product, parts), parts, saved);
         for (ExtraFeature part : parts) {
             try {
                 preparePart(part, publishers, byDigest, missing);
             } catch (RefusedException e) {
                 boolean stays = target.release() && settled.contains(part.release());
-                throw stays ? ofWhatStays(part, e) : e;
+                throw stays ? forInstalledRelease(part, e) : e;
             }
         }
         if (target.release()) {
@@ -84,10 +83,10 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
     }
 
     /**
-     * Deletes what is ready, except for what this host has, what the installer comes back to, and what the group may
-     * ask for without another release.
+     * Deletes staged releases, except those that are installed, needed for a rollback, or still referenced by the
+     * group's state.
      *
-     * @param home from which the host shall run
+     * @param home the installation directory that the agent should run from
      */
     void clear(
             HostTarget target, String home, ReleaseSlice.Snapshot now, UpdateStateFile saved, InstallerState installer)
@@ -101,34 +100,36 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         releases.keepOnly(needed, installer.kept().repositories());
     }
 
-    /** A host that was linked to a group with an older agent may have state that the older agent cannot read. */
-    private void requireWayBack(String home, UpdateStateFile saved) throws IOException {
-        Optional<Digest> had = saved.held().flatMap(WantedReleases::home);
-        Optional<ReleaseManifest> runs = had.isPresent() ? releases.known(had.get()) : Optional.empty();
-        boolean back = runs.filter(release -> release.bringsAgent() && !release.wayBack())
+    /**
+     * Refuses an unsafe agent downgrade, which can be requested when a host is linked to a group with an older agent.
+     */
+    private void requireRollbackAllowed(String home, UpdateStateFile saved) throws IOException {
+        Optional<Digest> installed = saved.held().flatMap(WantedReleases::home);
+        Optional<ReleaseManifest> runs = installed.isPresent() ? releases.known(installed.get()) : Optional.empty();
+        boolean downgrade = runs.filter(release -> release.bringsAgent() && !release.wayBack())
                 .filter(release -> InstalledProduct.newer(release.product(), homes.version(home)))
                 .isPresent();
-        if (back) {
+        if (downgrade) {
             throw new RefusedException(
                     Refusal.NO_WAY_BACK,
-                    "%s says that it cannot be taken back, to the agent %s"
+                    "Release %s cannot be rolled back to agent version %s"
                             .formatted(runs.orElseThrow().title(), homes.version(home)));
         }
     }
 
-    /** The same for each module: a later one may have written what the one before cannot read. */
-    private void requireWayBack(Map<String, String> next, List<ExtraFeature> parts, UpdateStateFile saved)
+    /** Refuses an unsafe module downgrade, because the older module may be unable to read the newer module's data. */
+    private void requireRollbackAllowed(Map<String, String> next, List<ExtraFeature> parts, UpdateStateFile saved)
             throws IOException {
-        for (ExtraFeature had : saved.held().map(WantedReleases::parts).orElse(List.of())) {
-            Optional<ReleaseManifest> brought = releases.known(had.release());
-            String version = next.getOrDefault(had.feature(), "none");
-            boolean replaced = parts.stream().anyMatch(part -> part.replaces().contains(had.feature()));
-            boolean back = !replaced && (version.equals("none") || InstalledProduct.newer(had.version(), version));
-            if (back && brought.filter(release -> !release.wayBack()).isPresent()) {
+        for (ExtraFeature installed : saved.held().map(WantedReleases::parts).orElse(List.of())) {
+            Optional<ReleaseManifest> origin = releases.known(installed.release());
+            String version = next.getOrDefault(installed.feature(), "none");
+            boolean replaced = parts.stream().anyMatch(part -> part.replaces().contains(installed.feature()));
+            boolean downgrade = !replaced && (version.equals("none") || InstalledProduct.newer(installed.version(), version));
+            if (downgrade && origin.filter(release -> !release.wayBack()).isPresent()) {
                 throw new RefusedException(
                         Refusal.NO_WAY_BACK,
-                        "%s says that it cannot be taken back, to %s %s"
-                                .formatted(brought.get().title(), had.feature(), version));
+                        "Release %s cannot be rolled back to %s %s"
+                                .formatted(origin.get().title(), installed.feature(), version));
             }
         }
     }
@@ -137,7 +138,7 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         if (!version.equals(manifest.product())) {
             throw new RefusedException(
                     Refusal.RELEASE_MISMATCH,
-                    "The order names the agent %s, which %s does not bring".formatted(version, manifest.title()));
+                    "The rollout requests agent version %s, which release %s does not contain".formatted(version, manifest.title()));
         }
     }
 
@@ -155,12 +156,12 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         }
     }
 
-    /** Names the installed release that is not trusted any more; otherwise people think of the new one. */
-    private RefusedException ofWhatStays(ExtraFeature part, RefusedException why) throws IOException {
+    /** Names the installed release that is no longer trusted, so that users do not suspect the new release. */
+    private RefusedException forInstalledRelease(ExtraFeature part, RefusedException refusal) throws IOException {
         Optional<ReleaseManifest> old = releases.known(part.release());
-        return why.refusal() == Refusal.PUBLISHER_UNKNOWN && old.isPresent()
-                ? FeatureSets.distrusted(part, old.get().title(), why.detail())
-                : why;
+        return refusal.refusal() == Refusal.PUBLISHER_UNKNOWN && old.isPresent()
+                ? FeatureSets.distrusted(part, old.get().title(), refusal.detail())
+                : refusal;
     }
 
     private Optional<ReleaseManifest> ready(Digest digest, Publishers publishers, boolean withHome) throws IOException {
@@ -178,7 +179,7 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         if (!signed) {
             throw new RefusedException(
                     Refusal.RELEASE_MISMATCH,
-                    "The order names %s %s, which %s does not bring"
+                    "The rollout requests %s %s, which release %s does not contain"
                             .formatted(part.feature(), part.version(), manifest.title()));
         }
         FeatureSets.requireAllowed(manifest, part.replaces());
@@ -189,7 +190,7 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         if (!manifest.older() && manifest.sequence() < newest) {
             throw new RefusedException(
                     Refusal.RELEASE_OLDER,
-                    manifest.title() + " has sequence " + manifest.sequence() + ", this host had " + newest);
+                    manifest.title() + " has sequence " + manifest.sequence() + ", but this host has already seen sequence " + newest);
         }
     }
 }

@@ -28,12 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this host match what the group wants of it, one step a round, and reports how far it is. All that it has to
- * know is in files, so that this module may be replaced in the middle. Only the thread {@code bowline-update} calls it.
+ * Reconciles this host with its desired releases, one step per round, and reports the progress. All state is kept in
+ * files, so this module can itself be replaced during an update. Called only by the {@code bowline-update} thread.
  */
 public final class ReleaseReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseReconciler.class);
-    /** Free megabytes, and names of files in {@link StagingFolder}. */
+    /** Matches the parts of an error message that vary: free megabytes, and file names in {@link StagingFolder}. */
     private static final Pattern VARYING = Pattern.compile("[0-9a-f-]{36}|[0-9]+");
 
     private static final Duration WHILE_OPEN = Duration.ofMillis(200);
@@ -50,7 +50,7 @@ public final class ReleaseReconciler {
     private final InstallMonitor monitor;
     private final ReleaseReporter reporter;
     private final JacksonCacheCleaner types = new JacksonCacheCleaner();
-    private String trouble = ""; // as it was logged last
+    private String lastError = ""; // the last logged error
 
     public ReleaseReconciler(
             ThisHost self,
@@ -72,19 +72,19 @@ public final class ReleaseReconciler {
         this.state = state;
     }
 
-    /** One step; answers when the next one is due at the latest. */
+    /** Performs one step and returns the maximum delay until the next one. */
     public Duration round() {
         try {
             Duration pause = step();
-            trouble = "";
+            lastError = "";
             return pause;
         } catch (IOException e) {
             String reason = VARYING.matcher(e.toString()).replaceAll("");
-            if (reason.equals(trouble)) { // a full disk is full for hours
-                return RolloutTiming.AT_REST;
+            if (reason.equals(lastError)) { // log a persistent error, such as a full disk, only once
+                return RolloutTiming.IDLE_INTERVAL;
             }
-            trouble = reason;
-            LOG.warn("This host's release could not be looked after; trying again", e);
+            lastError = reason;
+            LOG.warn("Could not reconcile this host's release; retrying", e);
             return WHILE_WAITING;
         }
     }
@@ -98,11 +98,11 @@ public final class ReleaseReconciler {
         Publishers publishers = verifier.refresh();
         Optional<InstallerState> installer = monitor.poll();
         if (installer.isEmpty()) {
-            reporter.report(target, publishers, Map.of(), HostRollout.State.STAGING, "The installer does not answer");
+            reporter.report(target, publishers, Map.of(), HostRollout.State.STAGING, "The installer is not responding");
             return WHILE_WAITING;
         }
         Round round = new Round(now, target, publishers, installer.get());
-        types.forgetOthersThan(round.features());
+        types.clearIfChanged(round.features());
         if (isOpen() || installer.get().busy()) {
             report(round, HostRollout.State.INSTALLING, "");
             return WHILE_OPEN;
@@ -121,16 +121,16 @@ public final class ReleaseReconciler {
                 .isPresent();
     }
 
-    /** A host without others, whose group has no wanted release yet, makes what it has the wanted release. */
+    /** Adopts the installed releases as the desired state if this host is the only member and none is set yet. */
     private boolean adopt(ReleaseSlice.Snapshot now) throws IOException {
         boolean wantsNothing = now.wanted().isEmpty() && now.rollout().isEmpty();
         boolean alone = now.view().voter() && now.view().alone();
         boolean own = alone && now.view().challenge().isEmpty();
-        Optional<WantedReleases> forgotten = state.get().held().filter(has -> wantsNothing && own);
-        if (forgotten.isPresent()) {
-            slice.adopt(forgotten.get(), now);
+        Optional<WantedReleases> unrecorded = state.get().held().filter(has -> wantsNothing && own);
+        if (unrecorded.isPresent()) {
+            slice.adopt(unrecorded.get(), now);
         }
-        return forgotten.isPresent();
+        return unrecorded.isPresent();
     }
 
     private Duration reconcile(Round round) throws IOException {
@@ -152,44 +152,44 @@ public final class ReleaseReconciler {
                     round,
                     refusal ? HostRollout.State.REFUSED : HostRollout.State.RETURNED,
                     failed.get().reason());
-            return RolloutTiming.AT_REST;
+            return RolloutTiming.IDLE_INTERVAL;
         }
         if (stays && keptSomethingElse(target, round.installer())) {
             report(round, HostRollout.State.RETURNED, keptInstead(round));
-            return RolloutTiming.AT_REST;
+            return RolloutTiming.IDLE_INTERVAL;
         }
         try {
             return install(round, home);
         } catch (RefusedException e) {
-            reporter.recordOnce(target, e); // first: who hears of it may look it up
+            reporter.recordOnce(target, e); // audit first, so that the entry exists when the refusal is reported
             report(round, HostRollout.State.REFUSED, e.detail());
-            if (round.installer().phase() == InstallPhase.INSTALLED) { // what was before it may still go back
-                return RolloutTiming.AT_REST;
+            if (round.installer().phase() == InstallPhase.INSTALLED) { // the previous installation may still be rolled back
+                return RolloutTiming.IDLE_INTERVAL;
             }
-            state.save(state.get().trying(round.attempt("", Outcome.REFUSED, e.detail(), from, List.of(), false)));
+            state.save(state.get().withNewAttempt(round.attempt("", Outcome.REFUSED, e.detail(), from, List.of(), false)));
             return WHILE_OPEN;
         } catch (IOException e) {
-            report(round, HostRollout.State.STAGING, "It cannot be prepared: " + e);
+            report(round, HostRollout.State.STAGING, "Could not prepare the release: " + e);
             throw e;
         }
     }
 
     private Duration done(Round round, String home) throws IOException {
         WantedReleases want = round.target().want();
-        boolean watched = round.installer().phase() == InstallPhase.INSTALLED; // it may still go back
+        boolean watched = round.installer().phase() == InstallPhase.INSTALLED; // it may still be rolled back
         if (!watched && !state.get().has().equals(want)) {
-            state.save(state.get().owning(want));
+            state.save(state.get().withInstalled(want));
             preparation.clear(round.target(), home, round.group(), state.get(), round.installer());
         }
         report(round, HostRollout.State.DONE, "");
         return watched ? WHILE_OPEN : WHILE_DONE;
     }
 
-    /** Gets the target's releases ready and orders them, unless content is missing. */
+    /** Stages the target's releases and requests their installation, unless content is missing. */
     private Duration install(Round round, String home) throws IOException {
         HostTarget target = round.target();
         ReleaseSlice.Snapshot now = round.group();
-        preparation.clear(target, home, now, state.get(), round.installer()); // what failed may be in the way
+        preparation.clear(target, home, now, state.get(), round.installer()); // files of a failed release may conflict
         Set<Digest> settled = Stream.of(now.want(), state.get().has())
                 .flatMap(WantedReleases::releases)
                 .collect(Collectors.toSet());
@@ -197,12 +197,12 @@ public final class ReleaseReconciler {
                 preparation.prepare(target, home, round.publishers(), state.get(), settled);
         if (!prepared.missing().isEmpty()) {
             String missing = prepared.missing().get(0).hex().substring(0, 12);
-            report(round, HostRollout.State.STAGING, "Waits for the content " + missing);
+            report(round, HostRollout.State.STAGING, "Waiting for content " + missing);
             return WHILE_WAITING;
         }
         if (!target.equals(
                 HostTarget.of(slice.snapshot(), now.view().self(), state.get().held()))) {
-            return Duration.ZERO; // preparing takes long: something else is wanted by now
+            return Duration.ZERO; // the target changed while it was being prepared
         }
         report(round, HostRollout.State.INSTALLING, "");
         boolean stays = homes.runs(home);
@@ -213,13 +213,13 @@ public final class ReleaseReconciler {
     private String keptInstead(Round round) {
         Map<String, String> wanted =
                 FeatureSets.full(product, round.target().want().parts());
-        return "The installer kept " + round.installer().features().without(new FeatureVersions(wanted));
+        return "The installed features differ from the requested ones: " + round.installer().features().without(new FeatureVersions(wanted));
     }
 
-    /** Whether what was ordered last for this is all that the installer makes of it. */
+    /** Returns whether the last request for this target succeeded, although the installed features still differ. */
     private boolean keptSomethingElse(HostTarget target, InstallerState installer) {
-        boolean there = installer.phase() == InstallPhase.INSTALLED || installer.phase() == InstallPhase.WATCHED;
-        return there
+        boolean installed = installer.phase() == InstallPhase.INSTALLED || installer.phase() == InstallPhase.WATCHED;
+        return installed
                 && state.get()
                         .tried()
                         .filter(last -> last.outcome() == Outcome.KEPT)

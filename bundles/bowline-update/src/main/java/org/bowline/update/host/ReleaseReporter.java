@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports this host's progress in presence, and its refusals in the audit log. Only the thread {@code bowline-update}
- * writes; {@link #last} is for any thread.
+ * Publishes this host's update progress in presence and records refusals in the audit log. Only the {@code
+ * bowline-update} thread writes; any thread may call {@link #last}.
  */
 public final class ReleaseReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseReporter.class);
@@ -29,7 +29,7 @@ public final class ReleaseReporter {
     private final InstalledProduct product;
     private final StagingFolder staging;
     private volatile @Nullable HostReport reported;
-    private String refused = ""; // as it was recorded last
+    private String refused = ""; // the last recorded refusal
 
     public ReleaseReporter(Presence presence, Audit audit, InstalledProduct product, StagingFolder staging) {
         this.presence = presence;
@@ -42,7 +42,7 @@ public final class ReleaseReporter {
         return Optional.ofNullable(reported);
     }
 
-    /** @param features that the host has, version by name */
+    /** @param features the versions of the installed features, by name */
     void report(
             HostTarget target,
             Publishers publishers,
@@ -52,7 +52,7 @@ public final class ReleaseReporter {
         Map<String, String> beyond = new TreeMap<>(features);
         beyond.entrySet().removeAll(product.features().entrySet());
         List<String> keys = publishers.all().stream()
-                .map(one -> one.id().substring(0, HostReport.KEY_LETTERS))
+                .map(one -> one.id().substring(0, HostReport.KEY_PREFIX_LENGTH))
                 .toList();
         HostReport report = new HostReport(
                 target.rollout(),
@@ -70,14 +70,14 @@ public final class ReleaseReporter {
         }
     }
 
-    void recordOnce(HostTarget target, RefusedException why) {
-        String next = target.rollout() + "." + target.attempt() + " " + why.detail();
+    void recordOnce(HostTarget target, RefusedException refusal) {
+        String next = target.rollout() + "." + target.attempt() + " " + refusal.detail();
         if (next.equals(refused)) {
             return;
         }
         refused = next;
-        LOG.error("The release that the group wants is not installed here: {}", why.detail());
+        LOG.error("Refused to install the group's release on this host: {}", refusal.detail());
         audit.record(AuditEvent.refused(
-                Actor.SYSTEM, "update.install", target.rollout(), why.refusal().code(), why.detail()));
+                Actor.SYSTEM, "update.install", target.rollout(), refusal.refusal().code(), refusal.detail()));
     }
 }

@@ -7,9 +7,9 @@ import org.bowline.base.installer.InstallerState;
 import org.bowline.update.release.Publishers;
 import org.bowline.update.state.ReleaseSlice;
 
-/** What one round of the {@link ReleaseReconciler} is based on. */
+/** The inputs of one {@link ReleaseReconciler} round. */
 record Round(ReleaseSlice.Snapshot group, HostTarget target, Publishers publishers, InstallerState installer) {
-    /** Version by name. */
+    /** Returns the versions of the installed features, by name. */
     Map<String, String> features() {
         return installer.features().versions();
     }

@@ -13,16 +13,16 @@ import org.bowline.update.release.ReleaseHomes;
 import org.osgi.framework.BundleContext;
 
 /**
- * This host, as its launcher started the agent.
+ * The environment in which the launcher started this agent.
  *
- * @param product what the home brings from which the agent runs
- * @param homes from which it may run
- * @param releases the homes that came by releases
- * @param rest whether this host's own REST answers
- * @param ui whether its Local UI does
- * @param folder of this module, {@code data/update}
- * @param publishers folder of the publishers' keys
- * @param allowed those of them whom the group's settings name now; none: all
+ * @param product the running agent
+ * @param homes the installation directories that the agent can run from
+ * @param releases the installation directories that were unpacked from releases
+ * @param rest whether this host's REST API responds
+ * @param ui whether this host's Local UI responds
+ * @param folder this module's directory, {@code data/update}
+ * @param publishers the directory that contains the publisher keys
+ * @param allowed the keys that the group's settings currently allow; empty allows all
  * @param running the OSGi bundles of this agent
  */
 public record ThisHost(
@@ -39,7 +39,7 @@ public record ThisHost(
         Path home = folder(context, "karaf.home");
         InstalledProduct product = InstalledProduct.read(home, folder(context, "karaf.etc"));
         ReleaseHomes releases = new ReleaseHomes(host.data().resolve("releases"));
-        String running = context.getProperty("bowline.release"); // missing if the launcher knows of no other home
+        String running = context.getProperty("bowline.release"); // unset if the launcher cannot switch releases
         ActiveHome homes = running == null || running.isEmpty()
                 ? new ActiveHome(releases, ActiveHome.OWN, product, home)
                 : new ActiveHome(releases, running, product, folder(context, "bowline.home.own"));
@@ -48,7 +48,7 @@ public record ThisHost(
                 product,
                 homes,
                 releases,
-                probe::answers,
+                probe::isRestReady,
                 probe::servesUi,
                 host.data().resolve("update"),
                 folder(context, "bowline.etc").resolve("publishers"),
@@ -62,7 +62,7 @@ public record ThisHost(
         String value = context.getProperty(property);
         if (value == null || value.isBlank()) {
             throw new IllegalStateException(
-                    "system property " + property + " is not set; start the agent by its launcher");
+                    "System property " + property + " is not set; start the agent with its launcher");
         }
         return Path.of(value).toAbsolutePath().normalize();
     }

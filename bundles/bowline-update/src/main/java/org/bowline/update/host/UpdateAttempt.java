@@ -5,16 +5,16 @@ import org.bowline.api.identity.HostId;
 import org.bowline.update.state.WantedReleases;
 
 /**
- * The last thing that this host tried.
+ * This host's most recent attempt to install a target.
  *
- * @param order its id; empty if it never came to an order
- * @param set names what it tried to come to
- * @param rollout of which it was a part; empty if it followed what the group wants
- * @param reason why it did not work, for people
- * @param keys fingerprint of the publisher keys at that time
- * @param home what it had to start from for it; empty if it was to stay in the home that it had
- * @param peers who could be reached before
- * @param ui whether the Local UI answered before
+ * @param order the ID of the install request; empty if none was submitted
+ * @param set the identifier of the target
+ * @param rollout the ID of the rollout; empty if the host followed the group's desired state
+ * @param reason the human-readable cause of the failure
+ * @param keys the fingerprint of the publisher keys at the time of the attempt
+ * @param home the installation directory to restart from; empty if no restart was needed
+ * @param peers the hosts that were reachable before the attempt
+ * @param ui whether the Local UI responded before the attempt
  */
 record UpdateAttempt(
         String order,
@@ -29,13 +29,13 @@ record UpdateAttempt(
         List<HostId> peers,
         boolean ui) {
     enum Outcome {
-        /** The installer has the order. */
+        /** The request has been submitted to the installer. */
         OPEN,
-        /** It works; the installer may still watch it. */
+        /** The installation succeeded; the installer may still be monitoring it. */
         KEPT,
-        /** It did not work. */
+        /** The installation failed and was rolled back. */
         RETURNED,
-        /** It was never ordered: the release is not to be installed here. */
+        /** This host refused the release, so no request was submitted. */
         REFUSED
     }
 
@@ -43,29 +43,29 @@ record UpdateAttempt(
         peers = List.copyOf(peers);
     }
 
-    UpdateAttempt to(Outcome next, String why) {
-        return new UpdateAttempt(order, set, want, rollout, attempt, next, why, keys, home, peers, ui);
+    UpdateAttempt to(Outcome next, String newReason) {
+        return new UpdateAttempt(order, set, want, rollout, attempt, next, newReason, keys, home, peers, ui);
     }
 
-    /** Whether the installer has the order, or has installed it. */
+    /** Returns whether the installation is in progress or has succeeded. */
     boolean isLive() {
         return outcome == Outcome.OPEN || outcome == Outcome.KEPT;
     }
 
-    /** Whether the whole agent was to be exchanged. */
+    /** Returns whether the attempt replaces the whole agent. */
     boolean cold() {
         return !home.isEmpty();
     }
 
     /**
-     * Whether it went wrong with that target, so that trying it again would be of no use.
+     * Returns whether this attempt failed for the given target, so that retrying is pointless.
      *
-     * @param from what it would have to start from; empty if it would stay
+     * @param from the installation directory to restart from; empty if no restart is needed
      */
-    boolean failedFor(HostTarget target, String from, String keysNow) {
+    boolean failedFor(HostTarget target, String from, String currentKeys) {
         boolean same = set.equals(target.set())
                 && from.equals(home)
                 && (target.rollout().isEmpty() || rollout.equals(target.rollout()) && attempt == target.attempt());
-        return same && (outcome == Outcome.RETURNED || outcome == Outcome.REFUSED && keysNow.equals(keys));
+        return same && (outcome == Outcome.RETURNED || outcome == Outcome.REFUSED && currentKeys.equals(keys));
     }
 }

@@ -16,12 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this host must know again after a crash, or after this module itself was replaced: in {@code update/host.json}.
+ * The state that must survive a crash or a replacement of this module. Stored in {@code update/host.json}.
  *
- * @param count of attempts so far, from a number of chance on: it makes their ids distinct
+ * @param count the attempt counter, which starts at a random value to keep request IDs unique
  * @param last the last attempt; null if there was none
- * @param has what it came to last; the group wants nothing else of a host that is on its own
- * @param lines the highest sequence of each line that it came to by a release
+ * @param has the releases that were last installed; a standalone host adopts them as its desired state
+ * @param lines the highest sequence number seen for each release name
  */
 record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases has, Map<String, Long> lines) {
     private static final Logger LOG = LoggerFactory.getLogger(UpdateStateFile.class);
@@ -31,17 +31,17 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         lines = Map.copyOf(lines);
     }
 
-    /** Reads it; a host without the file starts with a new state, and follows what the group wants. */
+    /** Reads the state. If the file is missing or corrupt, returns a new state. */
     static UpdateStateFile read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {
             try {
                 return Json.MAPPER.readValue(Files.readAllBytes(file), UpdateStateFile.class);
             } catch (JsonProcessingException e) {
-                LOG.warn("{} cannot be read; this host forgets what it tried and saw", file, e);
+                LOG.warn("Cannot read {}; discarding this host's update history", file, e);
             }
         }
-        // the installer may remember an order of this host, and would not take another of that id
+        // start at a random count, because the installer ignores a request whose ID it has already processed
         return new UpdateStateFile(
                 ThreadLocalRandom.current().nextInt(1_000_000), null, WantedReleases.NOTHING, Map.of());
     }
@@ -55,7 +55,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         return Optional.ofNullable(last);
     }
 
-    /** What this host has now, or comes to; empty if it forgot that or never came to anything. */
+    /** Returns the releases that are installed or being installed, or empty if none are recorded. */
     Optional<WantedReleases> held() {
         Optional<WantedReleases> taken = tried().filter(UpdateAttempt::isLive).map(UpdateAttempt::want);
         return taken.or(() -> Optional.of(has)).filter(want -> !want.equals(WantedReleases.NOTHING));
@@ -65,8 +65,8 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         return lines.getOrDefault(line, 0L);
     }
 
-    /** With another attempt as the last one; what this host had until now is kept as its own. */
-    UpdateStateFile trying(UpdateAttempt next) {
+    /** Returns a copy with a new last attempt, and records the current releases as installed. */
+    UpdateStateFile withNewAttempt(UpdateAttempt next) {
         return new UpdateStateFile(count + 1, next, held().orElse(WantedReleases.NOTHING), lines);
     }
 
@@ -74,11 +74,11 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         return new UpdateStateFile(count, next, has, lines);
     }
 
-    UpdateStateFile forgetting() {
+    UpdateStateFile withoutAttempt() {
         return new UpdateStateFile(count, null, has, lines);
     }
 
-    UpdateStateFile owning(WantedReleases want) {
+    UpdateStateFile withInstalled(WantedReleases want) {
         return new UpdateStateFile(count, last, want, lines);
     }
 

@@ -3,7 +3,7 @@ package org.bowline.update.host;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Holds the current {@link UpdateStateFile}. Only the thread {@code bowline-update} uses it. */
+/** Holds the current {@link UpdateStateFile}. Used only by the {@code bowline-update} thread. */
 public final class UpdateStateStore {
     private final Path folder;
     private UpdateStateFile saved;
@@ -17,7 +17,7 @@ public final class UpdateStateStore {
         return saved;
     }
 
-    /** The new state is on the disk when this returns. */
+    /** Saves the new state durably before returning. */
     void save(UpdateStateFile next) throws IOException {
         next.write(folder);
         saved = next;

@@ -1,4 +1,4 @@
-/** Brings this host to the set that the group wants of it, through the installer's files. */
+/** Reconciles this host with its desired releases by sending requests to the installer. */
 @NullMarked
 package org.bowline.update.host;
 

@@ -21,26 +21,26 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
 /**
- * What runs in each agent, asked over {@code update/1}: the asker sends one byte, the answer is its length in four
- * bytes and JSON. All who ask within a second are given the same bytes, so that a host that asks often and reads slowly
- * takes no memory.
+ * Queries and serves the inventory of an agent over {@code update/1}. The request is one byte; the response is a
+ * four-byte length followed by JSON. Responses are cached and shared for one second, so a peer that sends many requests
+ * and reads slowly cannot exhaust memory.
  */
 @Component(service = {Inventories.class, ProtocolHandler.class})
 public final class Inventories implements ProtocolHandler {
-    /** The protocol's name. */
+    /** The protocol name. */
     static final String PROTOCOL = "update/1";
 
-    private static final int INVENTORY = 1; // what is asked for
-    private static final int LONGEST = 1 << 20; // bytes of an answer
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int INVENTORY = 1; // the request type
+    private static final int MAX_RESPONSE_SIZE = 1 << 20; // bytes
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(1);
 
     private final Supplier<Inventory> own;
     private final Group group;
     private final Peers peers;
-    private byte[] answer = new byte[0]; // guarded by this
-    private long answeredAt; // nanoTime; guarded by this
+    private byte[] response = new byte[0]; // guarded by this
+    private long cachedAt; // nanoTime; guarded by this
 
     @Activate
     public Inventories(
@@ -58,7 +58,7 @@ public final class Inventories implements ProtocolHandler {
     }
 
     /**
-     * That of a member; waits for the host, at most 10 s once it is connected.
+     * Returns the inventory of a member. Blocks for at most 10 s after connecting.
      *
      * @throws RefusedException {@code HOST_UNKNOWN}, {@code PEER_UNREACHABLE}
      */
@@ -68,15 +68,15 @@ public final class Inventories implements ProtocolHandler {
             return own.get();
         }
         if (view.member(host).isEmpty()) {
-            throw new RefusedException(Refusal.HOST_UNKNOWN, "No member " + host);
+            throw new RefusedException(Refusal.HOST_UNKNOWN, "Host " + host + " is not a member of this group");
         }
         try (Channel channel = peers.open(host, PROTOCOL)) {
             channel.output().write(INVENTORY);
             channel.output().flush();
-            return Json.read(Frames.receive(channel, LONGEST, PATIENCE), Inventory.class);
+            return Json.read(Frames.receive(channel, MAX_RESPONSE_SIZE, TIMEOUT), Inventory.class);
         } catch (IOException e) {
             String name = view.name(host);
-            throw new RefusedException(Refusal.PEER_UNREACHABLE, name + " does not answer: " + e.getMessage(), e);
+            throw new RefusedException(Refusal.PEER_UNREACHABLE, name + " is not responding: " + e.getMessage(), e);
         }
     }
 
@@ -87,25 +87,25 @@ public final class Inventories implements ProtocolHandler {
 
     @Override
     public void handle(Channel channel) throws IOException {
-        channel.readTimeout(PATIENCE);
+        channel.readTimeout(TIMEOUT);
         if (channel.input().read() != INVENTORY) {
-            throw new IOException("another question than for the inventory");
+            throw new IOException("Unknown request type; expected an inventory request");
         }
-        channel.output().write(answer());
+        channel.output().write(response());
         channel.output().flush();
-        channel.input().read(); // until the asker goes: its read must not be cut off
+        channel.input().read(); // wait for the peer to close, so that the response is not truncated
     }
 
-    private synchronized byte[] answer() throws IOException {
+    private synchronized byte[] response() throws IOException {
         long now = System.nanoTime();
-        if (answer.length == 0 || now - answeredAt > FRESH.toNanos()) {
+        if (response.length == 0 || now - cachedAt > CACHE_TTL.toNanos()) {
             byte[] json = Json.MAPPER.writeValueAsBytes(own.get());
-            if (json.length > LONGEST) {
-                throw new IOException(json.length + " bytes of inventory are too long to send");
+            if (json.length > MAX_RESPONSE_SIZE) {
+                throw new IOException("The inventory is too large to send: " + json.length + " bytes");
             }
-            answer = Frames.of(json);
-            answeredAt = now;
+            response = Frames.of(json);
+            cachedAt = now;
         }
-        return answer;
+        return response;
     }
 }

@@ -17,11 +17,11 @@ import org.osgi.service.component.runtime.ServiceComponentRuntime;
 import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
 import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 
-/** What runs in this agent. Safe for use by any thread; no call waits. */
+/** Lists the OSGi bundles and components in this agent. Thread-safe and non-blocking. */
 record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
-    private static final int LONGEST_REASON = 500;
+    private static final int MAX_REASON_LENGTH = 500;
 
-    /** What the platform below brings; everything else is Bowline's or a plug-in's. */
+    /** Name prefixes of the platform's OSGi bundles. All others belong to Bowline or to a plug-in. */
     private static final List<String> PLATFORM = List.of(
             "org.apache.",
             "org.ops4j.",
@@ -89,15 +89,15 @@ record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
             case ComponentConfigurationDTO.ACTIVE -> new ComponentRow(name, "active", "");
             case ComponentConfigurationDTO.SATISFIED -> new ComponentRow(name, "satisfied", "");
             case ComponentConfigurationDTO.FAILED_ACTIVATION ->
-                new ComponentRow(name, "failed", cut(firstLine(configuration.failure)));
+                new ComponentRow(name, "failed", truncate(firstLine(configuration.failure)));
             case ComponentConfigurationDTO.UNSATISFIED_CONFIGURATION ->
-                new ComponentRow(name, "unsatisfied", "lacks its configuration");
-            default -> new ComponentRow(name, "unsatisfied", cut(lacks(configuration)));
+                new ComponentRow(name, "unsatisfied", "missing configuration");
+            default -> new ComponentRow(name, "unsatisfied", truncate(missingReferences(configuration)));
         };
     }
 
-    private static String lacks(ComponentConfigurationDTO configuration) {
-        return "lacks "
+    private static String missingReferences(ComponentConfigurationDTO configuration) {
+        return "missing "
                 + Arrays.stream(configuration.unsatisfiedReferences)
                         .map(reference -> reference.name)
                         .collect(Collectors.joining(", "));
@@ -107,7 +107,7 @@ record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
         return text == null ? "" : text.lines().findFirst().orElse("");
     }
 
-    private static String cut(String text) {
-        return text.length() > LONGEST_REASON ? text.substring(0, LONGEST_REASON) : text;
+    private static String truncate(String text) {
+        return text.length() > MAX_REASON_LENGTH ? text.substring(0, MAX_REASON_LENGTH) : text;
     }
 }

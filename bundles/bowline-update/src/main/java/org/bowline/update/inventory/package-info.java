@@ -1,4 +1,4 @@
-/** What runs in this agent, for other hosts to ask. */
+/** Lists the OSGi bundles and components in this agent, and serves the list to other hosts. */
 @NullMarked
 package org.bowline.update.inventory;
 

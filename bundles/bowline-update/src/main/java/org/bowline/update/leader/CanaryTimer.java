@@ -7,34 +7,34 @@ import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.Rollout;
 
 /**
- * Whether the first host of a rollout has done well for long enough, by this leader's own clock and as far as it has
- * seen. Only the thread of the leader uses it.
+ * Tracks whether the canary of a rollout has been healthy for long enough, as measured by this leader's clock. Used
+ * only by the {@code bowline-update-lead} thread.
  */
 final class CanaryTimer {
-    private final Duration enough;
+    private final Duration period;
     private final RolloutHosts hosts;
-    private String of = "";
+    private String attemptId = "";
     private boolean begun;
-    private long since; // meaningful once it has begun
+    private long since; // valid only if begun is true
     private boolean over;
 
-    CanaryTimer(Duration enough, RolloutHosts hosts) {
-        this.enough = enough;
+    CanaryTimer(Duration period, RolloutHosts hosts) {
+        this.period = period;
         this.hosts = hosts;
     }
 
-    /** Whether it was over when that rollout was looked at last; it stays over. */
+    /** Returns whether the canary period had ended at the last update. Once true, the result stays true. */
     boolean over(Rollout run) {
-        return run.leadsBack() || over && name(run).equals(of);
+        return run.isRollback() || over && name(run).equals(attemptId);
     }
 
     /**
-     * Looks at the lanes as they are now. A host that fell silent may not be well, whatever it said last: the canary is
-     * not over until it reports again. What leads back was installed before.
+     * Updates the timer and returns whether the canary period has ended. A canary that has stopped reporting may be
+     * unhealthy, so the period does not end until it reports again. A rollback needs no canary period.
      */
-    boolean look(Rollout run) {
-        if (!name(run).equals(of)) {
-            of = name(run);
+    boolean update(Rollout run) {
+        if (!name(run).equals(attemptId)) {
+            attemptId = name(run);
             begun = false;
             over = false;
         }
@@ -45,11 +45,11 @@ final class CanaryTimer {
             begun = false;
         } else if (!begun) {
             begun = true;
-            since = hosts.lookedAt();
+            since = hosts.refreshedAt();
         }
         over |= begun
-                && hosts.lookedAt() - since >= enough.toNanos()
-                && done.stream().anyMatch(lane -> hosts.reports(lane.host()));
+                && hosts.refreshedAt() - since >= period.toNanos()
+                && done.stream().anyMatch(lane -> hosts.reportedRecently(lane.host()));
         return over(run);
     }
 

@@ -8,21 +8,21 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
 import org.bowline.update.host.HostReport;
 
-/** Whether each host is reachable and healthy, and what it reports. Safe for use by any thread; no call waits. */
+/** Provides the reachability, health and update report of each host. Thread-safe and non-blocking. */
 public record HostStatuses(Presence presence, HostId self) {
 
     public boolean reachable(HostId host) {
-        PresenceReport said = presence.heard().get(host);
-        return host.equals(self) || said != null && said.reachable();
+        PresenceReport status = presence.heard().get(host);
+        return host.equals(self) || status != null && status.reachable();
     }
 
-    /** Whether it can be reached, can be updated, and does not complain of its health. */
-    public boolean well(HostId host) {
-        PresenceReport said = presence.heard().get(host);
+    /** Returns whether the host is reachable, can be updated, and does not report itself as unhealthy. */
+    public boolean healthy(HostId host) {
+        PresenceReport status = presence.heard().get(host);
         return reachable(host)
                 && report(host).isPresent()
-                && said != null
-                && said.text(HealthReport.KEY)
+                && status != null
+                && status.text(HealthReport.KEY)
                         .flatMap(text -> Json.parse(text, HealthReport.class))
                         .filter(health -> health.state() == HealthReport.State.UNHEALTHY)
                         .isEmpty();

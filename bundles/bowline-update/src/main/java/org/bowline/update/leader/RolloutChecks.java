@@ -32,11 +32,11 @@ import org.bowline.update.state.Rollout;
 import org.bowline.update.state.WantedReleases;
 
 /**
- * Whether a rollout can be ordered, and why not. Safe for use by any thread; no call waits.
+ * Checks the preconditions of rollouts. Thread-safe and non-blocking.
  *
- * @param known what this host found out about a release; empty if it has not verified it yet
+ * @param known returns the verification result of a release, or empty if it has not been verified yet
  * @param running the OSGi bundles of this agent
- * @param millis the time, since 1970
+ * @param millis the wall clock, in milliseconds since the epoch
  */
 public record RolloutChecks(
         ReleaseSlice slice,
@@ -47,13 +47,13 @@ public record RolloutChecks(
         Supplier<List<BundleIdentity>> running,
         LongSupplier millis) {
 
-    /** A check that may refuse. */
+    /** A check that throws a refusal if it fails. */
     @FunctionalInterface
     public interface Check {
         void run() throws RefusedException;
     }
 
-    /** Why a check refuses; empty if it does not. */
+    /** Runs the check and returns the reason for its refusal, or empty if it passes. */
     public static Optional<Reason> reason(Check check) {
         try {
             check.run();
@@ -63,7 +63,7 @@ public record RolloutChecks(
         }
     }
 
-    /** That this host can change the group now. */
+    /** Checks that this host can currently change the group's state. */
     void requireLeader(ReleaseSlice.Snapshot now) throws RefusedException {
         RefusedException.throwIf(now.view().cannotChange(Instant.ofEpochMilli(millis.getAsLong())));
     }
@@ -76,33 +76,33 @@ public record RolloutChecks(
                                 + freeze.value().reason())));
     }
 
-    /** That a way back could be ordered on this host now. */
-    public void requireWayBack(ReleaseSlice.Snapshot now) throws RefusedException {
+    /** Checks that this host can currently start a rollback. */
+    public void requireRollbackAllowed(ReleaseSlice.Snapshot now) throws RefusedException {
         requireLeader(now);
         requireNotFrozen(now);
     }
 
-    /** That a release could be ordered on this host now. */
+    /** Checks that this host can currently start a new rollout. */
     public void requireFree(ReleaseSlice.Snapshot now) throws RefusedException {
-        requireWayBack(now);
+        requireRollbackAllowed(now);
         RefusedException.throwIf(
-                now.run().filter(run -> !run.over() && !stuck(run)).map(RolloutChecks::underWay));
+                now.run().filter(run -> !run.over() && !stuck(run)).map(RolloutChecks::inProgress));
     }
 
-    private static Reason underWay(Rollout run) {
+    private static Reason inProgress(Rollout run) {
         return new Reason(
                 Refusal.ROLLOUT_UNDER_WAY,
-                run.title() + " is being rolled out, ordered by "
+                "The rollout of " + run.title() + " is in progress, started by "
                         + run.orderedBy().name());
     }
 
-    /** That this release could be ordered on this host now. */
-    public void requireOrder(ReleaseSlice.Snapshot now, VerifiedRelease release) throws RefusedException {
+    /** Checks that this host can currently roll out the given release. */
+    public void requireRollout(ReleaseSlice.Snapshot now, VerifiedRelease release) throws RefusedException {
         ReleaseManifest manifest = release.required();
         requireFree(now);
         requireFit(now, manifest);
         requireTrusted(now, release);
-        if (!manifest.bringsAgent()) { // another agent has other packages, and its trial decides
+        if (!manifest.bringsAgent()) { // a new agent has its own packages, which are checked by its trial start
             List<ExtraFeature> parts = now.want().parts();
             wiring(parts, FeatureSets.with(parts, manifest, release.digest()))
                     .requireResolvable(release.bundles().values(), running.get());
@@ -112,24 +112,24 @@ public record RolloutChecks(
                 .map(lacking -> new Reason(Refusal.STORE_FULL, lacking)));
     }
 
-    /** That those hosts can go first: a rollout does not wait for a host that is away. */
+    /** Checks that the chosen canaries are reachable, because a rollout does not wait for unreachable hosts. */
     public void requireReachable(ReleaseSlice.Snapshot now, Set<HostId> first) throws RefusedException {
         RefusedException.throwIf(first.stream()
                 .filter(host -> !hosts.reachable(host))
                 .findFirst()
                 .map(host -> new Reason(
-                        Refusal.PEER_UNREACHABLE, now.view().name(host) + " cannot go first while it is away")));
+                        Refusal.PEER_UNREACHABLE, now.view().name(host) + " cannot be updated first because it is unreachable")));
     }
 
-    /** That each of those hosts is a member. */
+    /** Checks that all given hosts are members of the group. */
     public static void requireMembers(ReleaseSlice.Snapshot now, Set<HostId> hosts) throws RefusedException {
         RefusedException.throwIf(hosts.stream()
                 .filter(host -> now.view().member(host).isEmpty())
                 .findFirst()
-                .map(host -> new Reason(Refusal.HOST_UNKNOWN, host + " is no member")));
+                .map(host -> new Reason(Refusal.HOST_UNKNOWN, "Host " + host + " is not a member of this group")));
     }
 
-    /** What the group would want without the feature of that name, or the features of the releases of that name. */
+    /** Returns the desired releases without the named feature, or without the features of the named release. */
     public WantedReleases without(ReleaseSlice.Snapshot now, String name) throws RefusedException {
         List<ExtraFeature> parts = new ArrayList<>(now.want().parts());
         boolean found = parts.removeIf(part -> part.feature().equals(name)
@@ -137,28 +137,28 @@ public record RolloutChecks(
                         .filter(release -> release.name().equals(name))
                         .isPresent());
         if (!found) {
-            String has = parts.stream().map(ExtraFeature::feature).collect(Collectors.joining(", "));
+            String installed = parts.stream().map(ExtraFeature::feature).collect(Collectors.joining(", "));
             throw new RefusedException(
-                    Refusal.PLUGIN_UNKNOWN, "Nothing is called " + name + "; it has " + (has.isEmpty() ? "none" : has));
+                    Refusal.PLUGIN_UNKNOWN, "No plug-in is named " + name + "; installed: " + (installed.isEmpty() ? "none" : installed));
         }
         return now.want().with(parts);
     }
 
-    /** That the group could be ordered on this host now to keep only that set. */
+    /** Checks that this host can currently start a removal that leaves only the given releases. */
     public void requireRemoval(ReleaseSlice.Snapshot now, WantedReleases rest) throws RefusedException {
-        requireWayBack(now);
-        RefusedException.throwIf(now.run().filter(run -> !run.over()).map(RolloutChecks::underWay));
+        requireRollbackAllowed(now);
+        RefusedException.throwIf(now.run().filter(run -> !run.over()).map(RolloutChecks::inProgress));
         RefusedException.throwIf(now.want().parts().stream()
                 .filter(part -> !rest.parts().contains(part))
                 .flatMap(part -> manifest(part.release()).stream())
                 .filter(release -> !release.wayBack())
                 .findFirst()
                 .map(release ->
-                        new Reason(Refusal.NO_WAY_BACK, release.title() + " says that it cannot be taken back")));
+                        new Reason(Refusal.NO_WAY_BACK, "Release " + release.title() + " cannot be rolled back")));
         wiring(now.want().parts(), rest.parts()).requireResolvable(List.of(), running.get());
     }
 
-    /** What a change from one set to another means for the packages that bundles import from each other. */
+    /** Returns how a change of features affects the package imports between OSGi bundles. */
     public PackageWiring wiring(List<ExtraFeature> before, List<ExtraFeature> after) {
         return PackageWiring.of(product, before, after, known);
     }
@@ -167,7 +167,7 @@ public record RolloutChecks(
         return known.apply(release).flatMap(VerifiedRelease::manifest);
     }
 
-    /** That a release, signed by a publisher of this host, fits what the group has. */
+    /** Checks that a release from a trusted publisher is compatible with the group's current releases. */
     public void requireFit(ReleaseSlice.Snapshot now, ReleaseManifest manifest) throws RefusedException {
         Optional<LastOrderedRelease> newer = slice.line(manifest.name())
                 .map(Entry::value)
@@ -175,7 +175,7 @@ public record RolloutChecks(
         if (newer.isPresent()) {
             throw new RefusedException(
                     Refusal.RELEASE_OLDER,
-                    "%s has sequence %d, %s was ordered with %d"
+                    "%s has sequence %d, but version %s was already rolled out with sequence %d"
                             .formatted(
                                     manifest.title(),
                                     manifest.sequence(),
@@ -184,16 +184,16 @@ public record RolloutChecks(
         }
         RefusedException.throwIf(now.run()
                 .filter(run -> run.state() == State.PAUSED && !replaces(manifest, run))
-                .map(RolloutChecks::underWay));
+                .map(RolloutChecks::inProgress));
         Optional<String> agent = Optional.of(manifest.product()).filter(version -> !version.isEmpty());
-        boolean again = agent.isPresent() && (agent.equals(now.want().agent()) || agent.equals(agentUnderWay(now)));
+        boolean again = agent.isPresent() && (agent.equals(now.want().agent()) || agent.equals(agentInProgress(now)));
         if (!again && agent.equals(Optional.of(product.version()))) {
-            throw new RefusedException(Refusal.RELEASE_UNFIT, "This agent is " + product.version() + " already");
+            throw new RefusedException(Refusal.RELEASE_UNFIT, "This host already runs agent version " + product.version());
         }
         FeatureSets.requireFit(product, now.want().parts(), manifest, this::manifest);
     }
 
-    /** Whether it brings anew all that a paused rollout had begun to bring. */
+    /** Returns whether the release replaces everything that the paused rollout installs. */
     private static boolean replaces(ReleaseManifest manifest, Rollout paused) {
         return manifest.bringsAgent()
                 || !paused.cold()
@@ -203,17 +203,17 @@ public record RolloutChecks(
                                         part -> manifest.feature(part.feature()).isPresent());
     }
 
-    /** The agent to which the hosts come one after another now, or from which they go back. */
-    private static Optional<String> agentUnderWay(ReleaseSlice.Snapshot now) {
+    /** Returns the agent version that is currently being rolled out or rolled back. */
+    private static Optional<String> agentInProgress(ReleaseSlice.Snapshot now) {
         return now.run()
                 .filter(run -> !run.over())
-                .map(run -> run.leadsBack() ? run.before() : run.set())
+                .map(run -> run.isRollback() ? run.before() : run.set())
                 .flatMap(WantedReleases::agent);
     }
 
     /**
-     * That the parts which stay are trusted still: each host verifies them again. A whole agent may bring them itself,
-     * and is not held up.
+     * Checks that the features that remain installed are still trusted, because each host verifies them again. Agent
+     * releases are exempt, since the new agent may include those features.
      */
     private void requireTrusted(ReleaseSlice.Snapshot now, VerifiedRelease release) throws RefusedException {
         ReleaseManifest manifest = release.required();
@@ -223,19 +223,19 @@ public record RolloutChecks(
         List<ExtraFeature> set = FeatureSets.with(now.want().parts(), manifest, release.digest());
         for (ExtraFeature part : FeatureSets.beyond(product, set)) {
             Optional<VerifiedRelease> old = known.apply(part.release());
-            Optional<Reason> why = old.flatMap(VerifiedRelease::refused)
+            Optional<Reason> refusal = old.flatMap(VerifiedRelease::refused)
                     .filter(reason -> reason.refusal() == Refusal.PUBLISHER_UNKNOWN);
-            if (why.isPresent()) {
-                String title = old.get().manifest().map(ReleaseManifest::title).orElse("what brought it");
-                throw FeatureSets.distrusted(part, title, why.get().detail());
+            if (refusal.isPresent()) {
+                String title = old.get().manifest().map(ReleaseManifest::title).orElse("its release");
+                throw FeatureSets.distrusted(part, title, refusal.get().detail());
             }
         }
     }
 
     /**
-     * Where the way back from that set leads: what the group wants now. With a whole agent that is the home of each
-     * host's operator, unless another release brought the agent that runs now. What is ordered again, for hosts on
-     * which it did not work, leads to where it led before.
+     * Returns the target of a future rollback, which is normally the current desired state. For the first agent
+     * release, the target is the version that the operator unpacked. A rollout that is repeated for failed hosts keeps
+     * its original target.
      */
     WantedReleases before(ReleaseSlice.Snapshot now, ReleaseManifest manifest, WantedReleases set) {
         WantedReleases want = now.want();
@@ -250,45 +250,44 @@ public record RolloutChecks(
                 : new WantedReleases(want.parts(), product.version(), null);
     }
 
-    /**
-     * The rollout that a way back would be from: the one under way, else the last that was kept, whatever failed since.
-     */
-    public Rollout toGoBackFrom(ReleaseSlice.Snapshot now) throws RefusedException {
+    /** Returns the rollout that a rollback would undo: the one in progress, or else the last successful one. */
+    public Rollout rolloutToUndo(ReleaseSlice.Snapshot now) throws RefusedException {
         return now.run()
                 .filter(run -> !run.over())
                 .or(now::origin)
-                .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There is nothing to go back from"));
+                .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There is no rollout to roll back"));
     }
 
-    /** The same rollout, if there is a way back from it. */
+    /** Returns the rollout that a rollback would undo, after checking that it can be rolled back. */
     public Rollout wayBack(ReleaseSlice.Snapshot now) throws RefusedException {
-        Rollout run = toGoBackFrom(now);
+        Rollout run = rolloutToUndo(now);
         if (!run.canGoBack()) {
             throw new RefusedException(
                     Refusal.NO_WAY_BACK,
-                    run.leadsBack()
-                            ? "What it led back from was never kept on all hosts: order that again"
-                            : run.title() + " says that it cannot be taken back");
+                    run.isRollback()
+                            ? "Cannot undo the rollback of an incomplete rollout; roll out the release again"
+                            : "Release " + run.title() + " cannot be rolled back");
         }
         WantedReleases lacking = lacking(run.before());
         if (!lacking.equals(WantedReleases.NOTHING)) {
             throw new RefusedException(
-                    Refusal.CONTENT_UNKNOWN, "What brings it was retired, upload it again: " + lacking.text());
+                    Refusal.CONTENT_UNKNOWN, "The rollback needs a release that was removed. Upload it again: " + lacking.text());
         }
         return run;
     }
 
     /**
-     * Whether it does not go on and has no way back now: then another one may follow it, so that what is bad does not
-     * have to go on first. After one that was paused, only what replaces it may.
+     * Returns whether the rollout is stopped or paused and cannot be rolled back. A new rollout may then supersede it,
+     * so that a faulty release does not have to complete first. A paused rollout can be superseded only by a release
+     * that replaces all of its features.
      */
     boolean stuck(Rollout run) {
-        boolean paused = run.state() == State.PAUSED && !run.leadsBack();
+        boolean paused = run.state() == State.PAUSED && !run.isRollback();
         return (run.state() == State.STOPPED || paused)
                 && !(run.canGoBack() && lacking(run.before()).equals(WantedReleases.NOTHING));
     }
 
-    /** The part of that set whose releases were deleted, so that other hosts cannot get it any more. */
+    /** Returns the part of the set whose releases are no longer in the catalog and so cannot be fetched. */
     private WantedReleases lacking(WantedReleases set) {
         Predicate<Digest> retired = release -> catalog.item(release).isEmpty();
         return new WantedReleases(

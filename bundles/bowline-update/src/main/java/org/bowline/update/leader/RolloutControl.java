@@ -37,32 +37,32 @@ import org.bowline.update.state.WantedReleases;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, pauses, resumes and rolls back rollouts. Each command is one commit, whose preconditions are all that it was
- * decided by. Safe for use by any thread.
+ * Starts, pauses, resumes and rolls back rollouts. Each command is a single commit whose preconditions cover all the
+ * state that the decision was based on. Thread-safe.
  *
- * @param millis the time, since 1970
+ * @param millis the wall clock, in milliseconds since the epoch
  */
 public record RolloutControl(
         Group group, ReleaseSlice slice, RolloutChecks checks, HostStatuses hosts, LongSupplier millis) {
-    private static final int ATTEMPTS = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
-    /** That this host can change the group now. */
+    /** Checks that this host can currently change the group's state. */
     public void requireLeader() throws RefusedException {
         checks.requireLeader(slice.snapshot());
     }
 
     /**
-     * Orders a release to be rolled out.
+     * Starts the rollout of a release.
      *
-     * @param maxFailures hosts that may fail without stopping the rollout
-     * @param first hosts that go before all others
+     * @param maxFailures the number of hosts that may fail without stopping the rollout
+     * @param first the hosts to update before all others
      */
     public Rollout start(VerifiedRelease release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
         if (maxFailures < 0) {
-            throw new IllegalArgumentException("at most " + maxFailures + " failures");
+            throw new IllegalArgumentException("maxFailures must not be negative: " + maxFailures);
         }
         ReleaseSlice.Snapshot now = slice.snapshot();
-        checks.requireOrder(now, release);
+        checks.requireRollout(now, release);
         RolloutChecks.requireMembers(now, first);
         checks.requireReachable(now, first);
         ReleaseManifest manifest = release.required();
@@ -83,17 +83,17 @@ public record RolloutControl(
                 LastOrderedRelease.key(manifest.name()),
                 new LastOrderedRelease(manifest.sequence(), manifest.version(), release.digest())));
         stuck.ifPresent(
-                old -> { // who has that one may have it for good
-                    end(old, old.state() == State.PAUSED ? "Another took its place" : old.reason(), changes);
+                old -> { // some hosts may be unable to roll back the stuck release
+                    end(old, old.state() == State.PAUSED ? "Superseded by another rollout" : old.reason(), changes);
                     changes.add(slice.remove(KeptRollouts.KEY));
                 });
         List<Precondition> preconditions = preconditions(now);
-        preconditions.add(ReleaseSlice.still(LastOrderedRelease.key(manifest.name()), line));
+        preconditions.add(ReleaseSlice.unchanged(LastOrderedRelease.key(manifest.name()), line));
         group.commit(new Commit(changes, preconditions, actor));
         return run;
     }
 
-    /** Orders a plug-in to be taken off all hosts. */
+    /** Starts a rollout that removes a plug-in from all hosts. */
     public Rollout remove(String name, Actor actor) throws IOException {
         ReleaseSlice.Snapshot now = slice.snapshot();
         WantedReleases rest = checks.without(now, name);
@@ -103,37 +103,37 @@ public record RolloutControl(
         return run;
     }
 
-    /** Orders the way back to the set before the rollout under way, else before the last that was kept. */
+    /** Rolls back the rollout in progress, or else the last successful one. */
     public Rollout rollBack(Actor actor) throws IOException {
         return retrying(
-                run -> run.id() + isGone(run), // then it leads from another one
+                run -> run.id() + isPastUndoing(run), // if this changes, a different rollout would be undone
                 now -> rollBack(now, actor));
     }
 
-    /** Whether a rollback no longer undoes it. */
-    private static boolean isGone(Rollout run) {
-        return run.state() == State.ENDED || run.over() && run.leadsBack();
+    /** Returns whether a rollback would no longer undo this rollout. */
+    private static boolean isPastUndoing(Rollout run) {
+        return run.state() == State.ENDED || run.over() && run.isRollback();
     }
 
-    /** Orders the way back from that rollout alone, and only while it goes on. */
+    /** Rolls back the given rollout, but only while it is in progress. */
     public Rollout cancel(String id, Actor actor) throws IOException {
         return retrying(run -> run.id() + run.over(), now -> {
             if (now.run().filter(run -> run.id().equals(id) && !run.over()).isEmpty()) {
-                throw new RefusedException(Refusal.NO_ROLLOUT, "It has ended; to go back is an order of its own");
+                throw new RefusedException(Refusal.NO_ROLLOUT, "The rollout has already ended; start a rollback instead");
             }
             return rollBack(now, actor);
         });
     }
 
     private Rollout rollBack(ReleaseSlice.Snapshot now, Actor actor) throws IOException {
-        checks.requireWayBack(now);
+        checks.requireRollbackAllowed(now);
         Rollout old = checks.wayBack(now);
         boolean kept = old.state() == State.DONE;
         Rollout run = rollout(
                 now,
                 null,
                 old.number(),
-                "back from " + old.title(),
+                Rollout.rollbackOf(old),
                 kept,
                 old.maxFailures(),
                 old.before(),
@@ -146,13 +146,13 @@ public record RolloutControl(
         return run;
     }
 
-    /** In the history; its line may be too old to be there. */
+    /** Records the outcome in the history, unless the rollout's entry has already been evicted. */
     private void end(Rollout old, String outcome, List<Change> changes) {
         slice.past(old)
                 .ifPresent(past -> changes.add(slice.put(RolloutHistoryEntry.key(past.number()), past.ended(outcome))));
     }
 
-    /** The parameters are those of {@link Rollout}. */
+    /** Creates a rollout. See {@link Rollout} for the parameters. */
     private Rollout rollout(
             ReleaseSlice.Snapshot now,
             @Nullable Digest release,
@@ -172,7 +172,7 @@ public record RolloutControl(
                         .orElse(0L);
         String random =
                 HexFormat.of().toHexDigits((short) ThreadLocalRandom.current().nextInt());
-        List<HostRolloutValue> lanes = RolloutSequence.of(now.view(), hosts::well, first).stream()
+        List<HostRolloutValue> lanes = RolloutSequence.of(now.view(), hosts::healthy, first).stream()
                 .map(one -> HostRolloutValue.waiting(one.host(), one.name(), one.wave(), time))
                 .toList();
         return new Rollout(
@@ -201,33 +201,33 @@ public record RolloutControl(
                 RolloutHistoryEntry.key(run.number()),
                 new RolloutHistoryEntry(run.number(), run.title(), signedBy, run.orderedBy(), run.orderedAt(), "")));
         slice.past().stream()
-                .skip(ReleaseSlice.MOST_PAST - 1)
+                .skip(ReleaseSlice.MAX_HISTORY - 1)
                 .forEach(old -> changes.add(slice.remove(RolloutHistoryEntry.key(old.number()))));
         return changes;
     }
 
     private static List<Precondition> preconditions(ReleaseSlice.Snapshot now) {
         List<Precondition> all = new ArrayList<>();
-        all.add(ReleaseSlice.still(Rollout.KEY, now.rollout()));
-        all.add(ReleaseSlice.still(WantedReleases.KEY, now.wanted()));
-        all.add(ReleaseSlice.still(UpdateFreeze.KEY, now.frozen()));
+        all.add(ReleaseSlice.unchanged(Rollout.KEY, now.rollout()));
+        all.add(ReleaseSlice.unchanged(WantedReleases.KEY, now.wanted()));
+        all.add(ReleaseSlice.unchanged(UpdateFreeze.KEY, now.frozen()));
         return all;
     }
 
-    /** Lets no further host begin. */
+    /** Pauses the rollout, so that no more hosts start installing. */
     public Rollout pause(Actor actor) throws IOException {
         return retrying(Rollout::id, now -> {
-            Rollout run = underWay(now);
+            Rollout run = inProgress(now);
             return run.state() == State.RUNNING
                     ? replace(now, run.to(State.PAUSED, "Paused by " + actor.name()), actor)
                     : run;
         });
     }
 
-    /** Lets it go on; hosts that failed try again. If it is stopped at the same moment it stays stopped. */
+    /** Resumes the rollout and retries the failed hosts. A rollout that is stopped concurrently stays stopped. */
     public Rollout resume(Actor actor) throws IOException {
         return retrying(run -> run.id() + run.state(), now -> {
-            Rollout run = underWay(now);
+            Rollout run = inProgress(now);
             checks.requireNotFrozen(now);
             if (run.state() == State.RUNNING) {
                 return run;
@@ -240,25 +240,25 @@ public record RolloutControl(
         });
     }
 
-    /** What becomes of the rollout. */
+    /** Computes and commits the next state of the rollout. */
     private interface Decision {
         Rollout of(ReleaseSlice.Snapshot now) throws IOException;
     }
 
     /**
-     * While hosts finish, the leader commits a step every moment: what such a step overtook is decided again.
+     * Retries a decision that conflicts with one of the leader's frequent progress commits.
      *
-     * @param meant by what the actor knows the rollout: where that has changed, nobody asked for it
+     * @param identity identifies the rollout state that the user acted on; if it changes, the decision is not retried
      */
-    private Rollout retrying(Function<Rollout, String> meant, Decision decision) throws IOException {
+    private Rollout retrying(Function<Rollout, String> identity, Decision decision) throws IOException {
         ReleaseSlice.Snapshot now = slice.snapshot();
         for (int attempt = 1; ; attempt++) {
             try {
                 return decision.of(now);
             } catch (RefusedException e) {
                 ReleaseSlice.Snapshot next = slice.snapshot();
-                boolean still = next.run().map(meant).equals(now.run().map(meant));
-                if (e.refusal() != Refusal.STALE_REVISION || !still || attempt == ATTEMPTS) {
+                boolean unchanged = next.run().map(identity).equals(now.run().map(identity));
+                if (e.refusal() != Refusal.STALE_REVISION || !unchanged || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
                 now = next;
@@ -266,23 +266,23 @@ public record RolloutControl(
         }
     }
 
-    private Rollout underWay(ReleaseSlice.Snapshot now) throws RefusedException {
+    private Rollout inProgress(ReleaseSlice.Snapshot now) throws RefusedException {
         checks.requireLeader(now);
         return now.run()
                 .filter(run -> !run.over())
-                .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "No rollout is under way"));
+                .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "No rollout is in progress"));
     }
 
     private Rollout replace(ReleaseSlice.Snapshot now, Rollout next, Actor actor) throws IOException {
         group.commit(new Commit(
-                List.of(slice.put(Rollout.KEY, next)), List.of(ReleaseSlice.still(Rollout.KEY, now.rollout())), actor));
+                List.of(slice.put(Rollout.KEY, next)), List.of(ReleaseSlice.unchanged(Rollout.KEY, now.rollout())), actor));
         return next;
     }
 
     /**
-     * Forbids rollouts, or allows them again.
+     * Freezes or unfreezes updates.
      *
-     * @param reason empty: allowed again
+     * @param reason the reason for the freeze; empty to unfreeze
      */
     public void freeze(String reason, Actor actor) throws IOException {
         ReleaseSlice.Snapshot now = slice.snapshot();
@@ -290,6 +290,6 @@ public record RolloutControl(
         Change change = reason.isEmpty()
                 ? slice.remove(UpdateFreeze.KEY)
                 : slice.put(UpdateFreeze.KEY, new UpdateFreeze(reason));
-        group.commit(new Commit(List.of(change), List.of(ReleaseSlice.still(UpdateFreeze.KEY, now.frozen())), actor));
+        group.commit(new Commit(List.of(change), List.of(ReleaseSlice.unchanged(UpdateFreeze.KEY, now.frozen())), actor));
     }
 }

@@ -19,58 +19,58 @@ import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.Rollout;
 
 /**
- * The hosts as this leader sees them: who can be reached, for how long who cannot, and what each reports. Only the
- * thread of the leader uses it.
+ * The leader's view of the hosts in a rollout: their reachability, their reports, and how long each state has lasted.
+ * Used only by the {@code bowline-update-lead} thread.
  */
 final class RolloutHosts {
-    /** How long a rollout waits for a host that cannot be reached. */
-    static final Duration AWAY_AFTER = Duration.ofSeconds(30);
+    /** How long a rollout waits for an unreachable host. */
+    static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(30);
 
     /**
-     * For so long a canary that cannot be reached may come back: with a release that hangs, a host is back after the
-     * time of an installation and a start of the agent.
+     * How long to wait for an unreachable canary. If a release hangs, the host needs the installation timeout plus an
+     * agent restart to recover.
      */
     static final Duration LOST_AFTER = Duration.ofMinutes(4);
 
-    /** How long a rollout waits for a host that may begin and does nothing, not even fetch. */
+    /** How long a rollout waits for a host whose turn has come but that neither fetches nor installs the release. */
     static final Duration IDLE_AFTER = Duration.ofMinutes(5);
 
-    /** A host reports once a second. */
-    private static final Duration REPORTS = Duration.ofSeconds(2);
+    /** The maximum age of a recent report. Hosts report once a second. */
+    private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(2);
 
     private final Presence presence;
     private final HostId self;
-    private final ToLongFunction<Digest> listed;
+    private final ToLongFunction<Digest> catalogRevision;
     private final LongSupplier nanos;
     private final Map<HostId, Long> lostSince = new HashMap<>();
     private final Map<HostId, Long> idleSince = new HashMap<>();
     private final Map<HostId, Long> installsSince = new HashMap<>();
-    private Map<HostId, PresenceReport> heard = Map.of();
-    private long now; // by nanos, as of the last look
+    private Map<HostId, PresenceReport> reports = Map.of();
+    private long now; // the monotonic time of the last refresh
 
-    /** @param listed the revision since which the group lists a release; 0 if it does not */
-    RolloutHosts(Presence presence, HostId self, ToLongFunction<Digest> listed, LongSupplier nanos) {
+    /** @param catalogRevision returns the revision at which a release was added to the catalog, or 0 if it is not there */
+    RolloutHosts(Presence presence, HostId self, ToLongFunction<Digest> catalogRevision, LongSupplier nanos) {
         this.presence = presence;
         this.self = self;
-        this.listed = listed;
+        this.catalogRevision = catalogRevision;
         this.nanos = nanos;
     }
 
-    /** Looks again at the hosts of that rollout. */
-    void look(Rollout run) {
-        now = nanos.getAsLong(); // before it listens: what passes afterwards was not seen yet
-        heard = presence.heard();
+    /** Refreshes the state of the hosts in the given rollout. */
+    void refresh(Rollout run) {
+        now = nanos.getAsLong(); // read the clock first, so that unobserved time is not counted
+        reports = presence.heard();
         for (HostRolloutValue lane : run.lanes()) {
             HostId host = lane.host();
             boolean here = reachable(host);
-            note(lostSince, host, !here);
-            note(installsSince, host, saysThatItInstalls(host));
-            boolean may = here && lane.released();
-            note(idleSince, host, may && !begins(host, run) && !fetches(host, run));
+            track(lostSince, host, !here);
+            track(installsSince, host, reportsInstalling(host));
+            boolean eligible = here && lane.released();
+            track(idleSince, host, eligible && !hasStarted(host, run) && !fetches(host, run));
         }
     }
 
-    private void note(Map<HostId, Long> since, HostId host, boolean holds) {
+    private void track(Map<HostId, Long> since, HostId host, boolean holds) {
         if (holds) {
             since.putIfAbsent(host, now);
         } else {
@@ -78,74 +78,74 @@ final class RolloutHosts {
         }
     }
 
-    /** Whether it is further than to get the release; a host whose module is dead says nothing. */
-    private boolean begins(HostId host, Rollout run) {
+    /** Returns whether the host is past the staging phase. A host whose update module is down reports nothing. */
+    private boolean hasStarted(HostId host, Rollout run) {
         return report(host, run)
-                .filter(said -> said.state() != HostRollout.State.STAGING)
+                .filter(status -> status.state() != HostRollout.State.STAGING)
                 .isPresent();
     }
 
-    /** Whether what it is to come to is on its way to it. */
+    /** Returns whether the host is fetching one of the rollout's releases. */
     private boolean fetches(HostId host, Rollout run) {
-        return Optional.ofNullable(heard.get(host))
-                .flatMap(said -> said.text(ContentReport.KEY))
+        return Optional.ofNullable(reports.get(host))
+                .flatMap(status -> status.text(ContentReport.KEY))
                 .flatMap(text -> Json.parse(text, ContentReport.class))
                 .filter(report -> run.set().releases().anyMatch(one -> fetches(report, one)))
                 .isPresent();
     }
 
-    /** A release that the report omits for lack of space has the state of all content together. */
-    private boolean fetches(ContentReport said, Digest release) {
-        HostContentStatus named = said.missing().get(release.value());
+    /** Returns whether the release is syncing. Uses the overall state if the report omits the release for space. */
+    private boolean fetches(ContentReport status, Digest release) {
+        HostContentStatus named = status.missing().get(release.value());
         return named != null
                 ? named.state() == HostContentStatus.State.SYNCING
-                : said.state() == HostContentStatus.State.SYNCING && !said.holds(release, listed.applyAsLong(release));
+                : status.state() == HostContentStatus.State.SYNCING && !status.holds(release, catalogRevision.applyAsLong(release));
     }
 
     boolean reachable(HostId host) {
-        PresenceReport said = heard.get(host);
-        return host.equals(self) || said != null && said.reachable();
+        PresenceReport status = reports.get(host);
+        return host.equals(self) || status != null && status.reachable();
     }
 
     /**
-     * Whether it replaces something now, by whichever rollout; its agent may end for that. One that has said so for
-     * long is stuck, and decides like any other.
+     * Returns whether the host is installing, for any rollout, and so may restart soon. A host that has been installing
+     * for too long is considered stuck and counts towards the quorum again.
      */
     boolean installs(HostId host) {
-        return saysThatItInstalls(host) && !isPast(installsSince, host, LOST_AFTER);
+        return reportsInstalling(host) && !isPast(installsSince, host, LOST_AFTER);
     }
 
-    private boolean saysThatItInstalls(HostId host) {
-        return HostReport.of(heard.get(host))
-                .filter(said -> said.state() == HostRollout.State.INSTALLING)
+    private boolean reportsInstalling(HostId host) {
+        return HostReport.of(reports.get(host))
+                .filter(status -> status.state() == HostRollout.State.INSTALLING)
                 .isPresent();
     }
 
-    /** When it looked last, by a clock that only goes forward, in nanoseconds. */
-    long lookedAt() {
+    /** Returns the monotonic time of the last refresh, in nanoseconds. */
+    long refreshedAt() {
         return now;
     }
 
-    /** Whether it was heard of a moment ago. */
-    boolean reports(HostId host) {
-        PresenceReport said = heard.get(host);
-        boolean fresh = said != null && said.age().compareTo(REPORTS) <= 0;
+    /** Returns whether the host has reported within the last two seconds. */
+    boolean reportedRecently(HostId host) {
+        PresenceReport status = reports.get(host);
+        boolean fresh = status != null && status.age().compareTo(MAX_REPORT_AGE) <= 0;
         return host.equals(self) || fresh && reachable(host);
     }
 
-    /** Whether it need not be waited for any longer. */
-    boolean away(HostId host) {
-        PresenceReport said = heard.get(host);
-        boolean silent = said != null && said.age().compareTo(AWAY_AFTER) >= 0;
-        return !reachable(host) && (silent || isPast(lostSince, host, AWAY_AFTER));
+    /** Returns whether the host has been unreachable for so long that the rollout should skip it. */
+    boolean timedOut(HostId host) {
+        PresenceReport status = reports.get(host);
+        boolean stale = status != null && status.age().compareTo(UNREACHABLE_AFTER) >= 0;
+        return !reachable(host) && (stale || isPast(lostSince, host, UNREACHABLE_AFTER));
     }
 
-    /** Whether it has been away for so long that it will hardly come back by itself. */
+    /** Returns whether the host has been unreachable for so long that it is unlikely to recover automatically. */
     boolean lost(HostId host) {
         return !reachable(host) && isPast(lostSince, host, LOST_AFTER);
     }
 
-    /** Whether it has not begun for so long that nobody need wait for it. */
+    /** Returns whether the host has been idle for so long that the rollout should stop waiting for it. */
     boolean idle(HostId host) {
         return isPast(idleSince, host, IDLE_AFTER);
     }
@@ -154,8 +154,8 @@ final class RolloutHosts {
         return now - since.getOrDefault(host, now) >= limit.toNanos();
     }
 
-    /** What it says of this attempt of that rollout. */
+    /** Returns the host's report for the current attempt of the given rollout. */
     Optional<HostReport> report(HostId host, Rollout run) {
-        return HostReport.of(heard.get(host)).filter(said -> said.isOf(run.id(), run.attempt()));
+        return HostReport.of(reports.get(host)).filter(status -> status.isOf(run.id(), run.attempt()));
     }
 }

@@ -31,14 +31,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the rollout forward on the host that orders changes now, one compare-and-set a round, from what the hosts
- * report. Whoever orders changes next goes on where this one ended; only the time for which the canary did well is
- * counted anew. Only its own thread calls it.
+ * Advances the rollout on the current leader, with one compare-and-set per round, based on the hosts' reports. A new
+ * leader continues where the previous one stopped; only the canary timer restarts. Called only by the {@code
+ * bowline-update-lead} thread.
  */
 public final class RolloutReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutReconciler.class);
-    private static final Duration UNDER_WAY = Duration.ofMillis(500);
-    private static final Duration AFTER_A_FAULT = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Group group;
     private final ReleaseSlice slice;
@@ -47,8 +47,8 @@ public final class RolloutReconciler {
     private final LongSupplier millis;
 
     /**
-     * @param nanos a clock that only goes forward
-     * @param millis the time, since 1970
+     * @param nanos a monotonic clock, in nanoseconds
+     * @param millis the wall clock, in milliseconds since the epoch
      */
     public RolloutReconciler(
             Group group,
@@ -69,42 +69,42 @@ public final class RolloutReconciler {
         transitions = new RolloutTransitions(hosts, new CanaryTimer(timing.canary(), hosts), timing);
     }
 
-    /** One step; answers when the next one is due at the latest. */
+    /** Performs one step and returns the maximum delay until the next one. */
     public Duration round() {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Optional<Entry<Rollout>> entry =
                 now.rollout().filter(run -> !run.value().over());
         if (entry.isEmpty() && now.known()) {
-            return ReconcileLoop.IDLE; // a new rollout is a change of the group, which wakes this
+            return ReconcileLoop.IDLE; // a new rollout changes the group's state, which wakes this loop
         }
         if (entry.isEmpty() || !now.known() || !now.view().leads()) {
-            return RolloutTiming.AT_REST;
+            return RolloutTiming.IDLE_INTERVAL;
         }
-        Rollout run = ofMembers(entry.get().value(), now.view());
-        hosts.look(run);
+        Rollout run = withCurrentMembers(entry.get().value(), now.view());
+        hosts.refresh(run);
         Rollout next = transitions.move(run, now.view(), now.frozen().isPresent(), millis.getAsLong());
         if (next.equals(entry.get().value())) {
-            return UNDER_WAY;
+            return POLL_INTERVAL;
         }
         try {
             commit(now, next);
             return Duration.ZERO;
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.STALE_REVISION) {
-                LOG.warn("The rollout does not go on for now: {}", e.detail());
+                LOG.warn("Cannot advance the rollout at the moment: {}", e.detail());
             }
-            return AFTER_A_FAULT;
+            return RETRY_DELAY;
         } catch (IOException e) {
-            LOG.warn("The rollout does not go on for now; trying again", e);
-            return AFTER_A_FAULT;
+            LOG.warn("Could not advance the rollout; retrying", e);
+            return RETRY_DELAY;
         }
     }
 
     /**
-     * Who was unlinked is no more concern of the rollout. Who was linked since comes to it at the end, all at the same
-     * time; whole agents start again for that, so there leaders get their turn.
+     * Removes unlinked hosts from the rollout. Newly linked hosts normally update together when the rollout completes.
+     * An agent update restarts the host, so new voters are added to the rollout to update one at a time.
      */
-    private Rollout ofMembers(Rollout run, GroupView view) {
+    private Rollout withCurrentMembers(Rollout run, GroupView view) {
         List<HostRolloutValue> lanes = new ArrayList<>(run.lanes());
         lanes.removeIf(lane -> view.member(lane.host()).isEmpty());
         if (run.cold()) {
@@ -136,8 +136,8 @@ public final class RolloutReconciler {
         group.commit(new Commit(
                 changes,
                 List.of(
-                        ReleaseSlice.still(Rollout.KEY, now.rollout()),
-                        ReleaseSlice.still(UpdateFreeze.KEY, now.frozen())),
+                        ReleaseSlice.unchanged(Rollout.KEY, now.rollout()),
+                        ReleaseSlice.unchanged(UpdateFreeze.KEY, now.frozen())),
                 Actor.SYSTEM));
     }
 }

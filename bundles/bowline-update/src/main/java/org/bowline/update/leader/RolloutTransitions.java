@@ -12,17 +12,17 @@ import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.Rollout;
 
-/** The rules by which a rollout moves; they change nothing themselves. */
+/** Computes the state transitions of a rollout without committing them. */
 record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming timing) {
     private static final String TOO_FEW_LEADERS =
-            "Waits until the other leaders are there: without it they would be too few to decide";
+            "Waiting for the other leaders, because updating this host now would lose the quorum";
 
-    /** What becomes of the rollout now. */
+    /** Returns the next state of the rollout. */
     Rollout move(Rollout run, GroupView view, boolean frozen, long now) {
-        List<HostRolloutValue> seen =
-                run.lanes().stream().map(lane -> seen(run, lane, now)).toList();
-        Rollout next = stopped(run.with(seen));
-        boolean canaryOver = canary.look(next);
+        List<HostRolloutValue> observed =
+                run.lanes().stream().map(lane -> observed(run, lane, now)).toList();
+        Rollout next = stopped(run.with(observed));
+        boolean canaryOver = canary.update(next);
         if (next.state() != State.RUNNING) {
             return next;
         }
@@ -34,34 +34,34 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
         return frozen ? next : next.with(released(next, open, view, canaryOver, now));
     }
 
-    /** A lane with the state of its host now. */
-    private HostRolloutValue seen(Rollout run, HostRolloutValue lane, long now) {
+    /** Returns the lane updated with its host's current state. */
+    private HostRolloutValue observed(Rollout run, HostRolloutValue lane, long now) {
         Optional<HostReport> report = hosts.report(lane.host(), run);
-        boolean away = away(lane);
+        boolean unreachable = unreachable(lane);
         if (!lane.released()) {
-            return away
-                    ? lane.to(HostRollout.State.AWAY, "It cannot be reached", now)
+            return unreachable
+                    ? lane.to(HostRollout.State.AWAY, "The host is unreachable", now)
                     : lane.to(HostRollout.State.WAITING, "", now);
         }
         if (report.isPresent() && isFailure(report.get().state())) {
             return lane.to(report.get().state(), report.get().reason(), now);
         }
-        boolean believed = !away || canary.over(run);
-        if (report.isPresent() && report.get().state() == HostRollout.State.DONE && believed) {
+        boolean accepted = !unreachable || canary.over(run);
+        if (report.isPresent() && report.get().state() == HostRollout.State.DONE && accepted) {
             return lane.to(HostRollout.State.DONE, "", now);
         }
-        boolean done = lane.state() == HostRollout.State.DONE && believed;
+        boolean done = lane.state() == HostRollout.State.DONE && accepted;
         if (lane.failed() || done && report.isEmpty()) {
-            return lane; // until it says otherwise
+            return lane; // unchanged until the host reports a different state
         }
-        return away
-                ? lane.to(HostRollout.State.AWAY, "It cannot be reached", now)
+        return unreachable
+                ? lane.to(HostRollout.State.AWAY, "The host is unreachable", now)
                 : lane.to(HostRollout.State.STAGING, "", now);
     }
 
-    /** A host that was found away stays away until it is back: a new leader does not wait for it again. */
-    private boolean away(HostRolloutValue lane) {
-        return lane.state() == HostRollout.State.AWAY ? !hosts.reachable(lane.host()) : hosts.away(lane.host());
+    /** A host stays marked as unreachable until it reconnects, so that a new leader does not wait for it again. */
+    private boolean unreachable(HostRolloutValue lane) {
+        return lane.state() == HostRollout.State.AWAY ? !hosts.reachable(lane.host()) : hosts.timedOut(lane.host());
     }
 
     private static boolean isFailure(HostRollout.State state) {
@@ -78,16 +78,16 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
                 run.lanes().stream().filter(HostRolloutValue::failed).toList();
         if (failed.size() <= run.maxFailures()) {
             return lostCanary(run)
-                    .map(lane -> run.to(State.STOPPED, lane.name() + " has not been heard of since it began"))
+                    .map(lane -> run.to(State.STOPPED, lane.name() + " has been unreachable since it started installing"))
                     .orElse(run);
         }
-        String why = failed.get(0).failure();
+        String reason = failed.get(0).failure();
         boolean onlyTried =
                 run.lanes().stream().filter(HostRolloutValue::released).allMatch(HostRolloutValue::failed);
-        return run.to(onlyTried && !run.leadsBack() ? State.ENDED : State.STOPPED, why);
+        return run.to(onlyTried && !run.isRollback() ? State.ENDED : State.STOPPED, reason);
     }
 
-    /** The first host, if it began and nobody has heard of it for long. */
+    /** Returns the canary if it started installing and has since been unreachable for too long. */
     private Optional<HostRolloutValue> lostCanary(Rollout run) {
         return run.lanes().stream()
                 .filter(lane -> lane.lost() && hosts.lost(lane.host()))
@@ -95,57 +95,57 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
                 .findFirst();
     }
 
-    /** Whether it works on some host; what leads back worked before. */
+    /** Returns whether the target is known to work: it runs on at least one host, or this is a rollback. */
     private static boolean proven(Rollout run) {
-        return run.leadsBack() || somewhereDone(run.lanes());
+        return run.isRollback() || anyDone(run.lanes());
     }
 
-    private static boolean somewhereDone(List<HostRolloutValue> lanes) {
+    private static boolean anyDone(List<HostRolloutValue> lanes) {
         return lanes.stream().map(HostRolloutValue::state).anyMatch(HostRollout.State.DONE::equals);
     }
 
     private static Rollout ended(Rollout run) {
-        if (somewhereDone(run.lanes())) {
+        if (anyDone(run.lanes())) {
             return run.to(State.DONE, "");
         }
         if (run.lanes().stream().map(HostRolloutValue::state).anyMatch(HostRollout.State.STAGING::equals)) {
-            return run; // all are idle: the first that begins ends it
+            return run; // all hosts are idle, so wait until one of them starts
         }
         Optional<String> failure = run.lanes().stream()
                 .filter(HostRolloutValue::failed)
                 .findFirst()
                 .map(HostRolloutValue::failure);
-        return run.to(State.ENDED, failure.orElse("No host could be reached"));
+        return run.to(State.ENDED, failure.orElse("No host was reachable"));
     }
 
     /**
-     * Whether nobody waits for it: done, away, idle, or one of the failures that may be. A host that went away with
-     * what has not done well anywhere may be away because of that; one that starts as another agent is away for a while
-     * in any case.
+     * Returns whether the rollout can stop waiting for the host because it is done, unreachable, idle or a tolerated
+     * failure. An unreachable host is still awaited if the release is unproven and may be the cause, or if the host is
+     * restarting for an agent update.
      */
     private boolean settled(Rollout run, HostRolloutValue lane) {
         boolean awaited = lane.lost() && (!proven(run) || run.cold() && !hosts.lost(lane.host()));
-        boolean away = lane.state() == HostRollout.State.AWAY && !awaited;
+        boolean unreachable = lane.state() == HostRollout.State.AWAY && !awaited;
         boolean idle = proven(run) && hosts.idle(lane.host());
-        return away || idle || lane.state() == HostRollout.State.DONE || lane.failed();
+        return unreachable || idle || lane.state() == HostRollout.State.DONE || lane.failed();
     }
 
-    /** Lets as many hosts of the wave whose turn it is begin as may. */
+    /** Starts as many hosts of the current wave as the concurrency limit allows. */
     private List<HostRolloutValue> released(
             Rollout run, List<HostRolloutValue> open, GroupView view, boolean canaryOver, long now) {
         int wave = open.stream().mapToInt(HostRolloutValue::wave).min().orElseThrow();
         long active = open.stream().filter(HostRolloutValue::released).count();
-        boolean first = !somewhereDone(run.lanes());
+        boolean first = !anyDone(run.lanes());
         List<HostRolloutValue> next = new ArrayList<>();
         for (HostRolloutValue lane : run.lanes()) {
             boolean voter = view.voters().contains(lane.host());
-            long most = first || voter || run.cold() ? 1 : timing.atOnce();
+            long limit = first || voter || run.cold() ? 1 : timing.atOnce();
             boolean turn = lane.wave() == wave
                     && !lane.released()
                     && lane.state() == HostRollout.State.WAITING
                     && hosts.reachable(lane.host())
                     && (canaryOver || first)
-                    && active < most;
+                    && active < limit;
             boolean held = turn && voter && !canSpare(lane.host(), view);
             HostRolloutValue waiting = held ? lane.to(HostRollout.State.WAITING, TOO_FEW_LEADERS, now) : lane;
             next.add(turn && !held ? lane.release(now) : waiting);
@@ -155,8 +155,8 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
     }
 
     /**
-     * Whether the other leaders still decide without it; one that installs, by whichever rollout, may be gone in a
-     * moment. Of two leaders neither can be spared, and a single one cannot either: there it does not help to wait.
+     * Returns whether the other voters keep a quorum without this one. Voters that are installing are not counted,
+     * because they may restart at any moment. With fewer than three voters, waiting cannot help, so this returns true.
      */
     private boolean canSpare(HostId voter, GroupView view) {
         long others = view.voters().stream()

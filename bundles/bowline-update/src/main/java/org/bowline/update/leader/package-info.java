@@ -1,4 +1,4 @@
-/** Moves a rollout forward from what the hosts report, on the group's leaders. */
+/** Starts rollouts and advances them on the leader, based on the hosts' reports. */
 @NullMarked
 package org.bowline.update.leader;
 

@@ -5,12 +5,12 @@ import java.util.Objects;
 import org.bowline.api.content.Digest;
 
 /**
- * One feature that the group wants beyond its agents' own product.
+ * A desired feature in addition to those that ship with the agent.
  *
- * @param feature its name
- * @param version its version
- * @param replaces features whose place it takes
- * @param release the content bundle that brings it
+ * @param feature the feature name
+ * @param version the feature version
+ * @param replaces the names of the features that it replaces
+ * @param release the digest of the release that contains it
  */
 public record ExtraFeature(String feature, String version, List<String> replaces, Digest release) {
     public ExtraFeature {

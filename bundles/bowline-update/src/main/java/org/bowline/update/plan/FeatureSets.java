@@ -22,14 +22,14 @@ import org.bowline.api.update.UpdateImpact;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.release.ReleaseManifest;
 
-/** Computes sets of features: what a host shall have, and what a release makes of a set. */
+/** Computes the features that a host should have, and how a release changes them. */
 public final class FeatureSets {
-    /** What the whole agent is called in plans. */
+    /** The name that represents the whole agent in plans. */
     public static final String AGENT = "bowline-agent";
 
     private FeatureSets() {}
 
-    /** All features that a host with that product shall have, version by name. */
+    /** Returns the versions of all features that a host with the given agent should have, by name. */
     public static SortedMap<String, String> full(InstalledProduct product, List<ExtraFeature> parts) {
         SortedMap<String, String> full = new TreeMap<>(product.features());
         List<ExtraFeature> beyond = beyond(product, parts);
@@ -43,16 +43,16 @@ public final class FeatureSets {
     }
 
     /**
-     * The parts that a host with that product really needs: one that the product itself brings, in the same version or
-     * a later one, gives way to it.
+     * Returns the extra features that are still needed, omitting those that the agent includes in the same or a later
+     * version.
      */
     public static List<ExtraFeature> beyond(InstalledProduct product, List<ExtraFeature> parts) {
         return parts.stream()
-                .filter(part -> !product.outdoes(part.feature(), part.version()))
+                .filter(part -> !product.supersedes(part.feature(), part.version()))
                 .toList();
     }
 
-    /** The set after that release was added to it. */
+    /** Returns the extra features after the release has been added. */
     public static List<ExtraFeature> with(List<ExtraFeature> before, ReleaseManifest release, Digest digest) {
         List<ExtraFeature> after = new ArrayList<>(before);
         for (ReleaseManifest.Feature feature : release.features()) {
@@ -74,9 +74,9 @@ public final class FeatureSets {
     }
 
     /**
-     * What a release changes, as a host with that product and that set has it now.
+     * Returns the changes that a release makes on a host with the given agent and features.
      *
-     * @param now version by name
+     * @param now the versions of the installed features, by name
      */
     public static List<ReleaseView.Part> parts(
             ReleaseManifest release, InstalledProduct product, Map<String, String> now) {
@@ -95,12 +95,12 @@ public final class FeatureSets {
         return List.copyOf(parts);
     }
 
-    /** The whole agent, as a part of a plan. */
+    /** Returns the plan entry for replacing the whole agent. */
     public static ReleaseView.Part agent(String now, String then) {
         return new ReleaseView.Part(AGENT, then, Optional.empty(), Optional.of(now), UpdateImpact.COLD);
     }
 
-    /** The differences between two full sets, as parts without a release. */
+    /** Returns the differences between two complete feature sets as plan entries. */
     public static List<ReleaseView.Part> between(Map<String, String> now, Map<String, String> then) {
         Set<String> names = new TreeSet<>(now.keySet());
         names.addAll(then.keySet());
@@ -116,9 +116,9 @@ public final class FeatureSets {
     }
 
     /**
-     * Refuses a release that cannot be added to that set while an agent runs.
+     * Checks that a release can be added to the given features while the agent is running.
      *
-     * @param known the releases that brought the set, as far as this host knows them
+     * @param known returns the manifest of an installed release, if this host has it
      * @throws RefusedException {@code RELEASE_UNFIT}
      */
     public static void requireFit(
@@ -131,41 +131,41 @@ public final class FeatureSets {
         requireAllowed(release, List.of());
         requireOtherVersions(parts, release, known);
         if (!release.bringsAgent()) {
-            requireNotOutdone(product, release);
+            requireNotSuperseded(product, release);
         }
         for (ReleaseManifest.Feature feature : release.features()) {
             String replaced = feature.replaces();
             if (!replaced.isEmpty() && !now.containsKey(replaced) && !now.containsKey(feature.name())) {
-                throw unfit(feature.name() + " replaces " + replaced + ", which this agent has not");
+                throw unfit(feature.name() + " replaces " + replaced + ", which is not installed on this host");
             }
             for (ExtraFeature part : parts) {
-                boolean inItsPlace = part.replaces().contains(feature.name());
-                if (inItsPlace
+                boolean isReplacement = part.replaces().contains(feature.name());
+                if (isReplacement
                         && !replaced.equals(part.feature())
                         && release.feature(part.feature()).isEmpty()) {
-                    throw unfit("%1$s has taken the place of %2$s: the release must say that it replaces %1$s"
+                    throw unfit("%2$s was replaced by %1$s, so the release must declare that it replaces %1$s"
                             .formatted(part.feature(), feature.name()));
                 }
             }
         }
     }
 
-    /** Hosts distinguish features by name and version: they would keep the jars that they have. */
+    /** Refuses changed jars with an unchanged version. Hosts compare only names and versions, and would skip them. */
     private static void requireOtherVersions(
             List<ExtraFeature> parts, ReleaseManifest release, Function<Digest, Optional<ReleaseManifest>> known)
             throws RefusedException {
         for (ExtraFeature part : parts) {
-            Set<String> had =
+            Set<String> previous =
                     known.apply(part.release()).map(old -> jars(old, part)).orElse(Set.of());
             Set<String> next = jars(release, part);
-            if (!had.isEmpty() && !next.isEmpty() && !had.equals(next)) {
-                throw unfit("The group has %s %s with other bytes: raise its Bundle-Version"
+            if (!previous.isEmpty() && !next.isEmpty() && !previous.equals(next)) {
+                throw unfit("The group already has %s %s with different contents; increase its Bundle-Version"
                         .formatted(part.feature(), part.version()));
             }
         }
     }
 
-    /** The hashes of that part's jars; none if the release does not name them. */
+    /** Returns the hashes of the feature's jars, or an empty set if the release does not contain the feature. */
     private static Set<String> jars(ReleaseManifest release, ExtraFeature part) {
         Set<String> paths = release.feature(part.feature()).stream()
                 .filter(feature -> feature.version().equals(part.version()))
@@ -178,33 +178,33 @@ public final class FeatureSets {
                 .collect(Collectors.toSet());
     }
 
-    /** The product's own feature would replace an older one at once. */
-    private static void requireNotOutdone(InstalledProduct product, ReleaseManifest release) throws RefusedException {
+    /** Refuses a feature that is older than the agent's own, which would immediately supersede it. */
+    private static void requireNotSuperseded(InstalledProduct product, ReleaseManifest release) throws RefusedException {
         for (ReleaseManifest.Feature feature : release.features()) {
             String own = product.features().get(feature.name());
             if (own != null && InstalledProduct.newer(own, feature.version())) {
                 throw new RefusedException(
                         Refusal.RELEASE_OLDER,
-                        "It brings %s %s, the agent itself %s".formatted(feature.name(), feature.version(), own));
+                        "The release contains %s %s, but the agent already includes version %s".formatted(feature.name(), feature.version(), own));
             }
         }
     }
 
     /**
-     * Refuses what no release may do to a running agent.
+     * Refuses changes that are never allowed in a running agent.
      *
-     * @param places features that give way besides those that the release names
+     * @param alsoReplaced the features to be replaced in addition to those that the release declares
      * @throws RefusedException {@code RELEASE_UNFIT}
      */
-    public static void requireAllowed(ReleaseManifest release, List<String> places) throws RefusedException {
-        Set<String> giveWay = new LinkedHashSet<>(places);
+    public static void requireAllowed(ReleaseManifest release, List<String> alsoReplaced) throws RefusedException {
+        Set<String> replacedFeatures = new LinkedHashSet<>(alsoReplaced);
         for (ReleaseManifest.Feature feature : release.features()) {
             if (!release.bringsAgent() && ImpactRules.of(feature) == UpdateImpact.COLD) {
                 throw cold(feature);
             }
-            giveWay.add(feature.replaces());
+            replacedFeatures.add(feature.replaces());
         }
-        for (String replaced : giveWay) {
+        for (String replaced : replacedFeatures) {
             if (ImpactRules.ofName(replaced) == UpdateImpact.COLD) {
                 throw unfit(replaced + " cannot be replaced by another feature");
             }
@@ -213,30 +213,30 @@ public final class FeatureSets {
 
     private static RefusedException cold(ReleaseManifest.Feature feature) {
         return unfit(ImpactRules.foreign(feature)
-                .map(bundle ->
-                        "%s brings the bundle %s, which counts as the platform: put that library into your own bundle"
-                                .formatted(feature.name(), bundle))
-                .orElse(feature.name() + " is cold: it comes only with a release of the whole agent"));
+                .map(bundle -> ("%s contains the OSGi bundle %s, which is treated as part of the platform;"
+                + " embed that library in your module instead")
+                .formatted(feature.name(), bundle))
+                .orElse(feature.name() + " can be updated only by a release of the whole agent"));
     }
 
     /**
-     * That a part which stays can no longer be verified.
+     * Returns the refusal for an installed feature that can no longer be verified.
      *
-     * @param release that brought it
-     * @param why it is not trusted
+     * @param release the title of the release that contains the feature
+     * @param reason the reason that the release is not trusted
      */
-    public static RefusedException distrusted(ExtraFeature part, String release, String why) {
+    public static RefusedException distrusted(ExtraFeature part, String release, String reason) {
         return new RefusedException(
                 Refusal.PUBLISHER_UNKNOWN,
-                "Bring %s again in a release of a trusted publisher; %s is not trusted any more: %s"
-                        .formatted(part.feature(), release, why));
+                "Roll out %s again from a trusted publisher, because release %s is no longer trusted: %s"
+                        .formatted(part.feature(), release, reason));
     }
 
     private static RefusedException unfit(String detail) {
         return new RefusedException(Refusal.RELEASE_UNFIT, detail);
     }
 
-    /** The greatest grade of the parts; hot if there are none. */
+    /** Returns the highest impact of the given changes, or {@code HOT} if there are none. */
     public static UpdateImpact greatest(List<ReleaseView.Part> parts) {
         return parts.stream()
                 .map(ReleaseView.Part::grade)
@@ -244,7 +244,7 @@ public final class FeatureSets {
                 .orElse(UpdateImpact.HOT);
     }
 
-    /** Names a set: equal for equal parts, whatever their order. */
+    /** Returns an identifier for a set of features that does not depend on their order. */
     public static String hash(List<ExtraFeature> parts) {
         String all = parts.stream()
                 .map(part -> part.feature() + "/" + part.version() + "@" + part.release())

@@ -7,8 +7,8 @@ import org.bowline.api.update.UpdateImpact;
 import org.bowline.base.release.ReleaseManifest;
 
 /**
- * How much of an agent stops while a feature is replaced. The host decides it, by the names of the feature and of its
- * bundles; no release can change that.
+ * Determines how much of the agent stops while a feature is replaced. The impact is derived from the names of the
+ * feature and its OSGi bundles, so a release cannot override it.
  */
 final class ImpactRules {
     private static final Set<String> WARM = Set.of("bowline-identity", "bowline-peers", "bowline-audit", "bowline-spi");
@@ -16,16 +16,16 @@ final class ImpactRules {
             Set.of("bowline-api", "bowline-group", "bowline-installer", "bowline-json", "bowline-http");
     private static final String TRANSPORT = "bowline-transport-";
 
-    /** Beginnings of the symbolic names that all modules depend on, whatever feature brings them. */
+    /** Symbolic name prefixes of the platform's OSGi bundles, which all modules depend on. */
     private static final List<String> PLATFORM =
             List.of("org.apache.", "org.ops4j.", "org.osgi.", "org.eclipse.", "com.fasterxml.");
 
-    /** What is named like the platform, and is the library of one module alone. */
-    private static final List<String> OF_ONE_MODULE = List.of("org.apache.sshd.", "org.apache.felix.healthcheck.");
+    /** Prefixes of libraries that match {@link #PLATFORM} but are used by a single module only. */
+    private static final List<String> MODULE_LIBRARIES = List.of("org.apache.sshd.", "org.apache.felix.healthcheck.");
 
     private ImpactRules() {}
 
-    /** What depends on a module stops while that is replaced, whatever takes its place. */
+    /** Returns the impact of installing a feature, including the impact of removing the feature that it replaces. */
     static UpdateImpact of(ReleaseManifest.Feature feature) {
         UpdateImpact greatest = feature.bundles().stream()
                 .map(bundle -> ofBundle(bundle.symbolicName()))
@@ -37,7 +37,7 @@ final class ImpactRules {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    /** The bundle that is named like the platform, and alone makes that feature cold. */
+    /** Returns the platform OSGi bundle that makes the feature a cold update, unless its name already does. */
     static Optional<String> foreign(ReleaseManifest.Feature feature) {
         return feature.bundles().stream()
                 .map(ReleaseManifest.BundleFile::symbolicName)
@@ -47,7 +47,7 @@ final class ImpactRules {
 
     private static boolean isPlatform(String symbolicName) {
         return PLATFORM.stream().anyMatch(symbolicName::startsWith)
-                && OF_ONE_MODULE.stream().noneMatch(symbolicName::startsWith);
+                && MODULE_LIBRARIES.stream().noneMatch(symbolicName::startsWith);
     }
 
     private static UpdateImpact ofBundle(String symbolicName) {
@@ -59,7 +59,7 @@ final class ImpactRules {
                 : UpdateImpact.HOT;
     }
 
-    /** The grade of the feature of that name, whatever is in it. */
+    /** Returns the impact implied by the feature name, regardless of the feature's contents. */
     static UpdateImpact ofName(String feature) {
         if (COLD.contains(feature)) {
             return UpdateImpact.COLD;

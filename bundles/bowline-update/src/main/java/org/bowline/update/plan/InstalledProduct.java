@@ -14,12 +14,12 @@ import org.bowline.update.release.FeatureXml;
 import org.osgi.framework.Version;
 
 /**
- * What the agent's home brings, read from the home itself: so a wiped data directory or a wiped cache changes nothing
- * about it.
+ * The version and features of an agent. They are read from the installation directory, so deleting the data directory
+ * or the cache does not affect them.
  *
- * @param version of the product
- * @param features version by name, those of Bowline alone
- * @param bundles by feature; only Bowline's own bundles
+ * @param version the agent version
+ * @param features the versions of Bowline's own features, by name
+ * @param bundles Bowline's own OSGi bundles, by feature
  */
 public record InstalledProduct(
         String version, Map<String, String> features, Map<String, List<BundleIdentity>> bundles) {
@@ -31,9 +31,9 @@ public record InstalledProduct(
     }
 
     /**
-     * @param home with {@code system/}
-     * @param etc with Karaf's own configuration
-     * @throws IOException if this is no home of an agent
+     * @param home the installation directory, which contains {@code system/}
+     * @param etc the directory that contains Karaf's configuration
+     * @throws IOException if the directory does not contain an agent
      */
     public static InstalledProduct read(Path home, Path etc) throws IOException {
         ProductDescriptor config = ProductDescriptor.read(etc.resolve("org.apache.karaf.features.cfg"));
@@ -41,23 +41,23 @@ public record InstalledProduct(
         return new InstalledProduct(config.version(), config.features(), bundles(system, config.version()));
     }
 
-    /** Reads the home of an agent. */
+    /** Reads the agent in an installation directory. */
     public static InstalledProduct read(Path home) throws IOException {
         return read(home, home.resolve("etc"));
     }
 
-    /** Whether it brings that feature in that version or in a later one. */
-    public boolean outdoes(String feature, String at) {
+    /** Returns whether the agent includes the feature in the given version or a later one. */
+    public boolean supersedes(String feature, String at) {
         String own = features.get(feature);
         return own != null && !newer(at, own);
     }
 
-    /** Whether one version comes after another. */
+    /** Returns whether the first version is newer than the second. */
     public static boolean newer(String one, String other) {
         return osgi(one).compareTo(osgi(other)) > 0;
     }
 
-    /** Maven keeps a qualifier apart from the numbers with a hyphen. */
+    /** Converts a Maven version, whose qualifier follows a hyphen, to an OSGi version. */
     private static Version osgi(String version) {
         return Version.parseVersion(version.replaceFirst("^(\\d+\\.\\d+\\.\\d+)-", "$1."));
     }

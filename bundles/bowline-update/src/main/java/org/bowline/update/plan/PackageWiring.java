@@ -19,14 +19,14 @@ import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.VerifiedRelease;
 
 /**
- * What a change of features means for the bundles that import packages from each other. It compares only names and
- * versions of packages, to explain a plan; Karaf's resolver decides on each host.
+ * Predicts how a change of features affects the package imports between OSGi bundles. It compares only package names
+ * and versions, and is used for plans; Karaf's resolver makes the final decision on each host.
  *
- * @param before the OSGi bundles by feature
- * @param after the same after the change
+ * @param before the OSGi bundles before the change, by feature
+ * @param after the OSGi bundles after the change, by feature
  */
 public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String, List<BundleIdentity>> after) {
-    /** @param known the releases that this host has verified; the features of others count as empty */
+    /** @param known returns the releases that this host has verified; features of other releases count as empty */
     public static PackageWiring of(
             InstalledProduct product,
             List<ExtraFeature> before,
@@ -49,7 +49,7 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
         return bundles;
     }
 
-    /** The unchanged features that restart, because they import from a bundle that changes or restarts; sorted. */
+    /** Returns the unchanged features that restart because they import from a changed or restarted one, sorted. */
     public List<String> restarts() {
         Set<BundleIdentity> old = all(before.values());
         Set<BundleIdentity> next = all(after.values());
@@ -62,7 +62,7 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
                 if (bundles.equals(before.get(feature))
                         && bundles.stream()
                                 .flatMap(bundle -> bundle.imports().stream())
-                                .anyMatch(wanted -> stale.contains(wanted.name()))) {
+                                .anyMatch(required -> stale.contains(required.name()))) {
                     restarts.add(feature);
                     stale.addAll(exports(bundles.stream()));
                 }
@@ -72,10 +72,10 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
     }
 
     /**
-     * Refuses a change that takes a package away from a bundle, or adds a bundle whose imports nothing exports.
+     * Refuses a change that removes a package that is still imported, or adds an OSGi bundle with unresolvable imports.
      *
-     * @param added the bundles of the release that is ordered
-     * @param running the bundles of this agent; those of no feature are the platform, which stays
+     * @param added the OSGi bundles of the requested release
+     * @param running the OSGi bundles of this agent; those outside any feature belong to the platform and remain
      * @throws RefusedException {@code RELEASE_UNFIT}
      */
     public void requireResolvable(Collection<BundleIdentity> added, List<BundleIdentity> running)
@@ -90,33 +90,33 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
                 .forEach(available::add);
         for (Map.Entry<String, List<BundleIdentity>> feature : after.entrySet()) {
             for (BundleIdentity bundle : feature.getValue()) {
-                for (PackageClause wanted : bundle.imports()) {
-                    if (wanted.optional() || wanted.name().startsWith("java.") || satisfied(wanted, available)) {
+                for (PackageClause required : bundle.imports()) {
+                    if (required.optional() || required.name().startsWith("java.") || satisfied(required, available)) {
                         continue;
                     }
-                    if (added.contains(bundle) || satisfied(wanted, old)) {
-                        throw unresolved(feature.getKey(), wanted);
+                    if (added.contains(bundle) || satisfied(required, old)) {
+                        throw unresolved(feature.getKey(), required);
                     }
                 }
             }
         }
     }
 
-    private RefusedException unresolved(String feature, PackageClause wanted) {
+    private RefusedException unresolved(String feature, PackageClause required) {
         String cause = before.entrySet().stream()
-                .filter(exporter -> satisfied(wanted, exporter.getValue()))
+                .filter(exporter -> satisfied(required, exporter.getValue()))
                 .findFirst()
                 .map(exporter ->
                         "%s would no longer export. Update or remove %s first".formatted(exporter.getKey(), feature))
-                .orElse(
-                        "nothing exports in such a version. Install the module that exports it first, or in the same release");
+                .orElse("no module exports in that version. Install the module that exports it first, or include it in"
+                + " the same release");
         return new RefusedException(
                 Refusal.RELEASE_UNFIT,
-                "%s imports the package %s %s, which %s".formatted(feature, wanted.name(), wanted.version(), cause));
+                "%s imports the package %s %s, which %s".formatted(feature, required.name(), required.version(), cause));
     }
 
-    private static boolean satisfied(PackageClause wanted, Collection<BundleIdentity> bundles) {
-        return bundles.stream().anyMatch(bundle -> bundle.satisfies(wanted));
+    private static boolean satisfied(PackageClause required, Collection<BundleIdentity> bundles) {
+        return bundles.stream().anyMatch(bundle -> bundle.satisfies(required));
     }
 
     private static Set<BundleIdentity> all(Collection<List<BundleIdentity>> features) {

@@ -10,28 +10,28 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 
 /**
- * The order of hosts: the chosen ones, or else one canary, a follower that is well if there is one; all other followers
- * together; then the leaders one by one, the one that orders changes now the very last.
+ * Determines the order in which hosts are updated. The chosen hosts go first, or else one canary, preferably a healthy
+ * follower. The remaining followers form one wave. The leaders follow one at a time, with the Raft leader last.
  */
 public final class RolloutSequence {
     private RolloutSequence() {}
 
-    /** A host and its wave. */
+    /** A host and the wave in which it is updated. */
     public record Slot(HostId host, String name, int wave) {}
 
     /**
-     * @param well whether a host can be reached and does not complain
-     * @param first the hosts that a person has chosen to go first; may be empty
+     * @param healthy tests whether a host is reachable and healthy
+     * @param first the hosts that the user chose to update first; may be empty
      */
-    public static List<Slot> of(GroupView view, Predicate<HostId> well, Set<HostId> first) {
+    public static List<Slot> of(GroupView view, Predicate<HostId> healthy, Set<HostId> first) {
         List<Member> order = new ArrayList<>(view.members());
         order.sort(Comparator.comparing((Member member) -> rank(view, member.id()))
-                .thenComparing(member -> !well.test(member.id()))
+                .thenComparing(member -> !healthy.test(member.id()))
                 .thenComparing(member -> member.facts().name())
                 .thenComparing(Member::id));
         List<Member> canaries = first.isEmpty()
                 ? List.of(order.stream()
-                        .filter(member -> well.test(member.id()))
+                        .filter(member -> healthy.test(member.id()))
                         .findFirst()
                         .orElse(order.get(0)))
                 : order.stream().filter(member -> first.contains(member.id())).toList();
@@ -56,7 +56,7 @@ public final class RolloutSequence {
         if (!view.voters().contains(host)) {
             return 0;
         }
-        boolean decides = view.leader().filter(host::equals).isPresent();
-        return decides ? 2 : 1;
+        boolean raftLeader = view.leader().filter(host::equals).isPresent();
+        return raftLeader ? 2 : 1;
     }
 }

@@ -3,15 +3,15 @@ package org.bowline.update.plan;
 import java.time.Duration;
 
 /**
- * How carefully releases are rolled out.
+ * Timeouts and concurrency for rollouts.
  *
- * @param canary for which the first host must do well before any other begins
- * @param steady for which all must stay well to be believed
- * @param install an installation may take so long
- * @param verdict a host must find itself well by then
- * @param watch for which a host goes back if a part fails
- * @param trial for which a whole agent may be on trial without being well
- * @param atOnce followers that install at the same time
+ * @param canary how long the canary must stay healthy before other hosts start
+ * @param steady how long modules must keep running to be considered healthy
+ * @param install the installation timeout
+ * @param verdict the time within which a host must pass its health check
+ * @param watch how long after an installation a module failure causes a rollback
+ * @param trial the time within which a new agent must become healthy
+ * @param atOnce the maximum number of followers that install concurrently
  */
 public record RolloutTiming(
         Duration canary,
@@ -21,6 +21,6 @@ public record RolloutTiming(
         Duration watch,
         Duration trial,
         int atOnce) {
-    /** The pause when nothing is pending: files and keys may change without a wake-up. */
-    public static final Duration AT_REST = Duration.ofSeconds(5);
+    /** The polling interval when nothing is pending. Files and keys can change without a notification. */
+    public static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
 }

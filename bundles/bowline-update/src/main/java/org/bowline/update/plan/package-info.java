@@ -1,4 +1,4 @@
-/** What a release changes, how much stops for it, and in which order the hosts go. */
+/** Plans a rollout: what a release changes, what must restart, and the order in which hosts are updated. */
 @NullMarked
 package org.bowline.update.plan;
 

@@ -13,9 +13,9 @@ import org.osgi.framework.Version;
 import org.osgi.framework.VersionRange;
 
 /**
- * What the manifest of a verified jar says about its OSGi bundle.
+ * The OSGi headers from the manifest of a verified jar.
  *
- * @param fragment whether it only adds to another bundle, and never becomes active
+ * @param fragment whether the jar is a fragment, which attaches to another OSGi bundle and never becomes active
  */
 public record BundleIdentity(
         String symbolicName,
@@ -23,14 +23,14 @@ public record BundleIdentity(
         boolean fragment,
         List<PackageClause> exports,
         List<PackageClause> imports) {
-    /** Reads a jar's manifest; what is no OSGi bundle has an empty name. */
+    /** Reads a jar's manifest. The symbolic name is empty if the jar is not an OSGi bundle. */
     public static BundleIdentity of(Path jar) throws IOException {
         try {
             return JarHeaders.read(jar)
                     .map(main -> of(main::getValue))
                     .orElse(new BundleIdentity("", "", false, List.of(), List.of()));
         } catch (IllegalArgumentException e) {
-            throw new IOException("a jar that cannot be read: " + e.getMessage(), e);
+            throw new IOException("invalid jar manifest: " + e.getMessage(), e);
         }
     }
 
@@ -55,15 +55,15 @@ public record BundleIdentity(
                 imports);
     }
 
-    /** Whether it exports that package in a version that the import accepts. */
-    public boolean satisfies(PackageClause wanted) {
+    /** Returns whether this OSGi bundle exports the package in a version that satisfies the import. */
+    public boolean satisfies(PackageClause required) {
         return exports.stream()
-                .anyMatch(export -> export.name().equals(wanted.name())
-                        && VersionRange.valueOf(wanted.version()).includes(Version.parseVersion(export.version())));
+                .anyMatch(export -> export.name().equals(required.name())
+                        && VersionRange.valueOf(required.version()).includes(Version.parseVersion(export.version())));
     }
 
-    boolean is(ReleaseManifest.BundleFile wanted) {
-        return symbolicName.equals(wanted.symbolicName())
-                && version.equals(Version.parseVersion(wanted.version()).toString());
+    boolean matches(ReleaseManifest.BundleFile required) {
+        return symbolicName.equals(required.symbolicName())
+                && version.equals(Version.parseVersion(required.version()).toString());
     }
 }

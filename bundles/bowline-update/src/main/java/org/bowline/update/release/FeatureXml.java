@@ -22,27 +22,27 @@ import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 
 /**
- * A Karaf feature repository that consists of features with bundles and of nothing else.
+ * A Karaf feature repository that contains only features and their OSGi bundles.
  *
- * @param features by {@code name/version}, with the {@code mvn:} URLs of their bundles
+ * @param features the {@code mvn:} URLs of each feature's OSGi bundles, by {@code name/version}
  */
 public record FeatureXml(Map<String, List<String>> features) {
-    private static final int LARGEST = 256 << 10; // bytes; a DOM takes up to 30 times that
+    private static final int MAX_SIZE = 256 << 10; // bytes; the DOM needs up to 30 times as much memory
     private static final Set<String> HARMLESS = Set.of("details", "feature", "capability", "requirement");
 
     /**
-     * @throws IOException if it cannot be read, or holds what a release may not bring: other repositories,
-     *     configurations, conditions
+     * @throws IOException if the file cannot be read, or contains elements that a release must not have: other
+     *     repositories, configurations or conditions
      */
     public static FeatureXml read(Path file) throws IOException {
         Map<String, List<String>> features = new LinkedHashMap<>();
         for (Element element : children(parse(file).getDocumentElement())) {
             if (!element.getLocalName().equals("feature")) {
-                throw new IOException("an element " + element.getLocalName());
+                throw new IOException("unexpected element " + element.getLocalName());
             }
             String name = element.getAttribute("name") + "/" + element.getAttribute("version");
             if (features.put(name, bundles(element)) != null) {
-                throw new IOException("feature " + name + " twice");
+                throw new IOException("duplicate feature " + name);
             }
         }
         return new FeatureXml(features);
@@ -52,19 +52,19 @@ public record FeatureXml(Map<String, List<String>> features) {
         List<String> bundles = new ArrayList<>();
         for (Element part : children(feature)) {
             if (part.getLocalName().equals("bundle")) {
-                if (!children(part).isEmpty()) { // its text would be gathered from any depth
-                    throw new IOException("an element in a bundle");
+                if (!children(part).isEmpty()) { // getTextContent would include the text of nested elements
+                    throw new IOException("unexpected element inside <bundle>");
                 }
                 bundles.add(part.getTextContent().strip());
             } else if (!HARMLESS.contains(part.getLocalName())) {
-                throw new IOException("an element " + part.getLocalName() + " in a feature");
+                throw new IOException("unexpected element " + part.getLocalName() + " in a feature");
             }
         }
         return bundles;
     }
 
     private static Document parse(Path file) throws IOException {
-        byte[] bytes = SmallFile.read(file, LARGEST);
+        byte[] bytes = SmallFile.read(file, MAX_SIZE);
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
@@ -78,9 +78,9 @@ public record FeatureXml(Map<String, List<String>> features) {
             builder.setErrorHandler(null);
             return builder.parse(new ByteArrayInputStream(bytes));
         } catch (SAXException e) {
-            throw new IOException("XML that cannot be read: " + e.getMessage(), e);
+            throw new IOException("malformed XML: " + e.getMessage(), e);
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("every Java platform reads XML", e);
+            throw new IllegalStateException("Cannot configure the XML parser", e);
         }
     }
 
@@ -94,7 +94,7 @@ public record FeatureXml(Map<String, List<String>> features) {
         return children;
     }
 
-    /** That the repository names the manifest's features and bundles, all of them, no others. */
+    /** Checks that the repository lists exactly the features and OSGi bundles in the manifest. */
     void requireSame(ReleaseManifest manifest) throws IOException {
         Map<String, Set<String>> signed = new TreeMap<>();
         for (ReleaseManifest.Feature feature : manifest.features()) {
@@ -109,7 +109,7 @@ public record FeatureXml(Map<String, List<String>> features) {
             named.put(name, paths);
         });
         if (!named.equals(signed)) {
-            throw new IOException("it names " + named + ", the manifest " + signed);
+            throw new IOException("the repository lists " + named + ", but the manifest lists " + signed);
         }
     }
 }

@@ -20,11 +20,11 @@ import org.bowline.base.release.Envelope;
 import org.bowline.base.release.PublisherKey;
 
 /**
- * The publishers whose keys this host's operator installed, as the folder had them when it was read.
+ * A snapshot of the publisher keys that the operator installed on this host.
  *
- * @param all by name
- * @param barred those of them whom the group's settings leave out
- * @param faults files that could not be read as keys, a sentence each
+ * @param all the trusted publishers, sorted by name
+ * @param barred the installed publishers that the group's settings exclude
+ * @param faults one message for each file that could not be read as a key
  */
 public record Publishers(List<Publisher> all, List<Publisher> barred, List<String> faults) {
     private static final String SUFFIX = ".pem";
@@ -36,9 +36,9 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
     }
 
     /**
-     * One publisher.
+     * A publisher and its key.
      *
-     * @param name of the file
+     * @param name the name of the key file, without the extension
      */
     public record Publisher(String name, PublisherKey key) {
         public String id() {
@@ -46,7 +46,7 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
         }
     }
 
-    /** Reads the folder anew; that it is missing is no fault. */
+    /** Reads the keys in a directory. A missing directory is treated as empty. */
     public static Publishers read(Path folder) {
         List<Publisher> all = new ArrayList<>();
         List<String> faults = new ArrayList<>();
@@ -56,7 +56,7 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
                 try {
                     all.add(new Publisher(name.substring(0, name.length() - SUFFIX.length()), PublisherKey.read(file)));
                 } catch (IOException e) {
-                    faults.add(name + " is no Ed25519 public key: " + e.getMessage());
+                    faults.add(name + " is not an Ed25519 public key: " + e.getMessage());
                 }
             }
         } catch (NoSuchFileException | NotDirectoryException e) {
@@ -69,32 +69,32 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
     }
 
     /**
-     * The same without those whom the group does not want: it can leave publishers out, never add one.
+     * Returns a copy without the publishers that the group excludes. The group can never add a publisher.
      *
-     * @param allowed beginnings of keys' ids; none: all of them
+     * @param allowed the ID prefixes of the allowed keys; an empty list allows all
      */
     Publishers only(List<String> allowed) {
         if (allowed.isEmpty()) {
             return this;
         }
-        Map<Boolean, List<Publisher>> parted = all.stream()
+        Map<Boolean, List<Publisher>> partitions = all.stream()
                 .collect(Collectors.partitioningBy(one -> allowed.stream().anyMatch(one.id()::startsWith)));
-        return new Publishers(parted.get(true), parted.get(false), faults);
+        return new Publishers(partitions.get(true), partitions.get(false), faults);
     }
 
     /**
-     * Those who signed a release, one at least.
+     * Returns the trusted publishers that signed a release. The list is never empty.
      *
-     * @throws RefusedException {@code RELEASE_UNSIGNED}, {@code NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN},
-     *     {@code RELEASE_TAMPERED}
+     * @throws RefusedException {@code RELEASE_UNSIGNED}, {@code NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN}, {@code
+     *     RELEASE_TAMPERED}
      */
     List<Publisher> signers(Envelope envelope) throws RefusedException {
         List<String> keys = envelope.keys();
         if (keys.isEmpty()) {
-            throw new RefusedException(Refusal.RELEASE_UNSIGNED, "It has no signature");
+            throw new RefusedException(Refusal.RELEASE_UNSIGNED, "The release has no signature");
         }
         if (all.isEmpty() && barred.isEmpty()) {
-            throw new RefusedException(Refusal.NO_PUBLISHER_KEY, "No file *.pem in etc/publishers holds a key");
+            throw new RefusedException(Refusal.NO_PUBLISHER_KEY, "No *.pem file in etc/publishers contains a key");
         }
         List<Publisher> signers =
                 all.stream().filter(one -> keys.contains(one.id())).toList();
@@ -110,13 +110,13 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
                     barred.stream()
                             .filter(one -> keys.contains(one.id()))
                             .findFirst()
-                            .map(one -> "The group's setting Trusted publishers leaves out " + one.name())
+                            .map(one -> "The Trusted publishers setting excludes " + one.name())
                             .orElse("Signed with " + String.join(", ", keys)));
         }
         return signers;
     }
 
-    /** Another one whenever another set of keys is installed. */
+    /** Returns a fingerprint that changes whenever the set of trusted keys changes. */
     public String fingerprint() {
         return Sha256.hex(all.stream()
                 .map(Publisher::id)

@@ -17,32 +17,32 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
 import org.jspecify.annotations.Nullable;
 
-/** Compares files with the manifest, once their hashes were verified. */
+/** Checks that the files of a release match its manifest, after their hashes have been verified. */
 public final class ReleaseContentsCheck {
-    private static final int LONGEST_DETAIL = 1000; // characters; a publisher may sign anything
+    private static final int MAX_DETAIL_LENGTH = 1000; // characters; the text comes from the release
 
     private ReleaseContentsCheck() {}
 
-    /** What to answer for a file that is no release at all. */
+    /** Returns the refusal for a file that is not a valid release. */
     static RefusedException notARelease(ReleaseFormatException e) {
-        return new RefusedException(Refusal.NOT_A_RELEASE, "It " + e.getMessage(), e);
+        return new RefusedException(Refusal.NOT_A_RELEASE, "The file " + e.getMessage(), e);
     }
 
-    /** Whether that file must be at hand to compare what a release says with what it holds. */
-    static boolean isLookedInto(ReleaseManifest.Entry file) {
+    /** Returns whether the file must be unpacked in order to compare the release's contents with its manifest. */
+    static boolean needsInspection(ReleaseManifest.Entry file) {
         return file.ofRepository() || file.path().equals(ReleaseManifest.HOME + ProductDescriptor.FILE);
     }
 
-    /** Bytes that a host unpacks of a release, at most. */
+    /** Returns the maximum number of bytes that a host unpacks from the release. */
     public static long unpacked(ReleaseManifest manifest) {
-        return manifest.size(file -> file.ofHome() || isLookedInto(file));
+        return manifest.size(file -> file.ofHome() || needsInspection(file));
     }
 
     /**
-     * Unpacks a release, and verifies that all of it is as its manifest says.
+     * Unpacks a release and verifies that it matches its manifest.
      *
-     * @param kept which files are written; those that are {@link #isLookedInto} must be
-     * @return its OSGi bundles, by path
+     * @param kept selects the files to write; must include all files for which {@link #needsInspection} is true
+     * @return the release's OSGi bundles, by path
      * @throws RefusedException {@code RELEASE_TAMPERED}, {@code RELEASE_MISMATCH}
      */
     static Map<String, BundleIdentity> unpack(
@@ -58,19 +58,18 @@ public final class ReleaseContentsCheck {
                 return Files.newOutputStream(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             });
         } catch (ReleaseFormatException e) {
-            throw new RefusedException(Refusal.RELEASE_TAMPERED, "It " + e.getMessage(), e);
+            throw new RefusedException(Refusal.RELEASE_TAMPERED, "The release " + e.getMessage(), e);
         }
         return check(manifest, folder);
     }
 
     /**
-     * That names and versions of jars, the feature repository, and the version of a whole agent, are what the manifest
-     * says.
+     * Checks the names and versions of the jars, the feature repository and the agent version against the manifest.
      *
      * @throws RefusedException {@code RELEASE_MISMATCH}
      */
     private static Map<String, BundleIdentity> check(ReleaseManifest manifest, Path folder) throws IOException {
-        Map<String, BundleIdentity> bundles = new HashMap<>(); // thousands of features may name one jar
+        Map<String, BundleIdentity> bundles = new HashMap<>(); // thousands of features may share one jar
         for (ReleaseManifest.Feature feature : manifest.features()) {
             for (ReleaseManifest.BundleFile bundle : feature.bundles()) {
                 BundleIdentity found = bundles.get(bundle.path());
@@ -78,13 +77,13 @@ public final class ReleaseContentsCheck {
                     found = jar(bundle, folder);
                     bundles.put(bundle.path(), found);
                 }
-                if (!found.is(bundle)) {
-                    String is = found.symbolicName().isEmpty()
-                            ? "no OSGi bundle"
+                if (!found.matches(bundle)) {
+                    String actual = found.symbolicName().isEmpty()
+                            ? "not an OSGi bundle"
                             : found.symbolicName() + " " + found.version();
                     throw mismatch(
-                            "%s is %s, signed as %s %s"
-                                    .formatted(bundle.path(), is, bundle.symbolicName(), bundle.version()),
+                            "%s is %s, but was signed as %s %s"
+                                    .formatted(bundle.path(), actual, bundle.symbolicName(), bundle.version()),
                             null);
                 }
             }
@@ -97,7 +96,7 @@ public final class ReleaseContentsCheck {
                 FeatureXml.read(folder.resolve(Names.pathOf(manifest.repository())))
                         .requireSame(manifest);
             } catch (IOException | IllegalArgumentException e) {
-                throw mismatch("The feature repository: " + e.getMessage(), e);
+                throw mismatch("Invalid feature repository: " + e.getMessage(), e);
             }
         }
         return bundles;
@@ -107,12 +106,12 @@ public final class ReleaseContentsCheck {
         try {
             ProductDescriptor found = ProductDescriptor.read(home.resolve(ProductDescriptor.FILE));
             if (!found.version().equals(version)) {
-                throw mismatch("The agent in it is " + found.version() + ", signed as " + version, null);
+                throw mismatch("The release contains agent version " + found.version() + ", but was signed as " + version, null);
             }
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
-            throw mismatch("The agent in it: " + e.getMessage(), e);
+            throw mismatch("Cannot read the agent in the release: " + e.getMessage(), e);
         }
     }
 
@@ -125,7 +124,7 @@ public final class ReleaseContentsCheck {
     }
 
     private static RefusedException mismatch(String found, @Nullable Exception cause) {
-        String detail = found.length() <= LONGEST_DETAIL ? found : found.substring(0, LONGEST_DETAIL) + "…";
+        String detail = found.length() <= MAX_DETAIL_LENGTH ? found : found.substring(0, MAX_DETAIL_LENGTH) + "…";
         return new RefusedException(Refusal.RELEASE_MISMATCH, detail, cause);
     }
 }

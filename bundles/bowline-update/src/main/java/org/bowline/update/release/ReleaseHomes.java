@@ -19,8 +19,8 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.release.ReleaseManifest;
 
 /**
- * Whole agents as releases brought them, each as {@code <version>/home} beside what a run of it leaves, such as Karaf's
- * cache. A home is there as a whole or not at all. Calls wait for the disk. One thread at a time uses it.
+ * Stores the agents unpacked from releases. Each is in {@code <version>/home}, next to its runtime files such as
+ * Karaf's cache. Installation directories are created atomically. Calls block on disk I/O. Not thread-safe.
  */
 public final class ReleaseHomes {
 
@@ -33,18 +33,18 @@ public final class ReleaseHomes {
 
     private final Path folder;
 
-    /** @param folder on the disk of the {@link StagingFolder}; made when the first home is moved there */
+    /** @param folder a directory on the same file system as the {@link StagingFolder}; created on first use */
     public ReleaseHomes(Path folder) {
         this.folder = folder;
     }
 
-    /** Where the home of that version is, if it is here. */
+    /** Returns the path of the installation directory for the given version, which may not exist. */
     public Path home(String version) {
         return folder.resolve(version).resolve(HOME);
     }
 
-    /** The first word of one of the launcher's files; empty if there is no such file. */
-    public String said(String name) throws IOException {
+    /** Returns the first word of one of the launcher's files, or an empty string if the file does not exist. */
+    public String launcherValue(String name) throws IOException {
         try {
             return Files.readString(folder.resolve(name)).strip().replaceFirst("(?s)\\s.*", "");
         } catch (NoSuchFileException e) {
@@ -52,7 +52,7 @@ public final class ReleaseHomes {
         }
     }
 
-    /** Whether the agent of that release is there, with its bytes and no others. */
+    /** Returns whether the release's agent is unpacked and its files match the manifest exactly. */
     boolean holds(ReleaseManifest manifest) throws IOException {
         Path home = home(manifest.product());
         if (!Files.isDirectory(home)) {
@@ -78,19 +78,19 @@ public final class ReleaseHomes {
     }
 
     /**
-     * Takes over an agent that was unpacked and verified; on the disk when it returns.
+     * Moves an unpacked and verified agent into place, and syncs it to disk before returning.
      *
-     * @param unpacked gone afterwards
-     * @throws RefusedException {@code RELEASE_UNFIT} if another one of that version may be needed
+     * @param unpacked the directory to move
+     * @throws RefusedException {@code RELEASE_UNFIT} if a different agent with the same version may still be needed
      */
     void place(ReleaseManifest manifest, Path unpacked) throws IOException {
         String version = manifest.product();
         Path release = folder.resolve(version);
         if (Files.exists(release)) {
             boolean starts = Files.isRegularFile(home(version).resolve(ReleaseManifest.START));
-            if (starts && (said("current").equals(version) || onTrial().contains(version))) {
+            if (starts && (launcherValue("current").equals(version) || onTrial().contains(version))) {
                 throw new RefusedException(
-                        Refusal.RELEASE_UNFIT, "This host has had an agent " + version + " with other bytes");
+                        Refusal.RELEASE_UNFIT, "This host already has agent version " + version + " with different contents");
             }
             AtomicFiles.deleteTree(release);
         }
@@ -122,7 +122,7 @@ public final class ReleaseHomes {
 
     private Set<String> onTrial() throws IOException {
         Set<String> used = new HashSet<>();
-        for (String file : List.of("next", "trial")) { // their first word is the order
+        for (String file : List.of("next", "trial")) { // the first word of each file is the request ID
             Path path = folder.resolve(file);
             if (Files.exists(path)) {
                 used.addAll(List.of(Files.readString(path).strip().split("\\s+")));
@@ -132,10 +132,10 @@ public final class ReleaseHomes {
     }
 
     /**
-     * Deletes all homes but the one that runs, the one before it, the next one, and those that are on trial.
+     * Deletes all unpacked agents except the running, previous and next ones, and those on trial.
      *
-     * @param running version of the one that runs, if it is here
-     * @param next version of the one that shall run, if it is here
+     * @param running the name of the running installation
+     * @param next the name of the installation that should run next
      */
     public void prune(String running, String next) throws IOException {
         if (!Files.isDirectory(folder)) {
@@ -143,8 +143,8 @@ public final class ReleaseHomes {
         }
         Set<String> kept = onTrial();
         kept.addAll(List.of(running, next));
-        String current = said("current"); // until the launcher notes that the trial is over
-        kept.add(current.equals(running) ? said("previous") : current);
+        String current = launcherValue("current"); // not updated until the launcher ends the trial
+        kept.add(current.equals(running) ? launcherValue("previous") : current);
         try (DirectoryStream<Path> releases = Files.newDirectoryStream(folder)) {
             for (Path each : releases) {
                 boolean release = Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS);

@@ -22,8 +22,9 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
 
 /**
- * Releases that this host may install: their files in Maven layout under {@code repository/}, whole agents as homes,
- * and the signed envelope of each, so that a release can be verified again when its content was deleted.
+ * Stores the releases that are staged on this host: their files in Maven layout under {@code repository/}, agents as
+ * installation directories, and the signed envelopes. The envelope allows a release to be verified again after its
+ * content has been deleted.
  */
 public final class ReleaseStore {
     private final ContentStore content;
@@ -38,7 +39,7 @@ public final class ReleaseStore {
         this.homes = homes;
     }
 
-    /** Where the file of that path in a release is here. */
+    /** Returns the local location of a path within a release. */
     public Path file(String path) {
         return folder.resolve(path);
     }
@@ -48,10 +49,10 @@ public final class ReleaseStore {
     }
 
     /**
-     * The manifest of a release that is ready: signed by one of the publishers, its files as they were signed.
+     * Returns the manifest of a release if it is staged, signed by a trusted publisher and unmodified.
      *
-     * @param withHome whether the whole agent that it brings must be ready too
-     * @throws RefusedException as {@link Publishers#signers}, if its envelope is here
+     * @param withHome whether the agent in the release must be staged too
+     * @throws RefusedException as {@link Publishers#signers} does, if the envelope is stored on this host
      */
     public Optional<ReleaseManifest> ready(Digest digest, Publishers publishers, boolean withHome) throws IOException {
         Path file = envelope(digest);
@@ -67,18 +68,18 @@ public final class ReleaseStore {
         return withHome && !homes.holds(manifest) ? Optional.empty() : Optional.of(manifest);
     }
 
-    /** What a release says that was ready here once, whoever signed it; empty if it never was. */
+    /** Returns the manifest of a previously staged release without checking its signature, or empty if unknown. */
     public Optional<ReleaseManifest> known(Digest digest) throws IOException {
         Path file = envelope(digest);
         return Files.exists(file) ? Optional.of(manifest(file)) : Optional.empty();
     }
 
     /**
-     * Verifies a release and gets its files ready; they are on the disk when this returns. Waits for the disk.
+     * Verifies a release and stages its files durably. Blocks on disk I/O.
      *
-     * @throws RefusedException {@code CONTENT_NOT_HERE}, {@code NOT_A_RELEASE}, {@code RELEASE_UNSIGNED},
-     *     {@code NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN}, {@code RELEASE_TAMPERED}, {@code RELEASE_MISMATCH},
-     *     {@code RELEASE_UNFIT} if files of another release are at its paths
+     * @throws RefusedException {@code CONTENT_NOT_HERE}, {@code NOT_A_RELEASE}, {@code RELEASE_UNSIGNED}, {@code
+     *     NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN}, {@code RELEASE_TAMPERED}, {@code RELEASE_MISMATCH}, or {@code
+     *     RELEASE_UNFIT} if its files conflict with those of another release
      */
     public ReleaseManifest stage(Digest digest, Publishers publishers, boolean withHome) throws IOException {
         try (StagingFolder.Folder files = staging.folder();
@@ -88,7 +89,7 @@ public final class ReleaseStore {
             publishers.signers(envelope);
             ReleaseManifest manifest = envelope.manifest();
             Predicate<ReleaseManifest.Entry> kept =
-                    entry -> ReleaseContentsCheck.isLookedInto(entry) || withHome && entry.ofHome();
+                    entry -> ReleaseContentsCheck.needsInspection(entry) || withHome && entry.ofHome();
             staging.requireSpace(manifest.size(kept));
             ReleaseContentsCheck.unpack(reader, manifest, files.path(), kept);
             for (ReleaseManifest.Entry entry : manifest.files()) {
@@ -108,9 +109,9 @@ public final class ReleaseStore {
     }
 
     /**
-     * Deletes the files of all other releases. After a crash the next call deletes the rest.
+     * Deletes the files of all releases except the needed ones. After a crash, the next call finishes the cleanup.
      *
-     * @param repositories whose releases stay too
+     * @param repositories feature repositories whose releases are also kept
      */
     public void keepOnly(Set<Digest> needed, Set<String> repositories) throws IOException {
         List<Path> neededFiles = needed.stream().map(this::envelope).toList();
@@ -130,7 +131,7 @@ public final class ReleaseStore {
                     Files.deleteIfExists(file(entry.path()));
                 }
             }
-            Files.delete(file); // last: it names the others
+            Files.delete(file); // delete the envelope last, because it lists the other files
         }
     }
 
@@ -148,7 +149,7 @@ public final class ReleaseStore {
         return manifest(envelope, Optional.empty());
     }
 
-    /** @param publishers of whom one must have signed it; empty if it does not matter */
+    /** @param publishers the trusted publishers, or empty to skip the signature check */
     private static ReleaseManifest manifest(Path file, Optional<Publishers> publishers) throws IOException {
         try {
             Envelope envelope = Envelope.parse(Files.readAllBytes(file));
@@ -161,7 +162,7 @@ public final class ReleaseStore {
         }
     }
 
-    /** Moves a verified file to its path, unless it is there already. */
+    /** Moves a verified file into place, unless an identical file already exists. */
     private void place(ReleaseManifest.Entry entry, Path from, Digest release) throws IOException {
         Path target = file(entry.path());
         if (Files.exists(target)) {
@@ -171,7 +172,7 @@ public final class ReleaseStore {
             Optional<String> owner = owner(entry.path(), release);
             if (owner.isPresent()) {
                 throw new RefusedException(
-                        Refusal.RELEASE_UNFIT, entry.path() + " is here already, with the bytes of " + owner.get());
+                        Refusal.RELEASE_UNFIT, entry.path() + " already exists with different contents, from release " + owner.get());
             }
         }
         Files.createDirectories(target.getParent());
@@ -179,12 +180,12 @@ public final class ReleaseStore {
         AtomicFiles.move(from, target);
     }
 
-    /** Another release whose bytes are at that path. */
-    private Optional<String> owner(String path, Digest but) throws IOException {
+    /** Returns the title of another release that owns the file at the given path. */
+    private Optional<String> owner(String path, Digest excluded) throws IOException {
         for (Path file : envelopes()) {
             ReleaseManifest manifest = manifest(file);
             ReleaseManifest.Entry entry = manifest.filesByPath().get(path);
-            if (!file.equals(envelope(but)) && entry != null && holds(entry)) {
+            if (!file.equals(envelope(excluded)) && entry != null && holds(entry)) {
                 return Optional.of(manifest.title());
             }
         }

@@ -21,31 +21,31 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
 
 /**
- * Verifies release files by their bytes and this host's publisher keys, which are read anew each time. A result is kept
- * for as long as the keys stay the same.
+ * Verifies release files against this host's publisher keys, which are reloaded for each verification. Results are
+ * cached until the keys change.
  *
- * <p>Safe for use by any thread. {@link #verify} waits for the disk.
+ * <p>Thread-safe. {@link #verify} blocks on disk I/O.
  */
 public final class ReleaseVerifier {
-    private static final int MOST_KEYS = 8;
-    /** Refused releases that are kept with their manifests. An operator can upload thousands, even with a signature. */
+    private static final int MAX_KEYS = 8;
+    /** The maximum number of refused releases whose manifests are cached, since users can upload thousands. */
     private static final int MAX_DETAILED = 100;
 
     private final ContentStore store;
     private final Path folder;
     private final StagingFolder staging;
     private final Supplier<List<String>> allowed;
-    private final Object refreshing = new Object(); // held while the keys are read, and no longer
-    private final Object parsing = new Object(); // one release at a time, to bound the memory
-    private final Map<Digest, Boolean> looks = new ConcurrentHashMap<>();
+    private final Object refreshing = new Object(); // held only while the keys are read
+    private final Object parsing = new Object(); // parse one release at a time to limit memory use
+    private final Map<Digest, Boolean> isRelease = new ConcurrentHashMap<>();
     private final Map<Digest, VerifiedRelease> verified = new HashMap<>(); // guarded by this
     private String keys = ""; // fingerprint; guarded by this
     private volatile Publishers publishers;
 
     /**
-     * @param folder with the publishers' keys
-     * @param staging for files that are looked into
-     * @param allowed publishers that the group's settings name now, as {@link Publishers#only}
+     * @param folder the directory that contains the publisher keys
+     * @param staging the directory for files that are unpacked for inspection
+     * @param allowed the publishers that the group's settings currently allow; see {@link Publishers#only}
      */
     public ReleaseVerifier(ContentStore store, Path folder, StagingFolder staging, Supplier<List<String>> allowed) {
         this.store = store;
@@ -55,14 +55,14 @@ public final class ReleaseVerifier {
         publishers = Publishers.read(folder).only(allowed.get());
     }
 
-    /** The keys as they were at the last look. */
+    /** Returns the keys as of the last refresh. */
     public Publishers publishers() {
         return publishers;
     }
 
-    /** Reads the keys again. */
+    /** Reloads the keys. */
     public Publishers refresh() {
-        synchronized (refreshing) { // else a slow call would put older keys in force again
+        synchronized (refreshing) { // prevents a slow call from overwriting newer keys
             Publishers now = Publishers.read(folder).only(allowed.get());
             synchronized (this) {
                 if (!now.fingerprint().equals(keys)) {
@@ -75,68 +75,68 @@ public final class ReleaseVerifier {
         }
     }
 
-    /** Whether that content means to be a release; false while it is not held here. */
+    /** Returns whether the content starts like a release; false if it is not stored on this host yet. */
     public boolean looksLikeRelease(Digest digest) throws IOException {
-        Boolean known = looks.get(digest);
+        Boolean known = isRelease.get(digest);
         if (known == null && store.size(digest).isPresent()) {
             try (InputStream in = store.open(digest, 0)) {
                 known = ReleaseReader.looksLike(in.readNBytes(TarHeader.BLOCK));
             }
-            looks.put(digest, known);
+            isRelease.put(digest, known);
         }
         return Boolean.TRUE.equals(known);
     }
 
-    /** The result, if it was verified with the current keys. */
+    /** Returns the cached result, if the release was verified with the current keys. */
     public synchronized Optional<VerifiedRelease> known(Digest digest) {
         return Optional.ofNullable(verified.get(digest));
     }
 
-    /** Forgets the results of all other releases. */
-    public synchronized void keepOnly(Set<Digest> wanted) {
-        looks.keySet().retainAll(wanted);
-        verified.keySet().retainAll(wanted);
+    /** Evicts the cached results of all releases except the given ones. */
+    public synchronized void keepOnly(Set<Digest> retained) {
+        isRelease.keySet().retainAll(retained);
+        verified.keySet().retainAll(retained);
     }
 
     /**
-     * Verifies it, if that was not done yet with the keys of now.
+     * Verifies a release, or returns the cached result if the keys have not changed.
      *
      * @throws RefusedException {@code CONTENT_NOT_HERE}
      * @throws IOException if the disk fails
      */
     public VerifiedRelease verify(Digest digest) throws IOException {
-        Publishers with = refresh();
+        Publishers trusted = refresh();
         Optional<VerifiedRelease> known = known(digest);
         if (known.isPresent()) {
             return known.get();
         }
-        VerifiedRelease made;
+        VerifiedRelease result;
         try (StagingFolder.Folder files = staging.folder();
                 InputStream in = store.open(digest, 0)) {
             synchronized (parsing) {
-                made = store.parse(digest, () -> verify(digest, in, with, files.path()));
+                result = store.parse(digest, () -> verify(digest, in, trusted, files.path()));
             }
         }
         synchronized (this) {
-            if (with.fingerprint().equals(keys)) {
-                verified.put(digest, toKeep(made));
+            if (trusted.fingerprint().equals(keys)) {
+                verified.put(digest, toKeep(result));
             }
         }
-        return made;
+        return result;
     }
 
-    private synchronized VerifiedRelease toKeep(VerifiedRelease made) {
-        if (made.refused().isEmpty()
+    private synchronized VerifiedRelease toKeep(VerifiedRelease result) {
+        if (result.refused().isEmpty()
                 || verified.values().stream()
                                 .filter(known -> known.refused().isPresent())
                                 .limit(MAX_DETAILED)
                                 .count()
                         < MAX_DETAILED) {
-            return made;
+            return result;
         }
-        Reason why = new Reason(
-                made.refused().get().refusal(), "Details are kept for only " + MAX_DETAILED + " refused releases");
-        return new VerifiedRelease(made.digest(), Optional.empty(), List.of(), why);
+        Reason refusal = new Reason(
+                result.refused().get().refusal(), "Details are kept for only " + MAX_DETAILED + " refused releases");
+        return new VerifiedRelease(result.digest(), Optional.empty(), List.of(), refusal);
     }
 
     private VerifiedRelease verify(Digest digest, InputStream in, Publishers publishers, Path folder)
@@ -163,8 +163,8 @@ public final class ReleaseVerifier {
         Optional<Reason> refused = Optional.empty();
         Map<String, BundleIdentity> bundles = Map.of();
         try {
-            staging.requireSpace(manifest.size(ReleaseContentsCheck::isLookedInto));
-            bundles = ReleaseContentsCheck.unpack(reader, manifest, folder, ReleaseContentsCheck::isLookedInto);
+            staging.requireSpace(manifest.size(ReleaseContentsCheck::needsInspection));
+            bundles = ReleaseContentsCheck.unpack(reader, manifest, folder, ReleaseContentsCheck::needsInspection);
         } catch (RefusedException e) {
             refused = Optional.of(e.reason());
         }
@@ -172,23 +172,22 @@ public final class ReleaseVerifier {
     }
 
     /**
-     * What a release says it is although no publisher of this host signed it: people who look for it in the list shall
-     * find it there, with the reason why it is refused. Nothing is done by it, since {@link VerifiedRelease#required}
-     * gives no manifest of what is refused, and what is installed is verified once more before it is parsed. Anybody
-     * may upload such a thing, so it is read within the bounds of {@link Envelope#parse}, and little of it is kept,
-     * however much it says.
+     * Returns the unverified manifest of a release without a trusted signature, so that the release can be listed with
+     * the reason for its refusal. The manifest is for display only: {@link VerifiedRelease#required} never returns it,
+     * and releases are verified again before installation. Because the input is untrusted, it is parsed within the
+     * limits of {@link Envelope#parse} and only a summary is kept.
      */
     private static Optional<ReleaseManifest> claimed(Envelope envelope) {
         try {
             return Optional.of(envelope.manifest().brief());
         } catch (ReleaseFormatException e) {
-            return Optional.empty(); // it is refused in any case, for the better reason
+            return Optional.empty(); // the signature problem is the more useful refusal
         }
     }
 
     private static VerifiedRelease refused(
-            Digest digest, Optional<ReleaseManifest> manifest, List<String> keys, RefusedException why) {
+            Digest digest, Optional<ReleaseManifest> manifest, List<String> keys, RefusedException refusal) {
         return new VerifiedRelease(
-                digest, manifest, keys.stream().limit(MOST_KEYS).toList(), why.reason());
+                digest, manifest, keys.stream().limit(MAX_KEYS).toList(), refusal.reason());
     }
 }

@@ -8,21 +8,21 @@ import java.util.UUID;
 import org.bowline.base.file.AtomicFiles;
 
 /**
- * A folder for what is not verified yet, on the same disk as where it goes later. It is made when it is needed, as
- * somebody may delete it while the agent runs.
+ * A temporary directory for unverified files, on the same file system as their destination. It is created on demand,
+ * because it may be deleted while the agent is running.
  */
 public final class StagingFolder {
     private static final long RESERVE = 16 << 20; // bytes
 
     private final Path tmp;
 
-    /** Empties it: what is there was left by an agent that was killed. */
+    /** Deletes any files that were left behind by a crash. */
     public StagingFolder(Path tmp) throws IOException {
         this.tmp = tmp;
         AtomicFiles.deleteTree(tmp);
     }
 
-    /** A folder that is deleted when it is closed. */
+    /** A temporary directory that is deleted on close. */
     public record Folder(Path path) implements Closeable {
         @Override
         public void close() throws IOException {
@@ -35,28 +35,28 @@ public final class StagingFolder {
     }
 
     /**
-     * So that a full disk is found before it is filled.
+     * Checks for free disk space before writing.
      *
-     * @param bytes that are about to be written
-     * @throws IOException if there is no space for them and a bit more
+     * @param bytes the number of bytes that are about to be written
+     * @throws IOException if there is not enough space for them plus a small reserve
      */
     void requireSpace(long bytes) throws IOException {
         long free = free();
         if (free < bytes) {
-            throw new IOException("it takes %d MB on the disk, of which %d MB are free"
+            throw new IOException("The release needs %d MB of disk space, but only %d MB are free"
                     .formatted((bytes + RESERVE) >> 20, (free + RESERVE) >> 20));
         }
     }
 
     /**
-     * Free on the disk, in whole steps of 32 MB and up to 1 GB, more than any release takes: it is reported to others,
-     * which shall not happen all the time.
+     * Returns the free disk space, rounded down to a multiple of 32 MB and capped at 1 GB, which exceeds the size of
+     * any release. The value is coarse because every change is sent to the other hosts.
      */
     public int freeMegabytes() {
         try {
             return (int) Math.min(1024, Math.max(0, free() >> 20) / 32 * 32);
         } catch (IOException e) {
-            return 0; // a disk that does not answer takes nothing
+            return 0; // treat an inaccessible disk as full
         }
     }
 

@@ -11,13 +11,13 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.release.Publishers.Publisher;
 
 /**
- * What this host makes of a release file, with the publisher keys it had then.
+ * The result of verifying a release file against this host's publisher keys.
  *
- * @param manifest what it says it is; believe it only if nothing is refused
- * @param keys ids of the keys that it claims to be signed with
- * @param signers those of this host's publishers who signed it
- * @param refused why this host would not install it, whatever the group orders
- * @param bundles its OSGi bundles, by path; none if it is refused
+ * @param manifest the release's manifest; trustworthy only if the release is not refused
+ * @param keys the IDs of the keys that the release claims to be signed with
+ * @param signers the trusted publishers that signed the release
+ * @param refused why this host would refuse to install the release
+ * @param bundles the release's OSGi bundles, by path; empty if it is refused
  */
 public record VerifiedRelease(
         Digest digest,
@@ -32,12 +32,12 @@ public record VerifiedRelease(
         bundles = Map.copyOf(bundles);
     }
 
-    /** A release that is refused before its files were read. */
+    /** Creates the result for a release that was refused before its files were read. */
     public VerifiedRelease(Digest digest, Optional<ReleaseManifest> manifest, List<String> keys, Reason refused) {
         this(digest, manifest, keys, List.of(), Optional.of(refused), Map.of());
     }
 
-    /** The OSGi bundles of one of its features; none if it is refused. */
+    /** Returns the OSGi bundles of a feature, or an empty list if the release is refused. */
     public List<BundleIdentity> bundlesOf(String feature) {
         return manifest.flatMap(known -> known.feature(feature)).stream()
                 .flatMap(found -> found.bundles().stream())
@@ -45,7 +45,7 @@ public record VerifiedRelease(
                 .toList();
     }
 
-    /** The manifest of a release that is not refused. */
+    /** Returns the manifest, or throws the refusal if the release is refused. */
     public ReleaseManifest required() throws RefusedException {
         RefusedException.throwIf(refused);
         return manifest.orElseThrow();

@@ -1,4 +1,4 @@
-/** The release file: who signed it, what it says, and whether its bytes are what was signed. */
+/** Verifies the signatures and contents of release files, and stages them for installation. */
 @NullMarked
 package org.bowline.update.release;
 

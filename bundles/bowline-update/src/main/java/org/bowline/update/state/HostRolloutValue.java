@@ -4,48 +4,48 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.update.HostRollout;
 
 /**
- * One host's way through a rollout, as the leaders moved it.
+ * One host's progress in a rollout (its "lane"), as recorded by the leader.
  *
- * @param released whether the host shall have the rollout's set now
- * @param state as the leaders last saw it; {@code STAGING} stands for all that goes on at the host
- * @param reason why it is not further; empty if nothing is wrong
- * @param since by the clock of the leader that wrote it, milliseconds since 1970
+ * @param released whether the host has been cleared to install the rollout's target
+ * @param state the last state that the leader observed; {@code STAGING} covers all work in progress on the host
+ * @param reason why the host is not making progress; empty if there is no problem
+ * @param since when the state was entered, in milliseconds since the epoch on the leader's clock
  */
 public record HostRolloutValue(
         HostId host, String name, int wave, boolean released, HostRollout.State state, String reason, long since) {
 
-    /** A host whose wave has not begun. */
+    /** Returns the state of a host whose wave has not started. */
     public static HostRolloutValue waiting(HostId host, String name, int wave, long now) {
         return new HostRolloutValue(host, name, wave, false, HostRollout.State.WAITING, "", now);
     }
 
-    public HostRolloutValue to(HostRollout.State next, String why, long now) {
-        return state == next && reason.equals(why)
+    public HostRolloutValue to(HostRollout.State next, String newReason, long now) {
+        return state == next && reason.equals(newReason)
                 ? this
-                : new HostRolloutValue(host, name, wave, released, next, why, state == next ? since : now);
+                : new HostRolloutValue(host, name, wave, released, next, newReason, state == next ? since : now);
     }
 
     public HostRolloutValue release(long now) {
         return new HostRolloutValue(host, name, wave, true, HostRollout.State.STAGING, "", now);
     }
 
-    /** As if its wave had not begun. */
+    /** Returns this lane reset to the waiting state. */
     public HostRolloutValue again(long now) {
         return waiting(host, name, wave, now);
     }
 
-    /** Whether it began there, and the host was not heard of since. */
+    /** Returns whether the host became unreachable after it was cleared to install. */
     public boolean lost() {
         return released && state == HostRollout.State.AWAY;
     }
 
-    /** Whether it went wrong there. */
+    /** Returns whether the host rolled back or refused the release. */
     public boolean failed() {
         return state == HostRollout.State.RETURNED || state == HostRollout.State.REFUSED;
     }
 
-    /** How it went wrong there, for people. */
+    /** Returns a human-readable description of the failure. */
     public String failure() {
-        return name + (state == HostRollout.State.REFUSED ? " refused it: " : " went back: ") + reason;
+        return name + (state == HostRollout.State.REFUSED ? " refused the release: " : " rolled back: ") + reason;
     }
 }

@@ -6,33 +6,33 @@ import java.util.stream.Stream;
 import org.bowline.api.update.RolloutView;
 
 /**
- * The rollouts that were completed and not rolled back, the newest first and without their lanes: each rollback undoes
- * one of them. Under the key {@link #KEY} they are stored as they were when the newest rollout began.
+ * The completed rollouts that have not been rolled back, newest first and without their lanes. Each rollback undoes one
+ * of them. The value stored under {@link #KEY} is the list as of the start of the newest rollout.
  */
 public record KeptRollouts(List<Rollout> rollouts) {
     public static final String KEY = "kept";
 
-    /** Nothing can be rolled back. */
+    /** The empty list, with nothing to roll back. */
     public static final KeptRollouts NONE = new KeptRollouts(List.of());
 
-    private static final int MOST = 10;
+    private static final int MAX_ROLLOUTS = 10;
 
     public KeptRollouts {
         rollouts = List.copyOf(rollouts);
     }
 
-    /** These as they are after that rollout; it changes them only once it is done. */
+    /** Returns the list after the given rollout. Only a completed rollout changes it. */
     KeptRollouts after(Rollout run) {
         if (run.state() != RolloutView.State.DONE) {
             return this;
         }
-        Stream<Rollout> next = !run.leadsBack()
+        Stream<Rollout> next = !run.isRollback()
                 ? Stream.concat(Stream.of(run.with(List.of())), rollouts.stream())
                 : rollouts.stream().filter(older -> older.number() < run.undoes());
-        return new KeptRollouts(next.limit(MOST).toList());
+        return new KeptRollouts(next.limit(MAX_ROLLOUTS).toList());
     }
 
-    /** The newest that led to that set. Of an agent that no release brought it does not matter whether it is named. */
+    /** Returns the newest rollout that produced the set. The agent version is ignored unless it came from a release. */
     Optional<Rollout> leadingTo(WantedReleases set) {
         return rollouts.stream()
                 .filter(run -> run.set().parts().equals(set.parts())

@@ -11,7 +11,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Declares the releases that the group runs, which a host that is linked later needs too, and those of a rollout. */
+/** Protects releases from removal while the group runs them or a rollout uses them. New hosts need them too. */
 @Component
 public final class ReleaseContent implements ContentUser {
     private final ReleaseSlice slice;
@@ -34,7 +34,7 @@ public final class ReleaseContent implements ContentUser {
         return new Needs(
                 users,
                 List.of(
-                        ReleaseSlice.still(WantedReleases.KEY, now.wanted()),
-                        ReleaseSlice.still(Rollout.KEY, now.rollout())));
+                        ReleaseSlice.unchanged(WantedReleases.KEY, now.wanted()),
+                        ReleaseSlice.unchanged(Rollout.KEY, now.rollout())));
     }
 }

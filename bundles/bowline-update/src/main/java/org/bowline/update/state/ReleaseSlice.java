@@ -19,15 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The slice {@code releases}, which this module alone writes. Its values are of several kinds, which differ by their
- * keys. Safe for use by any thread; no call waits.
+ * Provides access to the {@code releases} slice, which only this module writes. The type of each value depends on its
+ * key. Thread-safe; reads do not block.
  */
 public final class ReleaseSlice {
-    /** The slice's name. */
+    /** The name of the slice. */
     public static final String SLICE = "releases";
 
-    /** Lines of the history that are kept. */
-    public static final int MOST_PAST = 100;
+    /** The maximum number of history entries. */
+    public static final int MAX_HISTORY = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseSlice.class);
 
@@ -40,10 +40,10 @@ public final class ReleaseSlice {
     }
 
     /**
-     * All of it, as of one moment.
+     * A consistent snapshot of the slice.
      *
-     * @param known whether the group's state is here: until then that something is missing means nothing
-     * @param kept what can be rolled back, the newest rollout included
+     * @param known whether the group's state has been loaded; until then, missing values may still exist
+     * @param kept the rollouts that can be rolled back, including the newest one
      */
     public record Snapshot(
             GroupView view,
@@ -52,7 +52,7 @@ public final class ReleaseSlice {
             Optional<Entry<Rollout>> rollout,
             KeptRollouts kept,
             Optional<Entry<UpdateFreeze>> frozen) {
-        /** What every host shall have. */
+        /** Returns the releases that every host should have. */
         public WantedReleases want() {
             return wanted.map(Entry::value).orElse(WantedReleases.NOTHING);
         }
@@ -61,7 +61,7 @@ public final class ReleaseSlice {
             return rollout.map(Entry::value);
         }
 
-        /** The rollout by which the group has what it wants now; empty if nobody knows. */
+        /** Returns the rollout that produced the current desired state, or empty if it is unknown. */
         public Optional<Rollout> origin() {
             return kept.leadingTo(want());
         }
@@ -88,7 +88,7 @@ public final class ReleaseSlice {
         return get(LastOrderedRelease.key(name), LastOrderedRelease.class);
     }
 
-    /** The history, the newest first. */
+    /** Returns the history, newest first. */
     public List<RolloutHistoryEntry> past() {
         return slice.all().entrySet().stream()
                 .filter(each -> each.getKey().startsWith(RolloutHistoryEntry.PREFIX))
@@ -98,7 +98,7 @@ public final class ReleaseSlice {
                 .toList();
     }
 
-    /** The history entry of that rollout; empty if it is too old. */
+    /** Returns the history entry of a rollout, or empty if it has been evicted. */
     public Optional<RolloutHistoryEntry> past(Rollout run) {
         return get(RolloutHistoryEntry.key(run.number()), RolloutHistoryEntry.class)
                 .map(Entry::value);
@@ -115,7 +115,7 @@ public final class ReleaseSlice {
                     ? Optional.empty()
                     : Optional.of(new Entry<>(value, entry.revision(), entry.actor(), entry.host(), entry.time()));
         } catch (JsonProcessingException | IllegalArgumentException e) {
-            LOG.warn("{} of the group's releases cannot be read; as if it were not there", key, e);
+            LOG.warn("Ignoring the unreadable entry {} in the group's release state", key, e);
             return Optional.empty();
         }
     }
@@ -124,11 +124,11 @@ public final class ReleaseSlice {
         return slice.put(key, Json.MAPPER.valueToTree(value));
     }
 
-    /** Commits what the group wants. Precondition: that entry is still as in the snapshot. */
+    /** Commits the desired releases, provided that they have not changed since the snapshot. */
     public void adopt(WantedReleases want, Snapshot now) throws IOException {
         group.commit(new Commit(
                 List.of(put(WantedReleases.KEY, want)),
-                List.of(still(WantedReleases.KEY, now.wanted())),
+                List.of(unchanged(WantedReleases.KEY, now.wanted())),
                 Actor.SYSTEM));
     }
 
@@ -136,8 +136,8 @@ public final class ReleaseSlice {
         return slice.remove(key);
     }
 
-    /** That there is still that entry at that key, or still none. */
-    public static Precondition still(String key, Optional<? extends Entry<?>> entry) {
+    /** Returns a precondition that the entry at the key is unchanged, or still absent. */
+    public static Precondition unchanged(String key, Optional<? extends Entry<?>> entry) {
         return new Precondition(SLICE, key, entry.map(Entry::revision).orElse(Precondition.ABSENT));
     }
 }

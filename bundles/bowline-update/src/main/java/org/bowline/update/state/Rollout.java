@@ -10,20 +10,20 @@ import org.bowline.api.update.RolloutView.State;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rollout under way, or the last one; under the key {@link #KEY}.
+ * The current or most recent rollout, stored under {@link #KEY}.
  *
- * @param id names it
- * @param number of its line in the history
- * @param release what is rolled out; null if it leads back or removes a plug-in
- * @param undoes the number of the rollout from which it leads back; 0 if it is no rollback
- * @param canGoBack whether the set before may be brought back
- * @param maxFailures hosts that may go back or refuse it without stopping it
- * @param set what the hosts come to
- * @param before what they come from
- * @param reason why it does not go on; empty if it does
- * @param attempt rises with each resume: hosts that went back try once more
- * @param orderedAt milliseconds since 1970, by the clock of the leader that took the order
- * @param lanes in the order in which they go
+ * @param id the unique ID
+ * @param number the number of its history entry
+ * @param release the release to install; null for a rollback or the removal of a plug-in
+ * @param undoes the number of the rollout that is rolled back; 0 if this is not a rollback
+ * @param canGoBack whether this rollout can be rolled back
+ * @param maxFailures the number of hosts that may roll back or refuse without stopping the rollout
+ * @param set the desired releases after the rollout
+ * @param before the desired releases before the rollout
+ * @param reason why the rollout is not running; empty if it is
+ * @param attempt incremented on each resume, so that failed hosts retry
+ * @param orderedAt the time of the request, in milliseconds since the epoch on the leader's clock
+ * @param lanes the progress of each host, in update order
  */
 public record Rollout(
         String id,
@@ -47,48 +47,54 @@ public record Rollout(
         lanes = List.copyOf(lanes);
     }
 
-    /** The title of the rollout that removes that plug-in. */
+    /** Returns the title of a rollout that removes the named plug-in. */
     public static String removalOf(String name) {
         return "removal of " + name;
     }
 
-    /** Whether it is a rollback: what it installs has worked before. */
-    public boolean leadsBack() {
+    /** Returns the title of a rollout that undoes the given one. */
+    public static String rollbackOf(Rollout undone) {
+    return "rollback of " + undone.title();
+    }
+    
+    /** Returns whether this is a rollback, whose target is known to have worked before. */
+    public boolean isRollback() {
         return undoes > 0;
     }
 
-    /** Whether another one may begin. */
+    /** Returns whether this rollout has ended, so that another one can start. */
     public boolean over() {
         return state == State.DONE || state == State.ENDED;
     }
 
-    /** Whether that host waits for its turn, and keeps what it has until then. */
+    /** Returns whether the host is still waiting for its turn and must keep its current releases. */
     public boolean holds(HostId host) {
         return !over() && lane(host).filter(lane -> !lane.released()).isPresent();
     }
 
     /**
-     * Whether it is a way back that a host with that set need not take part in, since it never had what is taken back.
+     * Returns whether this is a rollback that a host with the given releases can skip, because it never installed the
+     * release that is being rolled back.
      */
-    public boolean spares(WantedReleases has) {
-        return !over() && leadsBack() && !before.equals(has);
+    public boolean spares(WantedReleases installed) {
+        return !over() && isRollback() && !before.equals(installed);
     }
 
     public Optional<HostRolloutValue> lane(HostId host) {
         return lanes.stream().filter(lane -> lane.host().equals(host)).findFirst();
     }
 
-    /** Whether whole agents are exchanged: then one host goes at a time. */
+    /** Returns whether this rollout replaces the whole agent, in which case hosts are updated one at a time. */
     public boolean cold() {
         return !set.sameAgent(before);
     }
 
-    /** Whether that host shall have its set, rather than what the group wants otherwise. */
+    /** Returns whether the host should install this rollout's target rather than the group's desired releases. */
     public boolean released(HostId host) {
         return !over() && lane(host).filter(HostRolloutValue::released).isPresent();
     }
 
-    /** How it ended, for people. */
+    /** Returns a human-readable description of the outcome. */
     public String outcome() {
         if (state == State.ENDED) {
             return reason.isEmpty() ? "Ended" : reason;
@@ -108,16 +114,16 @@ public record Rollout(
         return at(state, reason, attempt, next);
     }
 
-    public Rollout to(State next, String why) {
-        return at(next, why, attempt, lanes);
+    public Rollout to(State next, String newReason) {
+        return at(next, newReason, attempt, lanes);
     }
 
     public Rollout tryAgain(List<HostRolloutValue> next) {
         return at(State.RUNNING, "", attempt + 1, next);
     }
 
-    /** What was ordered stays as it is. */
-    private Rollout at(State now, String why, int tries, List<HostRolloutValue> hosts) {
+    /** Returns a copy with the given progress. */
+    private Rollout at(State newState, String newReason, int newAttempt, List<HostRolloutValue> hosts) {
         return new Rollout(
                 id,
                 number,
@@ -128,9 +134,9 @@ public record Rollout(
                 maxFailures,
                 set,
                 before,
-                now,
-                why,
-                tries,
+                newState,
+                newReason,
+                newAttempt,
                 orderedBy,
                 orderedAt,
                 hosts);

@@ -5,17 +5,17 @@ import java.util.Locale;
 import org.bowline.api.Actor;
 
 /**
- * One line of the history; under the key {@link #key}.
+ * An entry in the rollout history, stored under {@link #key}.
  *
- * @param signedBy ids of the publishers' keys
- * @param at milliseconds since 1970
- * @param outcome how it ended, for people; empty while it goes on
+ * @param signedBy the IDs of the publisher keys that signed the release
+ * @param at the time of the request, in milliseconds since the epoch
+ * @param outcome the human-readable outcome; empty while the rollout is in progress
  */
 public record RolloutHistoryEntry(
         long number, String title, List<String> signedBy, Actor orderedBy, long at, String outcome) {
     public static final String PREFIX = "history/";
 
-    /** The beginning of {@code outcome} if it was completed; agents of other releases read it too. */
+    /** The prefix of {@code outcome} for a completed rollout. Do not change it: other agent versions parse it. */
     public static final String DONE = "Done on ";
 
     public RolloutHistoryEntry {
@@ -26,12 +26,12 @@ public record RolloutHistoryEntry(
         return PREFIX + String.format(Locale.ROOT, "%08d", number);
     }
 
-    /** Whether it came to its end, and was not rolled back since. */
+    /** Returns whether the rollout completed and has not been rolled back. */
     public boolean done() {
         return outcome.startsWith(DONE);
     }
 
-    public RolloutHistoryEntry ended(String how) {
-        return new RolloutHistoryEntry(number, title, signedBy, orderedBy, at, how);
+    public RolloutHistoryEntry ended(String newOutcome) {
+        return new RolloutHistoryEntry(number, title, signedBy, orderedBy, at, newOutcome);
     }
 }

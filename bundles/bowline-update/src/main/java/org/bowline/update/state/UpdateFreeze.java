@@ -1,6 +1,6 @@
 package org.bowline.update.state;
 
-/** No rollout may begin or go on; under the key {@link #KEY}, with who said so and when. */
+/** Prevents rollouts from starting or continuing. Stored under {@link #KEY}; the entry records the user and time. */
 public record UpdateFreeze(String reason) {
     public static final String KEY = "freeze";
 }

@@ -9,52 +9,52 @@ import org.bowline.update.plan.ExtraFeature;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every host of the group shall have; under the key {@link #KEY}.
+ * The releases that every host in the group should have, stored under {@link #KEY}.
  *
- * @param parts what it shall have beyond its product
- * @param product the version of the whole agent that it shall run; empty: the one that it runs
- * @param release the content bundle that brings that agent; null: each runs the home that its operator unpacked
+ * @param parts the features to install in addition to those of the agent
+ * @param product the desired agent version; empty if each host keeps its current version
+ * @param release the release that contains that agent; null if each host runs the agent that its operator unpacked
  */
 public record WantedReleases(
         List<ExtraFeature> parts, String product, @Nullable Digest release) {
     public static final String KEY = "wanted";
 
-    /** Nothing beyond what each host runs. */
+    /** The empty set: each host keeps its own agent, with no extra features. */
     public static final WantedReleases NOTHING = new WantedReleases(List.of(), "", null);
 
     public WantedReleases {
         parts = List.copyOf(parts);
     }
 
-    /** The version of the whole agent; empty if none is wanted. */
+    /** Returns the desired agent version, or empty if there is none. */
     public Optional<String> agent() {
         return Optional.of(product).filter(version -> !version.isEmpty());
     }
 
-    /** The content bundle with that agent. */
+    /** Returns the release that contains the desired agent. */
     public Optional<Digest> home() {
         return Optional.ofNullable(release);
     }
 
-    /** The content bundles that bring all of it. */
+    /** Returns the digests of all releases in this set. */
     public Stream<Digest> releases() {
         return Stream.concat(parts.stream().map(ExtraFeature::release), home().stream());
     }
 
-    /** For people. */
+    /** Returns a human-readable description. */
     public String text() {
         List<String> all = new ArrayList<>();
-        agent().ifPresent(version -> all.add("The agent " + version));
+        agent().ifPresent(version -> all.add("Agent " + version));
         parts.forEach(part -> all.add(part.feature() + " " + part.version()));
-        return all.isEmpty() ? "The product's own parts" : String.join(", ", all);
+        return all.isEmpty() ? "The agent's built-in modules" : String.join(", ", all);
     }
 
-    /** The same agent with other parts. */
+    /** Returns a copy with the same agent and the given features. */
     public WantedReleases with(List<ExtraFeature> others) {
         return new WantedReleases(others, product, release);
     }
 
-    /** Whether a host that has one of the two comes to the other without another home. */
+    /** Returns whether both sets use the same agent, so that switching between them needs no agent restart. */
     public boolean sameAgent(WantedReleases other) {
         return agent().equals(other.agent()) && home().equals(other.home());
     }

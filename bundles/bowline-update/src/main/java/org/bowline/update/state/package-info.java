@@ -1,4 +1,4 @@
-/** What the group agrees on about its releases. */
+/** The replicated state of the group's releases and rollouts. */
 @NullMarked
 package org.bowline.update.state;
 

@@ -13,40 +13,40 @@ import org.bowline.testkit.Fuzz;
 import org.junit.jupiter.api.Test;
 
 class HostReportTest {
-    private static Optional<HostReport> said(String report) {
+    private static Optional<HostReport> parse(String report) {
         byte[] value = report.getBytes(StandardCharsets.UTF_8);
         return HostReport.of(new PresenceReport("boot", Map.of(HostReport.KEY, value), Duration.ZERO, true));
     }
 
     @Test
-    void whatLacksWhatIsNeededIsNoReport() {
-        String whole = "{\"rollout\":\"1-a\",\"set\":\"b\",\"state\":\"done\"}";
-        assertThat(said(whole).map(HostReport::state)).contains(HostRollout.State.DONE);
+    void aReportWithoutRequiredFieldsIsIgnored() {
+        String valid = "{\"rollout\":\"1-a\",\"set\":\"b\",\"state\":\"done\"}";
+        assertThat(parse(valid).map(HostReport::state)).contains(HostRollout.State.DONE);
 
         for (String broken : List.of(
                 "",
                 "null",
                 "{}",
-                whole.replace("rollout", "x"),
-                whole.replace("set", "x"),
-                whole.replace("state", "x"),
-                whole.replace("\"1-a\"", "null"),
-                whole.replace("}", ",\"keys\":[null]}"),
-                whole.replace("}", ",\"beyond\":{\"a\":null}}"))) {
-            assertThat(said(broken)).as(broken).isEmpty();
+                valid.replace("rollout", "x"),
+                valid.replace("set", "x"),
+                valid.replace("state", "x"),
+                valid.replace("\"1-a\"", "null"),
+                valid.replace("}", ",\"keys\":[null]}"),
+                valid.replace("}", ",\"beyond\":{\"a\":null}}"))) {
+            assertThat(parse(broken)).as(broken).isEmpty();
         }
     }
 
     @Test
-    void anyReportOfAnotherHost() {
+    void survivesFuzzedReports() {
         Fuzz.feed(
-                json -> said(new String(json, StandardCharsets.UTF_8)),
+                json -> parse(new String(json, StandardCharsets.UTF_8)),
                 new HostReport(
                                 "1-a",
                                 1,
                                 "b",
                                 HostRollout.State.STAGING,
-                                "It does not start",
+                                "The module failed to start",
                                 "0.1.0",
                                 Map.of("hello", "1.0.0"),
                                 List.of("abcdefgh"),
@@ -55,12 +55,12 @@ class HostReportTest {
     }
 
     @Test
-    void tellsWhatDoesNotFitOnItsDisk() {
-        String whole = "{\"rollout\":\"1-a\",\"set\":\"b\",\"state\":\"done\"}";
-        HostReport tight = said(whole.replace("}", ",\"free\":64}")).orElseThrow();
+    void reportsInsufficientDiskSpace() {
+        String valid = "{\"rollout\":\"1-a\",\"set\":\"b\",\"state\":\"done\"}";
+        HostReport tight = parse(valid.replace("}", ",\"free\":64}")).orElseThrow();
 
-        assertThat(tight.lacks(90 << 20)).contains("It takes 91 MB on the disk there, of which 64 MB are free");
+        assertThat(tight.lacks(90 << 20).orElseThrow()).contains("91 MB", "64 MB");
         assertThat(tight.lacks(60 << 20)).isEmpty();
-        assertThat(said(whole).orElseThrow().lacks(90 << 20)).isEmpty(); // an older release
+        assertThat(parse(valid).orElseThrow().lacks(90 << 20)).isEmpty(); // older agents omit the free space
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A REST that answers, or that does not, behind a certificate that nobody knows. */
+/** Tests the probe against a server with a self-signed certificate. */
 class HttpsProbeTest {
     private static final String IP = "127.0.0.1";
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -74,26 +74,26 @@ class HttpsProbeTest {
     }
 
     @Test
-    void aHostThatSaysThatItIsReadyAnswers() throws Exception {
-        await().until(serving(200, "{\"ready\": true}")::answers);
+    void succeedsIfTheServerReportsReady() throws Exception {
+        await().until(serving(200, "{\"ready\": true}")::isRestReady);
     }
 
     @Test
-    void whatIsNotReadyOrAwayDoesNot() throws Exception {
-        assertThat(serving(200, "{\"ready\": false}").answers()).isFalse();
+    void failsIfTheServerIsNotReadyOrUnavailable() throws Exception {
+        assertThat(serving(200, "{\"ready\": false}").isRestReady()).isFalse();
         stop();
-        assertThat(serving(503, "{\"ready\": true}").answers()).isFalse();
+        assertThat(serving(503, "{\"ready\": true}").isRestReady()).isFalse();
     }
 
     @Test
-    void whereNobodyListensOrSpeaksNobodyAnswers() throws Exception {
+    void failsIfTheServerIsDownOrDoesNotRespond() throws Exception {
         int port;
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(IP))) {
             port = silent.getLocalPort();
-            assertThat(new HttpsProbe(() -> List.of("127.77.0.9", IP), port).answers())
+            assertThat(new HttpsProbe(() -> List.of("127.77.0.9", IP), port).isRestReady())
                     .isFalse();
         }
-        assertThat(new HttpsProbe(() -> List.of("127.77.0.9", IP), port).answers())
+        assertThat(new HttpsProbe(() -> List.of("127.77.0.9", IP), port).isRestReady())
                 .isFalse();
     }
 

@@ -12,12 +12,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class JacksonCacheCleanerTest {
-    /** Is read through a class loader of its own. */
+    /** A JSON type that is loaded by a separate class loader. */
     public static final class Word {
-        public String said = "";
+        public String text = "";
     }
 
-    /** As a bundle's: it defines that class itself. */
+    /** Defines the class itself, like the class loader of an OSGi bundle. */
     private static final class ModuleLoader extends ClassLoader {
         Class<?> word() throws IOException {
             String path = Word.class.getName().replace('.', '/') + ".class";
@@ -29,18 +29,18 @@ class JacksonCacheCleanerTest {
     }
 
     @Test
-    void aModuleThatWasReplacedIsNotKeptByTheTypesThatItRead() throws Exception {
+    void theTypeCacheDoesNotRetainAReplacedModule() throws Exception {
         JacksonCacheCleaner types = new JacksonCacheCleaner();
-        types.forgetOthersThan(Map.of("bowline-content", "0.1.0"));
-        WeakReference<ClassLoader> gone = readInAModule();
+        types.clearIfChanged(Map.of("bowline-content", "0.1.0"));
+        WeakReference<ClassLoader> loader = readInAModule();
         System.gc();
-        assertThat(gone.get()).as("Jackson's shared cache keeps it").isNotNull();
+        assertThat(loader.get()).as("Jackson's shared cache retains the class loader").isNotNull();
 
-        types.forgetOthersThan(Map.of("bowline-content", "0.1.1"));
+        types.clearIfChanged(Map.of("bowline-content", "0.1.1"));
 
         Awaitility.await().until(() -> {
             System.gc();
-            return gone.get() == null;
+            return loader.get() == null;
         });
     }
 
@@ -48,7 +48,7 @@ class JacksonCacheCleanerTest {
         Class<?> word = new ModuleLoader().word();
         assertThat(word).isNotEqualTo(Word.class);
         TypeFactory.defaultInstance().constructType(word);
-        assertThat(new JsonMapper().readValue("{\"said\":\"x\"}", word)).isInstanceOf(word);
+        assertThat(new JsonMapper().readValue("{\"text\":\"x\"}", word)).isInstanceOf(word);
         return new WeakReference<>(word.getClassLoader());
     }
 }

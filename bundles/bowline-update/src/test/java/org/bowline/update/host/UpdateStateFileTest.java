@@ -20,26 +20,26 @@ class UpdateStateFileTest {
     Path folder;
 
     private static UpdateAttempt attempt(WantedReleases want, Outcome outcome) {
-        return new UpdateAttempt("1", "set", want, "", 0, outcome, "it throws", "", "", List.of(), true);
+        return new UpdateAttempt("1", "set", want, "", 0, outcome, "activation failed", "", "", List.of(), true);
     }
 
     @Test
-    void whatHeldIsHeldThoughTheNextOneFailsBeforeItWasNoted() throws Exception {
-        UpdateStateFile memory = UpdateStateFile.read(folder).trying(attempt(FIRST, Outcome.KEPT));
+    void aSuccessfulAttemptIsRememberedIfTheNextOneFails() throws Exception {
+        UpdateStateFile state = UpdateStateFile.read(folder).withNewAttempt(attempt(FIRST, Outcome.KEPT));
 
-        assertThat(memory.trying(attempt(SECOND, Outcome.RETURNED)).held()).contains(FIRST);
-        assertThat(memory.trying(attempt(SECOND, Outcome.REFUSED)).held()).contains(FIRST);
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held()).contains(FIRST);
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.REFUSED)).held()).contains(FIRST);
     }
 
     @Test
-    void whatFailedIsNotHeld() throws Exception {
-        UpdateStateFile memory = UpdateStateFile.read(folder).trying(attempt(FIRST, Outcome.RETURNED));
+    void aFailedAttemptIsNotRecordedAsInstalled() throws Exception {
+        UpdateStateFile state = UpdateStateFile.read(folder).withNewAttempt(attempt(FIRST, Outcome.RETURNED));
 
-        assertThat(memory.trying(attempt(SECOND, Outcome.RETURNED)).held()).isEmpty();
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held()).isEmpty();
     }
 
     @Test
-    void aFolderThatSomebodyDeletedIsMadeAgain() throws Exception {
+    void aDeletedDirectoryIsRecreated() throws Exception {
         Path deleted = folder.resolve("update");
 
         UpdateStateFile.read(deleted).write(deleted);
@@ -48,7 +48,7 @@ class UpdateStateFileTest {
     }
 
     @Test
-    void whatCannotBeWrittenLeavesNothingBehind() throws Exception {
+    void aFailedWriteLeavesNoTemporaryFile() throws Exception {
         Files.createFile(Files.createDirectory(folder.resolve("host.json")).resolve("in the way"));
 
         assertThatThrownBy(() -> UpdateStateFile.read(folder.resolve("new")).write(folder))

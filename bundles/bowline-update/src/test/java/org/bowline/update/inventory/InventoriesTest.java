@@ -32,25 +32,25 @@ class InventoriesTest {
         return new Member(host.id(), host.key(), TestHost.linkableFacts("a"), 0);
     }
 
-    private byte[] answer() throws IOException {
-        ByteArrayOutputStream answer = new ByteArrayOutputStream();
-        Channel asker = new ScriptedChannel(new ByteArrayInputStream(new byte[] {1}), answer);
-        new Inventories(() -> OWN, group, ScriptedChannel.peers(new byte[0])).handle(asker);
-        return answer.toByteArray();
+    private byte[] response() throws IOException {
+        ByteArrayOutputStream response = new ByteArrayOutputStream();
+        Channel client = new ScriptedChannel(new ByteArrayInputStream(new byte[] {1}), response);
+        new Inventories(() -> OWN, group, ScriptedChannel.peers(new byte[0])).handle(client);
+        return response.toByteArray();
     }
 
     @Test
-    void anyAnswerOfAnotherHost() throws IOException {
+    void survivesFuzzedResponses() throws IOException {
         group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(member(other))));
 
         Fuzz.feed(
-                answer -> {
+                response -> {
                     try {
-                        return new Inventories(() -> OWN, group, ScriptedChannel.peers(answer)).of(other.id());
+                        return new Inventories(() -> OWN, group, ScriptedChannel.peers(response)).of(other.id());
                     } catch (RefusedException e) {
-                        return e.detail(); // which people read
+                        return e.detail(); // shown to users
                     }
                 },
-                answer());
+                response());
     }
 }

@@ -32,15 +32,15 @@ import org.bowline.update.state.Rollout;
 import org.bowline.update.state.WantedReleases;
 
 /**
- * A rollout on a group of leaders {@code v1}, {@code v2}, … and followers {@code f1}, {@code f2}, … who do what the
- * test says. {@code v1} transitions it, and time passes when the test lets it.
+ * Simulates a rollout in a group with leaders {@code v1}, {@code v2}, … and followers {@code f1}, {@code f2}, …. The
+ * test controls the hosts and the clock, and {@code v1} advances the rollout.
  */
 final class RolloutSimulation {
     static final Duration CANARY = Duration.ofSeconds(22);
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Digest RELEASE = new Digest(Digest.PREFIX + "a".repeat(64));
-    private static final long LISTED = 5; // since that revision
+    private static final long LISTED = 5; // the revision at which the release entered the catalog
     private static final Digest OTHER = new Digest(Digest.PREFIX + "b".repeat(64));
 
     private final MemoryPresence.Board board = new MemoryPresence.Board();
@@ -54,7 +54,7 @@ final class RolloutSimulation {
     private Rollout run;
     private boolean frozen;
 
-    /** As many leaders and followers, all of them well; nothing has begun yet. */
+    /** Creates a group of healthy hosts with a rollout that has not started yet. */
     RolloutSimulation(int leaders, int followers, int atOnce, int maxFailures) {
         for (int i = 1; i <= leaders; i++) {
             add("v" + i);
@@ -84,7 +84,7 @@ final class RolloutSimulation {
         Duration some = Duration.ofSeconds(1);
         timing = new RolloutTiming(CANARY, some, some, some, some, some, atOnce);
         run = ordered(maxFailures);
-        leaderAnew();
+        restartLeader();
     }
 
     private void add(String name) {
@@ -119,27 +119,27 @@ final class RolloutSimulation {
                 lanes);
     }
 
-    /** From now on another process leads, that knows only what was agreed. */
-    RolloutSimulation leaderAnew() {
+    /** Simulates a new leader, which knows only the replicated state. */
+    RolloutSimulation restartLeader() {
         hosts = new RolloutHosts(
                 presence.get("v1"), id("v1"), release -> release.equals(RELEASE) ? LISTED : 0, () -> nanos);
         transitions = new RolloutTransitions(hosts, new CanaryTimer(timing.canary(), hosts), timing);
         return this;
     }
 
-    /** It may not be moved forward while that is so. */
+    /** Freezes or unfreezes updates. */
     RolloutSimulation frozen(boolean now) {
         frozen = now;
         return this;
     }
 
     RolloutSimulation to(State state) {
-        run = run.to(state, state == State.RUNNING ? "" : "the test says so");
+        run = run.to(state, state == State.RUNNING ? "" : "set by the test");
         return this;
     }
 
-    /** That it leads back, rather than bringing a release. */
-    RolloutSimulation leadsBack() {
+    /** Turns the rollout into a rollback. */
+    RolloutSimulation asRollback() {
         run = new Rollout(
                 run.id(),
                 run.number(),
@@ -164,44 +164,44 @@ final class RolloutSimulation {
         return step();
     }
 
-    /** Lets it come to rest. */
+    /** Advances the rollout until its state stops changing. */
     RolloutSimulation step() {
         for (int i = 0; i < 50; i++) {
-            hosts.look(run);
+            hosts.refresh(run);
             Rollout next = transitions.move(run, view, frozen, nanos / 1_000_000);
             if (next.equals(run)) {
                 return this;
             }
             run = next;
         }
-        throw new IllegalStateException("it does not come to rest: " + run);
+        throw new IllegalStateException("The rollout does not converge: " + run);
     }
 
     RolloutSimulation done(String... names) {
-        return says(HostRollout.State.DONE, "", names);
+        return reports(HostRollout.State.DONE, "", names);
     }
 
-    RolloutSimulation returned(String why, String... names) {
-        return says(HostRollout.State.RETURNED, why, names);
+    RolloutSimulation returned(String reason, String... names) {
+        return reports(HostRollout.State.RETURNED, reason, names);
     }
 
-    /** Reports of hosts about this attempt of the rollout. */
-    RolloutSimulation says(HostRollout.State state, String why, String... names) {
+    /** Publishes a report from each named host for the current attempt. */
+    RolloutSimulation reports(HostRollout.State state, String reason, String... names) {
         for (String name : names) {
-            say(name, run.id(), state, why);
+            publish(name, run.id(), state, reason);
         }
         return step();
     }
 
-    /** That host is still at what the rollout before wanted of it. */
-    RolloutSimulation installsWhatWasBefore(String name) {
-        say(name, "0-abcd", HostRollout.State.INSTALLING, "");
+    /** Reports that the host is still installing the previous rollout. */
+    RolloutSimulation installsPreviousRollout(String name) {
+        publish(name, "0-abcd", HostRollout.State.INSTALLING, "");
         return step();
     }
 
-    private void say(String name, String rollout, HostRollout.State state, String why) {
+    private void publish(String name, String rollout, HostRollout.State state, String reason) {
         HostReport report =
-                new HostReport(rollout, run.attempt(), "set", state, why, "0.1.0", Map.of(), List.of(), null);
+                new HostReport(rollout, run.attempt(), "set", state, reason, "0.1.0", Map.of(), List.of(), null);
         try {
             presence.get(name)
                     .say(HostReport.KEY, JSON.writeValueAsString(report).getBytes(StandardCharsets.UTF_8));
@@ -210,7 +210,7 @@ final class RolloutSimulation {
         }
     }
 
-    /** From now on the release is on its way to that host, or not any more; other content is. */
+    /** Sets whether the host is fetching the release. Other content is always syncing. */
     RolloutSimulation fetches(String name, boolean now) {
         String state = now ? "syncing" : "not-synced";
         String report = "{\"state\":\"syncing\",\"missing\":{\"%s\":{\"state\":\"%s\"},\"%s\":{\"state\":\"syncing\"}}}"
@@ -219,14 +219,14 @@ final class RolloutSimulation {
         return step();
     }
 
-    /** Much is on its way to that host, and its report has no space to name the release. */
+    /** Reports that the host is fetching so much content that its report has no space to name the release. */
     RolloutSimulation fetchesMuch(String name, String others) {
         String report = "{\"revision\":4,\"state\":\"syncing\",\"missing\":{}%s}".formatted(others);
         presence.get(name).say(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));
         return step();
     }
 
-    /** Cannot be reached from now on. */
+    /** Makes the host unreachable. */
     RolloutSimulation lose(String name) {
         board.reachable(id(name), false);
         return step();
@@ -245,7 +245,7 @@ final class RolloutSimulation {
         return run.lane(id(name)).orElseThrow();
     }
 
-    /** Those that have begun and have not ended. */
+    /** Returns the hosts that have started and not finished. */
     List<String> active() {
         List<String> active = new ArrayList<>();
         for (HostRolloutValue lane : run.lanes()) {
@@ -256,7 +256,7 @@ final class RolloutSimulation {
         return active;
     }
 
-    /** Those that have begun, whatever became of it. */
+    /** Returns the hosts that have started, regardless of the outcome. */
     List<String> begun() {
         return run.lanes().stream()
                 .filter(HostRolloutValue::released)
@@ -264,7 +264,7 @@ final class RolloutSimulation {
                 .toList();
     }
 
-    /** The names in the order in which they go. */
+    /** Returns the host names in update order. */
     List<String> order() {
         return run.lanes().stream().map(HostRolloutValue::name).toList();
     }

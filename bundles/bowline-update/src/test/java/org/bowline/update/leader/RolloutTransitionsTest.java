@@ -11,18 +11,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who begins when, and when nobody begins any more. */
+/** Tests the order in which hosts start, and the conditions that stop a rollout. */
 class RolloutTransitionsTest {
-    private static final Duration LONG = Duration.ofSeconds(31); // for a host to count as away
+    private static final Duration LONG = Duration.ofSeconds(31); // long enough for a host to be marked unreachable
 
     @Test
-    void oneFollowerGoesFirstThenAFewAtOnceThenEachLeaderAlone() {
+    void theCanaryGoesFirstThenFollowersInBatchesThenLeadersOneByOne() {
         RolloutSimulation rollout = new RolloutSimulation(3, 4, 2, 0).step();
         assertThat(rollout.order()).containsExactly("f1", "f2", "f3", "f4", "v2", "v3", "v1");
         assertThat(rollout.active()).containsExactly("f1");
 
         rollout.done("f1");
-        assertThat(rollout.active()).as("the canary must do well for a while").isEmpty();
+        assertThat(rollout.active()).as("the canary period has not elapsed").isEmpty();
         rollout.pass(RolloutSimulation.CANARY.minusMillis(1));
         assertThat(rollout.active()).isEmpty();
 
@@ -38,7 +38,7 @@ class RolloutTransitionsTest {
         rollout.done("v2");
         assertThat(rollout.active()).containsExactly("v3");
         rollout.done("v3");
-        assertThat(rollout.active()).as("who orders changes goes last").containsExactly("v1");
+        assertThat(rollout.active()).as("the Raft leader goes last").containsExactly("v1");
         rollout.done("v1");
 
         assertThat(rollout.run().state()).isEqualTo(State.DONE);
@@ -46,9 +46,9 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void whatLeadsBackWaitsForNoCanary() {
+    void aRollbackHasNoCanaryPeriod() {
         RolloutSimulation rollout =
-                new RolloutSimulation(1, 3, 8, 0).leadsBack().step();
+                new RolloutSimulation(1, 3, 8, 0).asRollback().step();
         assertThat(rollout.active()).containsExactly("f1");
 
         rollout.done("f1");
@@ -57,18 +57,18 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aCanaryThatGoesBackEndsItBeforeAnybodyElseBegins() {
+    void aCanaryRollbackEndsTheRolloutBeforeOtherHostsStart() {
         RolloutSimulation rollout = new RolloutSimulation(1, 3, 8, 0).step();
 
-        rollout.returned("it throws", "f1").pass(RolloutSimulation.CANARY);
+        rollout.returned("activation failed", "f1").pass(RolloutSimulation.CANARY);
 
         assertThat(rollout.run().state()).isEqualTo(State.ENDED);
-        assertThat(rollout.run().reason()).isEqualTo("f1 went back: it throws");
+        assertThat(rollout.run().reason()).isEqualTo("f1 rolled back: activation failed");
         assertThat(rollout.begun()).containsExactly("f1");
     }
 
     @Test
-    void aCanaryThatDiesAfterItWasWellEndsIt() {
+    void aCanaryThatFailsDuringTheCanaryPeriodEndsTheRollout() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 8, 0).step().done("f1").pass(Duration.ofSeconds(20));
 
@@ -79,22 +79,22 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aLaterHostThatGoesBackStopsIt() {
+    void aFailureOnALaterHostStopsTheRollout() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 4, 2, 0).step().done("f1").pass(RolloutSimulation.CANARY);
 
-        rollout.says(HostRollout.State.REFUSED, "no key", "f2");
+        rollout.reports(HostRollout.State.REFUSED, "no key", "f2");
 
         assertThat(rollout.run().state()).isEqualTo(State.STOPPED);
-        assertThat(rollout.run().reason()).isEqualTo("f2 refused it: no key");
+        assertThat(rollout.run().reason()).isEqualTo("f2 refused the release: no key");
         assertThat(rollout.begun()).containsExactly("f1", "f2", "f3");
         rollout.done("f3").pass(RolloutSimulation.CANARY);
-        assertThat(rollout.lane("f3").state()).as("who has begun ends it").isEqualTo(HostRollout.State.DONE);
-        assertThat(rollout.begun()).as("nobody else begins").containsExactly("f1", "f2", "f3");
+        assertThat(rollout.lane("f3").state()).as("a host that has started still finishes").isEqualTo(HostRollout.State.DONE);
+        assertThat(rollout.begun()).as("no other host starts").containsExactly("f1", "f2", "f3");
     }
 
     @Test
-    void soManyMayGoBackAndNotOneMore() {
+    void theRolloutStopsWhenMaxFailuresIsExceeded() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 6, 1, 2).step().done("f1").pass(RolloutSimulation.CANARY);
 
@@ -108,7 +108,7 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void withSoManyBackTheOthersComeToTheEnd() {
+    void theRolloutCompletesWithToleratedFailures() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 8, 2).step().done("f1").pass(RolloutSimulation.CANARY);
 
@@ -119,29 +119,29 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void whereTheCanaryMayGoBackTheNextHostIsTriedAlone() {
+    void afterAToleratedCanaryFailureTheNextHostBecomesTheCanary() {
         RolloutSimulation rollout = new RolloutSimulation(1, 4, 8, 1).step();
 
-        rollout.returned("it throws", "f1");
+        rollout.returned("activation failed", "f1");
         assertThat(rollout.active()).containsExactly("f2");
         rollout.done("f2");
-        assertThat(rollout.active()).as("it must do well for a while too").isEmpty();
+        assertThat(rollout.active()).as("the new canary needs a canary period too").isEmpty();
 
         assertThat(rollout.pass(RolloutSimulation.CANARY).active()).containsExactly("f3", "f4");
     }
 
     @Test
-    void ifAllGoBackItEndsWithTheReason() {
+    void theRolloutEndsWithTheReasonIfAllHostsFail() {
         RolloutSimulation rollout = new RolloutSimulation(1, 1, 8, 2).step();
 
-        rollout.returned("it throws", "f1").returned("it throws here too", "v1");
+        rollout.returned("activation failed", "f1").returned("activation failed here too", "v1");
 
         assertThat(rollout.run().state()).isEqualTo(State.ENDED);
-        assertThat(rollout.run().outcome()).isEqualTo("f1 went back: it throws");
+        assertThat(rollout.run().outcome()).isEqualTo("f1 rolled back: activation failed");
     }
 
     @Test
-    void whilePausedNobodyBeginsAndWhoHasBegunEndsIt() {
+    void whilePausedNoHostStartsButStartedHostsFinish() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 1, 0).step().done("f1").pass(RolloutSimulation.CANARY);
         assertThat(rollout.active()).containsExactly("f2");
@@ -154,17 +154,17 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void whoGoesBackWhilePausedStopsItAllTheSame() {
+    void aFailureStopsAPausedRollout() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 1, 0).step().done("f1").pass(RolloutSimulation.CANARY);
 
-        rollout.to(State.PAUSED).returned("it throws", "f2");
+        rollout.to(State.PAUSED).returned("activation failed", "f2");
 
         assertThat(rollout.run().state()).isEqualTo(State.STOPPED);
     }
 
     @Test
-    void whileFrozenNobodyBeginsAndWhoHasBegunEndsIt() {
+    void whileFrozenNoHostStartsButStartedHostsFinish() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 2, 1, 0).step().done("f1").pass(RolloutSimulation.CANARY);
 
@@ -177,12 +177,12 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aHostThatIsAwayIsWaitedForAMomentAndThenLeftOut() {
+    void anUnreachableHostIsSkippedAfterATimeout() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 8, 0).lose("f2").step().done("f1").pass(RolloutSimulation.CANARY);
         assertThat(rollout.active()).containsExactly("f3");
         rollout.done("f3");
-        assertThat(rollout.active()).as("it may be back in a moment").isEmpty();
+        assertThat(rollout.active()).as("the unreachable host may still reconnect").isEmpty();
 
         rollout.pass(Duration.ofSeconds(8));
         assertThat(rollout.active()).containsExactly("v1");
@@ -194,7 +194,7 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aHostThatReturnsInTimeTakesPart() {
+    void aHostThatReconnectsInTimeIsUpdated() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 2, 8, 0).lose("f2").step().done("f1").pass(LONG);
         assertThat(rollout.active()).containsExactly("v1");
@@ -208,10 +208,10 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aHostThatDoesNotBeginIsLeftOutOnceOthersDoWell() {
+    void anIdleHostIsSkippedOnceAnotherHostHasSucceeded() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 1, 0).step().done("f1").pass(RolloutSimulation.CANARY);
-        rollout.says(HostRollout.State.STAGING, "the disk is full", "f2");
+        rollout.reports(HostRollout.State.STAGING, "the disk is full", "f2");
         rollout.pass(RolloutHosts.IDLE_AFTER.minusMillis(1));
         assertThat(rollout.active()).containsExactly("f2");
 
@@ -224,7 +224,7 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aHostThatStillFetchesIsWaitedFor() {
+    void theRolloutWaitsForAHostThatIsStillFetching() {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 1, 0).step().done("f1").pass(RolloutSimulation.CANARY);
         rollout.fetches("f2", true).pass(RolloutHosts.IDLE_AFTER);
@@ -237,7 +237,7 @@ class RolloutTransitionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ",\"upTo\":9,\"others\":\"bbbbbb aaaaaa\""})
-    void aHostThatLacksTooMuchToNameItAllIsWaitedFor(String others) {
+    void theRolloutWaitsForAFetchingHostWhoseReportIsTruncated(String others) {
         RolloutSimulation rollout =
                 new RolloutSimulation(1, 3, 1, 0).step().done("f1").pass(RolloutSimulation.CANARY);
         rollout.fetchesMuch("f2", others).pass(RolloutHosts.IDLE_AFTER);
@@ -249,7 +249,7 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aCanaryThatDoesNotBeginIsWaitedFor() {
+    void theRolloutWaitsForAnIdleCanary() {
         RolloutSimulation rollout = new RolloutSimulation(1, 3, 8, 0).step().pass(RolloutHosts.IDLE_AFTER);
 
         assertThat(rollout.begun()).containsExactly("f1");
@@ -257,26 +257,26 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void onTheWayBackOthersGoThoughTheFirstDoesNotBegin() {
+    void aRollbackContinuesIfTheFirstHostIsIdle() {
         RolloutSimulation rollout =
-                new RolloutSimulation(1, 1, 8, 0).leadsBack().step().pass(RolloutHosts.IDLE_AFTER);
+                new RolloutSimulation(1, 1, 8, 0).asRollback().step().pass(RolloutHosts.IDLE_AFTER);
         assertThat(rollout.active()).containsExactly("f1", "v1");
 
         rollout.pass(RolloutHosts.IDLE_AFTER);
-        assertThat(rollout.run().state()).as("somebody has to begin").isEqualTo(State.RUNNING);
+        assertThat(rollout.run().state()).as("at least one host must finish").isEqualTo(State.RUNNING);
 
         assertThat(rollout.done("v1").run().state()).isEqualTo(State.DONE);
     }
 
     @Test
-    void whileALeaderIsAwayNoOtherLeaderLeavesTooFew() {
+    void noLeaderIsUpdatedIfThatWouldLoseTheQuorum() {
         RolloutSimulation rollout =
                 new RolloutSimulation(3, 1, 8, 0).step().done("f1").lose("v2").pass(LONG);
 
         assertThat(rollout.active()).isEmpty();
         assertThat(rollout.lane("v2").state()).isEqualTo(HostRollout.State.AWAY);
         assertThat(rollout.lane("v3").state()).isEqualTo(HostRollout.State.WAITING);
-        assertThat(rollout.lane("v3").reason()).contains("too few");
+        assertThat(rollout.lane("v3").reason()).contains("quorum");
         assertThat(rollout.run().state()).isEqualTo(State.RUNNING);
 
         assertThat(rollout.find("v2").active()).containsExactly("v2");
@@ -286,7 +286,7 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aLeaderThatDiesInTheMiddleHoldsTheOthersToo() {
+    void aLeaderThatCrashesDuringItsUpdateBlocksTheOtherLeaders() {
         RolloutSimulation rollout =
                 new RolloutSimulation(3, 1, 8, 0).step().done("f1").pass(RolloutSimulation.CANARY);
         assertThat(rollout.active()).containsExactly("v2");
@@ -297,17 +297,17 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void aLeaderThatIsStillAtWhatWasBeforeHoldsTheOthersToo() {
+    void aLeaderStillInstallingThePreviousRolloutBlocksTheOtherLeaders() {
         RolloutSimulation rollout =
-                new RolloutSimulation(3, 0, 8, 0).leadsBack().installsWhatWasBefore("v3");
-        assertThat(rollout.active()).as("its agent may end in a moment").isEmpty();
-        assertThat(rollout.lane("v2").reason()).contains("too few");
+                new RolloutSimulation(3, 0, 8, 0).asRollback().installsPreviousRollout("v3");
+        assertThat(rollout.active()).as("the installing leader may restart at any moment").isEmpty();
+        assertThat(rollout.lane("v2").reason()).contains("quorum");
 
         assertThat(rollout.done("v3").active()).containsExactly("v2");
     }
 
     @Test
-    void ofFiveLeadersOneMayBeAway() {
+    void fiveLeadersCanBeUpdatedWhileOneIsUnreachable() {
         RolloutSimulation rollout =
                 new RolloutSimulation(5, 1, 8, 0).step().done("f1").lose("v2").pass(LONG);
 
@@ -315,7 +315,7 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void twoLeadersCannotSpareEachOtherAndGoAllTheSame() {
+    void twoLeadersAreUpdatedEvenThoughTheyLoseTheQuorum() {
         RolloutSimulation rollout = new RolloutSimulation(2, 0, 8, 0).step();
         assertThat(rollout.active()).containsExactly("v2");
 
@@ -323,25 +323,25 @@ class RolloutTransitionsTest {
     }
 
     @Test
-    void whoeverLeadsNextGoesOnWhereItWas() {
+    void aNewLeaderContinuesTheRollout() {
         RolloutSimulation rollout =
-                new RolloutSimulation(1, 3, 1, 0).lose("f3").step().leaderAnew().step();
+                new RolloutSimulation(1, 3, 1, 0).lose("f3").step().restartLeader().step();
         assertThat(rollout.active()).containsExactly("f1");
 
-        rollout.done("f1").leaderAnew().step();
-        assertThat(rollout.active()).as("the canary is watched anew").isEmpty();
-        rollout.pass(RolloutSimulation.CANARY).leaderAnew().step();
+        rollout.done("f1").restartLeader().step();
+        assertThat(rollout.active()).as("the canary period restarts").isEmpty();
+        rollout.pass(RolloutSimulation.CANARY).restartLeader().step();
         assertThat(rollout.active()).containsExactly("f2");
-        rollout.pass(LONG).leaderAnew().done("f2");
+        rollout.pass(LONG).restartLeader().done("f2");
         assertThat(rollout.lane("f3").state()).isEqualTo(HostRollout.State.AWAY);
-        rollout.pass(RolloutSimulation.CANARY).leaderAnew().step();
+        rollout.pass(RolloutSimulation.CANARY).restartLeader().step();
         assertThat(rollout.active())
-                .as("who is known to be away is not waited for once more")
+                .as("a new leader does not wait again for an unreachable host")
                 .containsExactly("v1");
-        rollout.leaderAnew().done("v1");
+        rollout.restartLeader().done("v1");
 
         assertThat(rollout.run().state()).isEqualTo(State.DONE);
         List<HostRolloutValue> lanes = rollout.run().lanes();
-        assertThat(rollout.leaderAnew().step().run().lanes()).isEqualTo(lanes);
+        assertThat(rollout.restartLeader().step().run().lanes()).isEqualTo(lanes);
     }
 }

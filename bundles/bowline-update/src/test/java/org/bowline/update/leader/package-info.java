@@ -1,3 +1,3 @@
-/** Tests of the rules by which rollouts move, without threads. */
+/** Single-threaded tests of the rollout state transitions. */
 @org.jspecify.annotations.NullMarked
 package org.bowline.update.leader;

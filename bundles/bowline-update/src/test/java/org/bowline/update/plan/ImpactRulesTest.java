@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ImpactRulesTest {
     @Test
-    void aModuleHasTheGradeOfWhatDependsOnIt() {
+    void theImpactOfAModuleReflectsWhatDependsOnIt() {
         assertThat(ImpactRules.of(feature("bowline-content", "", "org.bowline.content")))
                 .isEqualTo(UpdateImpact.HOT);
         assertThat(ImpactRules.of(feature("bowline-peers", "", "org.bowline.peers")))
@@ -25,13 +25,13 @@ class ImpactRulesTest {
     }
 
     @Test
-    void aModuleKeepsItsGradeInAFeatureOfAnotherName() {
+    void aModuleHasTheSameImpactInADifferentlyNamedFeature() {
         assertThat(ImpactRules.of(feature("acme", "", "org.bowline.peers"))).isEqualTo(UpdateImpact.WARM);
         assertThat(ImpactRules.of(feature("acme", "", "org.apache.felix.scr"))).isEqualTo(UpdateImpact.COLD);
     }
 
     @Test
-    void aLibraryOfOneModuleIsReplacedWithIt() {
+    void aLibraryUsedByOneModuleIsReplacedWithThatModule() {
         Feature ssh = new Feature(
                 "bowline-transport-ssh",
                 "1.0.0",
@@ -42,14 +42,14 @@ class ImpactRulesTest {
     }
 
     @Test
-    void aLibraryThatCountsAsThePlatformIsNamedWithTheWayOut() {
+    void aPlatformLibraryIsRefusedWithASuggestedFix() {
         assertThatThrownBy(() -> allow(feature("acme", "", "org.apache.commons.lang3")))
-                .hasMessageContaining("acme brings the bundle org.apache.commons.lang3")
-                .hasMessageContaining("put that library into your own bundle");
+                .hasMessageContaining("acme contains the OSGi bundle org.apache.commons.lang3")
+                .hasMessageContaining("embed that library");
         assertThatThrownBy(() -> allow(feature("bowline-http", "", "org.apache.felix.http")))
-                .hasMessageContaining("bowline-http is cold");
+                .hasMessageContainingAll("bowline-http", "whole agent");
         assertThatThrownBy(() -> allow(feature("acme", "", "org.bowline.group")))
-                .hasMessageContaining("acme is cold");
+                .hasMessageContainingAll("acme", "whole agent");
     }
 
     private static void allow(Feature feature) throws RefusedException {
@@ -73,7 +73,7 @@ class ImpactRulesTest {
     }
 
     @Test
-    void whatReplacesAModuleStopsWhatDependsOnThatModule() {
+    void aReplacementInheritsTheImpactOfTheReplacedModule() {
         assertThat(ImpactRules.of(feature("acme-tls", "bowline-transport-tls", "org.acme.tls")))
                 .isEqualTo(UpdateImpact.WARM);
         assertThat(ImpactRules.of(feature("acme-ui", "bowline-local-ui", "org.acme.ui")))

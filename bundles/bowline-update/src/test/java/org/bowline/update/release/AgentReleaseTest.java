@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases that bring a whole agent: how they are verified and staged. */
+/** Tests the verification and staging of releases that contain a whole agent. */
 class AgentReleaseTest {
     private static final String CONTENT = "bowline-content/0.2.0";
 
@@ -38,7 +38,7 @@ class AgentReleaseTest {
     }
 
     @Test
-    void itIsStagedAsAWholeAndReadableByItsOwnerAlone() throws IOException {
+    void anAgentIsStagedCompletelyWithOnlyItsScriptsExecutable() throws IOException {
         fixture.stage(agent());
 
         assertThat(home.resolve("bin/bowline-jvm")).isExecutable().hasContent("#!/bin/sh");
@@ -49,14 +49,14 @@ class AgentReleaseTest {
     }
 
     @Test
-    void withoutNeedItIsNotUnpacked() throws IOException {
+    void anAgentIsNotUnpackedUnlessItIsNeeded() throws IOException {
         fixture.stage(agent(), false);
 
         assertThat(home).doesNotExist();
     }
 
     @Test
-    void whatWasChangedAddedOrLostIsNotReadyAnyMore() throws IOException {
+    void aModifiedAddedOrMissingFileInvalidatesTheStagedAgent() throws IOException {
         fixture.stage(agent());
         Path script = home.resolve("bin/bowline-jvm");
         Files.writeString(script, "#!/bin/xx\n");
@@ -76,20 +76,20 @@ class AgentReleaseTest {
     }
 
     @Test
-    void theOneThatRunsIsNeverReplaced() throws IOException {
+    void theRunningAgentIsNeverReplaced() throws IOException {
         fixture.stage(agent());
-        fixture.said("current", "0.2.0");
+        fixture.writeLauncherFile("current", "0.2.0");
 
         assertThatThrownBy(() -> fixture.stage(agent().file("home/more", "more")))
                 .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("other bytes");
+                .hasMessageContaining("different contents");
         assertThat(fixture.ready(agent())).isTrue();
     }
 
     @Test
-    void oneThatCannotStartAnyMoreIsStagedAgain() throws IOException {
+    void anAgentWithoutItsStartScriptIsStagedAgain() throws IOException {
         fixture.stage(agent());
-        fixture.said("current", "0.2.0");
+        fixture.writeLauncherFile("current", "0.2.0");
         Files.delete(fixture.homes().home("0.2.0").resolve("bin/bowline-jvm"));
 
         fixture.stage(agent());
@@ -98,7 +98,7 @@ class AgentReleaseTest {
     }
 
     @Test
-    void anAgentOfAnotherVersionThanWasSignedIsRefused() throws IOException {
+    void anAgentThatDoesNotMatchItsManifestIsRefused() throws IOException {
         assertRefused(
                 agent().manifest(json -> json.replace("\"product\":\"0.2.0\"", "\"product\":\"9\"")),
                 Refusal.RELEASE_MISMATCH);
@@ -113,7 +113,7 @@ class AgentReleaseTest {
     }
 
     @Test
-    void oneByteThatIsNotAsSignedIsFoundBeforeAnythingIsStaged() throws IOException {
+    void aModifiedByteIsDetectedBeforeAnythingIsStaged() throws IOException {
         byte[] release = agent().signed(acme);
         release[release.length - 1024 - 512] ^= 1;
 
@@ -126,7 +126,7 @@ class AgentReleaseTest {
     }
 
     @Test
-    void whatDoesNotFitOnTheDiskIsNotBegun() throws IOException {
+    void stagingIsRefusedWithoutEnoughDiskSpace() throws IOException {
         StagingFolder staging = new StagingFolder(base.resolve("other"));
 
         assertThatThrownBy(() -> staging.requireSpace(1L << 60))
@@ -135,20 +135,20 @@ class AgentReleaseTest {
     }
 
     @Test
-    void onlyHomesThatSomebodyComesBackToStay() throws IOException {
+    void pruningKeepsOnlyTheAgentsThatAreStillNeeded() throws IOException {
         for (String version : List.of("0.1.1", "0.1.2", "0.1.3", "0.2.0", "0.3.0")) {
             Files.createDirectories(base.resolve("releases").resolve(version).resolve("home/bin"));
         }
-        fixture.said("current", "0.1.3"); // the launcher has not noted that 0.2.0 is kept
-        fixture.said("previous", "0.1.2");
-        fixture.said("next", "9 0.3.0 90");
+        fixture.writeLauncherFile("current", "0.1.3"); // the launcher has not committed 0.2.0 yet
+        fixture.writeLauncherFile("previous", "0.1.2");
+        fixture.writeLauncherFile("next", "9 0.3.0 90");
 
         fixture.homes().prune("0.2.0", "0.1.1");
         assertThat(releases()).containsExactly("0.1.1", "0.1.3", "0.2.0", "0.3.0");
 
         Files.delete(base.resolve("releases/next"));
-        fixture.said("current", "0.2.0");
-        fixture.said("previous", "0.1.3");
+        fixture.writeLauncherFile("current", "0.2.0");
+        fixture.writeLauncherFile("previous", "0.1.3");
         fixture.homes().prune("0.2.0", "0.2.0");
         assertThat(releases()).containsExactly("0.1.3", "0.2.0");
     }
@@ -162,7 +162,7 @@ class AgentReleaseTest {
         }
     }
 
-    private void assertRefused(ReleaseBuilder builder, Refusal why) throws IOException {
-        assertThat(fixture.verify(builder).refused().orElseThrow().refusal()).isEqualTo(why);
+    private void assertRefused(ReleaseBuilder builder, Refusal reason) throws IOException {
+        assertThat(fixture.verify(builder).refused().orElseThrow().refusal()).isEqualTo(reason);
     }
 }

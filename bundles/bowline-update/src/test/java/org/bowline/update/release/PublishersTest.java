@@ -11,23 +11,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whose keys are in force while an operator changes them. */
+/** Tests which keys are trusted while an operator is changing them. */
 class PublishersTest {
     @TempDir
     Path base;
 
     @Test
-    void aSlowLookDoesNotPutADeletedKeyInForceAgain() throws Exception {
+    void aSlowRefreshDoesNotRestoreADeletedKey() throws Exception {
         Path keys = base.resolve("publishers");
         new ReleaseBuilder.Publisher().install(keys, "acme");
-        AtomicReference<Runnable> meanwhile = new AtomicReference<>(() -> {});
+        AtomicReference<Runnable> duringRefresh = new AtomicReference<>(() -> {});
         ReleaseVerifier verifier =
                 new ReleaseVerifier(new StoredBytes(Map.of()), keys, new StagingFolder(base.resolve("tmp")), () -> {
-                    meanwhile.getAndSet(() -> {}).run();
+                    duringRefresh.getAndSet(() -> {}).run();
                     return List.of();
                 });
-        Thread next = new Thread(verifier::refresh, "next-look");
-        meanwhile.set(() -> {
+        Thread next = new Thread(verifier::refresh, "next-refresh");
+        duringRefresh.set(() -> {
             assertThat(keys.resolve("acme.pem").toFile().delete()).isTrue();
             next.start();
             await().until(() -> hasEndedOrWaits(next));

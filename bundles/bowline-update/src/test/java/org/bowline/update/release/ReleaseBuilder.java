@@ -27,8 +27,8 @@ import java.util.zip.ZipEntry;
 import org.bowline.base.hash.Sha256;
 
 /**
- * Makes release files as a publisher does, and as nobody should: it writes its own headers and JSON, so that no mistake
- * of the reader hides itself.
+ * Builds valid and deliberately invalid release files. It writes its own tar headers and JSON, so that a bug in the
+ * production code cannot mask itself.
  */
 public final class ReleaseBuilder {
     private static final String TYPE = "application/vnd.bowline.release.v1+json";
@@ -50,7 +50,7 @@ public final class ReleaseBuilder {
         this.sequence = sequence;
     }
 
-    /** A publisher. */
+    /** A publisher with a newly generated key. */
     public static final class Publisher {
         private final KeyPair keys;
 
@@ -73,7 +73,7 @@ public final class ReleaseBuilder {
                     + "\n-----END PUBLIC KEY-----\n";
         }
 
-        /** Installs its key on a host. */
+        /** Installs the publisher's public key on a host. */
         public void install(Path publishers, String name) {
             try {
                 Files.createDirectories(publishers);
@@ -107,45 +107,45 @@ public final class ReleaseBuilder {
         return this;
     }
 
-    /** A feature of one bundle, both named after the module: {@code bowline-content}. */
-    public ReleaseBuilder module(String feature, String itsVersion) {
-        return feature(feature, itsVersion, "");
+    /** Adds a feature with one OSGi bundle, both named after the module, such as {@code bowline-content}. */
+    public ReleaseBuilder module(String feature, String partVersion) {
+        return feature(feature, partVersion, "");
     }
 
-    public ReleaseBuilder feature(String feature, String itsVersion, String replaces) {
+    public ReleaseBuilder feature(String feature, String partVersion, String replaces) {
         String bundle = "org." + feature.replace('-', '.');
-        return feature(feature, itsVersion, replaces, bundle, itsVersion, jar(bundle, itsVersion));
+        return feature(feature, partVersion, replaces, bundle, partVersion, jar(bundle, partVersion));
     }
 
-    /** A feature whose jar may be anything. */
+    /** Adds a feature with an arbitrary jar. */
     public ReleaseBuilder feature(
-            String feature, String itsVersion, String replaces, String bundle, String bundleVersion, byte[] jar) {
+            String feature, String partVersion, String replaces, String bundle, String bundleVersion, byte[] jar) {
         String path = "repository/org/bowline/%s/%s/%s-%s.jar".formatted(bundle, bundleVersion, bundle, bundleVersion);
         files.put(path, jar);
         features.add(("{\"name\":\"%s\",\"version\":\"%s\",\"replaces\":\"%s\",\"bundles\":["
                         + "{\"symbolicName\":\"%s\",\"version\":\"%s\",\"path\":\"%s\"}]}")
-                .formatted(feature, itsVersion, replaces, bundle, bundleVersion, path));
+                .formatted(feature, partVersion, replaces, bundle, bundleVersion, path));
         xml.add("<feature name=\"%s\" version=\"%s\"><bundle>mvn:org.bowline/%s/%s</bundle></feature>"
-                .formatted(feature, itsVersion, bundle, bundleVersion));
+                .formatted(feature, partVersion, bundle, bundleVersion));
         return this;
     }
 
-    /** A whole agent with what a host looks at, and with these features. */
-    public ReleaseBuilder agent(String itsVersion, String... features) {
-        product = itsVersion;
+    /** Adds a minimal agent with the given features. */
+    public ReleaseBuilder agent(String partVersion, String... features) {
+        product = partVersion;
         String xmlPath = "system/org/bowline/bowline-features/%1$s/bowline-features-%1$s-features.xml";
         file("home/bin/bowline-jvm", "#!/bin/sh\n");
         file(
                 "home/etc/org.apache.karaf.features.cfg",
                 "featuresRepositories = mvn\\:org.bowline/bowline-features/%s/xml/features\nfeaturesBoot = %s\n"
-                        .formatted(itsVersion, String.join(", ", features)));
+                        .formatted(partVersion, String.join(", ", features)));
         file(
-                "home/" + xmlPath.formatted(itsVersion),
+                "home/" + xmlPath.formatted(partVersion),
                 "<features name=\"bowline\" xmlns=\"http://karaf.apache.org/xmlns/features/v1.6.0\"/>");
         return this;
     }
 
-    /** The files of the agent, by their paths in its home. */
+    /** Returns the agent's files, by path relative to the installation directory. */
     public Map<String, byte[]> home() {
         Map<String, byte[]> home = new LinkedHashMap<>();
         files.forEach((path, bytes) -> {
@@ -156,13 +156,13 @@ public final class ReleaseBuilder {
         return home;
     }
 
-    /** Any other file. */
+    /** Adds an arbitrary file. */
     public ReleaseBuilder file(String path, String text) {
         files.put(path, text.getBytes(StandardCharsets.UTF_8));
         return this;
     }
 
-    /** Changes the JSON before it is signed. */
+    /** Modifies the manifest JSON before it is signed. */
     public ReleaseBuilder manifest(UnaryOperator<String> change) {
         manifest = change;
         return this;
@@ -186,7 +186,7 @@ public final class ReleaseBuilder {
                 header -> header);
     }
 
-    /** With other headers for its files. */
+    /** Signs the release and modifies the tar headers of its files. */
     public byte[] signed(Publisher publisher, UnaryOperator<byte[]> headers) {
         return archive(
                 payload -> "[{\"keyid\":\"%s\",\"sig\":\"%s\"}]"
@@ -244,7 +244,7 @@ public final class ReleaseBuilder {
         out.writeBytes(new byte[(512 - bytes.length % 512) % 512]);
     }
 
-    /** As {@code tar --format=ustar --owner=0 --group=0 --mtime=@0 --mode=0644} writes it. */
+    /** Returns the header that {@code tar --format=ustar --owner=0 --group=0 --mtime=@0 --mode=0644} would write. */
     public static byte[] header(String path, long size) {
         byte[] header = new byte[512];
         int cut = path.length() > 100 ? path.indexOf('/', path.length() - 101) : -1;
@@ -257,7 +257,7 @@ public final class ReleaseBuilder {
         return checked(header);
     }
 
-    /** With a checksum that fits. */
+    /** Updates the header's checksum. */
     public static byte[] checked(byte[] header) {
         put(header, 148, "        ");
         int sum = 0;
@@ -277,7 +277,7 @@ public final class ReleaseBuilder {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /** A jar with nothing in it but its name; made again it has the same bytes. */
+    /** Returns a reproducible jar that contains only a manifest. */
     public static byte[] jar(String symbolicName, String version, String... headers) {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 
-/** A host's disk, as far as releases are verified and staged on it. */
+/** The directories in which a host verifies and stages releases. */
 final class ReleaseFixture {
     private final Map<Digest, byte[]> contents = new HashMap<>();
     private final Path base;
@@ -33,8 +33,8 @@ final class ReleaseFixture {
         return homes;
     }
 
-    /** One of the launcher's files. */
-    void said(String name, String line) throws IOException {
+    /** Writes one of the launcher's files. */
+    void writeLauncherFile(String name, String line) throws IOException {
         Files.writeString(Files.createDirectories(base.resolve("releases")).resolve(name), line);
     }
 
@@ -58,7 +58,7 @@ final class ReleaseFixture {
         releases.stage(store(release), verifier.refresh(), true);
     }
 
-    /** Whether it is ready, whole and as it was signed. */
+    /** Returns whether the release is completely staged and unmodified. */
     boolean ready(ReleaseBuilder builder) throws IOException {
         return releases.ready(store(builder.signed(publisher)), verifier.refresh(), true)
                 .isPresent();

@@ -22,7 +22,7 @@ import org.bowline.testkit.Fuzz;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random and amplifying input for each parser of a release. */
+/** Feeds random and oversized input to each release parser. */
 class ReleaseFuzzTest {
     private static final String HEADERS = "Bundle-SymbolicName: a\n";
 
@@ -44,23 +44,23 @@ class ReleaseFuzzTest {
     }
 
     @Test
-    void anyEnvelope() throws IOException {
+    void survivesFuzzedEnvelopes() throws IOException {
         Fuzz.feed(json -> Envelope.parse(json).keys(), envelope().json());
     }
 
     @Test
-    void anyManifest() throws IOException {
+    void survivesFuzzedManifests() throws IOException {
         Fuzz.feed(json -> ReleaseManifest.parse(json).brief(), envelope().payload());
     }
 
     @Test
-    void anyJar() {
+    void survivesFuzzedJars() {
         Fuzz.feed(
                 jar -> BundleIdentity.of(Files.write(folder.resolve("a.jar"), jar)), ReleaseBuilder.jar("a", "1.0.0"));
     }
 
     @Test
-    void anyFeatureRepository() {
+    void survivesFuzzedFeatureRepositories() {
         Fuzz.feed(
                 xml -> FeatureXml.read(Files.write(folder.resolve("features.xml"), xml)),
                 bytes("<features><feature name=\"a\" version=\"1\"><bundle>mvn:a/b/1</bundle></feature></features>"));
@@ -77,7 +77,7 @@ class ReleaseFuzzTest {
     }
 
     @Test
-    void aRefusalQuotesLittleOfTheInput() throws IOException {
+    void aRefusalQuotesOnlyAShortExcerptOfTheInput() throws IOException {
         String json =
                 new String(envelope().payload(), StandardCharsets.UTF_8).replace("1.0.0", "\\u001b".repeat(50_000));
 

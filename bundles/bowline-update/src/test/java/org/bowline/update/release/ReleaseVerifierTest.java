@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is verified of files that are, and of files that only look like, releases. */
+/** Tests the verification of valid, tampered and malformed releases. */
 class ReleaseVerifierTest {
     @TempDir
     Path base;
@@ -51,8 +51,8 @@ class ReleaseVerifierTest {
         return verifier.verify(digest);
     }
 
-    private void assertRefused(byte[] release, Refusal why) throws IOException {
-        assertThat(verify(release).refused().map(Reason::refusal)).contains(why);
+    private void assertRefused(byte[] release, Refusal reason) throws IOException {
+        assertThat(verify(release).refused().map(Reason::refusal)).contains(reason);
         try (Stream<Path> left = Files.list(base.resolve("tmp"))) {
             assertThat(left).isEmpty();
         }
@@ -76,7 +76,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void whatNobodySignedIsRefusedAndShownAllTheSame() throws IOException {
+    void anUnsignedReleaseIsRefusedButStillListed() throws IOException {
         VerifiedRelease verified = verify(builder().signed());
 
         assertThat(verified.refused().map(Reason::refusal)).contains(Refusal.RELEASE_UNSIGNED);
@@ -84,15 +84,15 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void littleIsKeptOfWhatNobodySignedHoweverMuchItSays() throws IOException {
-        String much = "x".repeat(100_000);
+    void onlyASummaryOfAnUntrustedReleaseIsKept() throws IOException {
+        String padding = "x".repeat(100_000);
         for (ReleaseBuilder builder : List.of(
-                builder().envelope(json -> json.replace("vnd", much)),
-                builder().envelope(json -> json.replace("keyid\":\"", "keyid\":\"" + much)),
-                builder().manifest(json -> json.replace("\"0.1.1\"", "\"0.1.1." + much + '"')),
+                builder().envelope(json -> json.replace("vnd", padding)),
+                builder().envelope(json -> json.replace("keyid\":\"", "keyid\":\"" + padding)),
+                builder().manifest(json -> json.replace("\"0.1.1\"", "\"0.1.1." + padding + '"')),
                 new ReleaseBuilder("0.1.1", 2)
                         .agent("0.1.1", "bowline-content/0.1.1")
-                        .manifest(json -> json.replace("repository\":\"", "repository\":\"" + much)))) {
+                        .manifest(json -> json.replace("repository\":\"", "repository\":\"" + padding)))) {
             VerifiedRelease verified = verify(builder.signed(new Publisher()));
 
             assertThat(verified.refused()).isPresent();
@@ -101,7 +101,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aStrangerIsNoPublisher() throws IOException {
+    void anUnknownPublisherIsRefused() throws IOException {
         assertRefused(builder().signed(new Publisher()), Refusal.PUBLISHER_UNKNOWN);
     }
 
@@ -113,7 +113,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aKeyThatIsInstalledLaterCounts() throws IOException {
+    void aKeyThatIsInstalledLaterIsTrusted() throws IOException {
         Publisher late = new Publisher();
         byte[] release = builder().signed(late);
         assertRefused(release, Refusal.PUBLISHER_UNKNOWN);
@@ -124,7 +124,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void theGroupMayLeaveAPublisherOutAndTakeItBack() throws IOException {
+    void theGroupCanExcludeAPublisherAndAllowItAgain() throws IOException {
         byte[] release = builder().signed(acme);
         String key = verifier.publishers().all().get(0).id();
 
@@ -137,7 +137,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aFileThatIsNoKeyIsToldAndTheOthersCount() throws IOException {
+    void anInvalidKeyFileIsReportedAndTheOtherKeysStillWork() throws IOException {
         Files.writeString(keys.resolve("broken.pem"), "not a key");
 
         assertThat(verify(builder().signed(acme)).refused()).isEmpty();
@@ -165,7 +165,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aFlippedByteInAJarIsFound() throws IOException {
+    void aFlippedByteInAJarIsDetected() throws IOException {
         byte[] release = builder().signed(acme);
         int jar = indexOf(release, new byte[] {'P', 'K', 3, 4});
         release[jar + 30] ^= 1;
@@ -174,14 +174,14 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void bytesAfterTheEndAreRefused() throws IOException {
+    void trailingBytesAreRefused() throws IOException {
         byte[] release = builder().signed(acme);
 
         assertRefused(Arrays.copyOf(release, release.length + 1), Refusal.RELEASE_TAMPERED);
     }
 
     @Test
-    void aSecondArchiveBehindTheFirstIsRefused() throws IOException {
+    void anAppendedArchiveIsRefused() throws IOException {
         byte[] release = builder().signed(acme);
         byte[] two = Arrays.copyOf(release, release.length * 2);
         System.arraycopy(release, 0, two, release.length, release.length);
@@ -190,7 +190,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aReleaseThatEndsTooEarlyIsRefused() throws IOException {
+    void aTruncatedReleaseIsRefused() throws IOException {
         byte[] release = builder().signed(acme);
         for (int missing : new int[] {1, 512, 1024, 1500}) {
             assertRefused(Arrays.copyOf(release, release.length - missing), Refusal.RELEASE_TAMPERED);
@@ -198,7 +198,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void anyOtherHeaderThanTheOneThatFollowsIsRefused() throws IOException {
+    void aModifiedTarHeaderIsRefused() throws IOException {
         Map<String, UnaryOperator<byte[]>> changes = Map.of(
                 "mode", header -> set(header, 104, '7'),
                 "owner", header -> set(header, 114, '1'),
@@ -224,7 +224,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void jsonThatIsBuiltToHurtIsRefused() throws IOException {
+    void maliciousJsonIsRefused() throws IOException {
         List<UnaryOperator<String>> manifests = List.of(
                 json -> json.replaceFirst("\\{", "{\"x\":" + "[".repeat(100_000)),
                 json -> json.replaceFirst("\\{", "{\"version\":\"9.9.9\","),
@@ -260,7 +260,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void noPathLeavesItsFolder() throws IOException {
+    void unsafePathsAreRefused() throws IOException {
         for (String path : List.of(
                 "repository/../../../etc/passwd",
                 "/repository/a",
@@ -281,7 +281,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void namesThatDifferByCaseAloneAreOneFile() throws IOException {
+    void pathsThatDifferOnlyInCaseAreRefused() throws IOException {
         assertRefused(
                 builder()
                         .module("bowline-shell", "0.1.1")
@@ -295,7 +295,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aJarOfAnotherNameOrVersionIsRefused() throws IOException {
+    void aJarWithTheWrongNameOrVersionIsRefused() throws IOException {
         byte[] other = ReleaseBuilder.jar("org.bowline.pairing", "0.1.1");
         byte[] older = ReleaseBuilder.jar("org.bowline.content", "0.1.0");
         byte[] none = "no jar at all".getBytes(StandardCharsets.UTF_8);
@@ -309,7 +309,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aRepositoryThatNamesOtherThingsIsRefused() throws IOException {
+    void aRepositoryThatDoesNotMatchTheManifestIsRefused() throws IOException {
         List<UnaryOperator<String>> changes = List.of(
                 xml -> xml.replace("version=\"0.1.1\"", "version=\"0.1.2\""),
                 xml -> xml.replaceFirst("<bundle>.*</bundle>", ""),
@@ -330,7 +330,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void otherContentIsNoRelease() throws IOException {
+    void otherContentIsNotARelease() throws IOException {
         for (byte[] bytes : List.of(
                 new byte[0],
                 new byte[512],
@@ -342,7 +342,7 @@ class ReleaseVerifierTest {
     }
 
     @Test
-    void aReleaseIsKnownByItsFirstMember() throws IOException {
+    void aReleaseIsRecognisedByItsFirstTarEntry() throws IOException {
         byte[] release = builder().signed(acme);
         Digest digest = new Digest(Digest.PREFIX + Sha256.hex(release));
         assertThat(verifier.looksLikeRelease(digest)).isFalse();

@@ -13,7 +13,7 @@ class StagingFolderTest {
     Path base;
 
     @Test
-    void itIsMadeAgainWhereSomebodyDeletedIt() throws IOException {
+    void aDeletedStagingDirectoryIsRecreated() throws IOException {
         StagingFolder staging = new StagingFolder(base.resolve("update/tmp"));
         AtomicFiles.deleteTree(base.resolve("update"));
 

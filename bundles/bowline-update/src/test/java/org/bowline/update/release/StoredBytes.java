@@ -11,7 +11,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 
-/** The content that a test put into a map. */
+/** A content store that is backed by a map. */
 record StoredBytes(Map<Digest, byte[]> contents) implements ContentStore {
     @Override
     public Set<Digest> held() {
