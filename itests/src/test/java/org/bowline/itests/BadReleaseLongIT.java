@@ -77,7 +77,7 @@ class BadReleaseLongIT {
     @Test
     @Order(4)
     void aComponentThatHangsWhenItIsActivated() throws Exception {
-        returns(TRANSPORT, Fault.HANGS, 5, "hangs in its start or its stop");
+        returns(TRANSPORT, Fault.HANGS, 5, "hangs while starting or stopping");
     }
 
     /** Hosts that prefer SSH offer TLS besides, and go on over that. */
@@ -85,7 +85,7 @@ class BadReleaseLongIT {
     @Order(5)
     void aTransportThatCannotConnect() throws Exception {
         assumeThat(TestAgents.transport()).isEqualTo("tls");
-        returns(TRANSPORT, Fault.BREAKS_TRANSPORT, 6, "None of the hosts that it could reach before answers any more");
+        returns(TRANSPORT, Fault.BREAKS_TRANSPORT, 6, "previously reachable hosts");
     }
 
     private static void returns(String feature, Fault fault, int number, String reason) throws IOException {
@@ -98,7 +98,7 @@ class BadReleaseLongIT {
 
         assertThat(rollout.path("state").asText()).as("%s", rollout).isEqualTo("ended");
         assertThat(rollout.path("reason").asText())
-                .startsWith("beta went back: ")
+                .startsWith("beta rolled back: ")
                 .contains(reason);
         assertThat(rollout.path("lanes").findValuesAsText("name")).containsExactly("beta", "gamma", "alpha");
         assertThat(rollout.path("lanes").findValuesAsText("state")).containsExactly("returned", "waiting", "waiting");

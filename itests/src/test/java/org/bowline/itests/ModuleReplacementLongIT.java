@@ -113,7 +113,7 @@ class ModuleReplacementLongIT {
 
         swap.assertTakenBack();
         assertLocalUiAnswers();
-        assertThat(shell("update:history")).contains("Rolled back", "back from " + swap.title());
+        assertThat(shell("update:history")).contains("Rolled back", "rollback of " + swap.title());
     }
 
     /** The digest by which commands name a release. Waits until the host has verified it. */

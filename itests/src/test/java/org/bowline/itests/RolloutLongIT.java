@@ -105,7 +105,7 @@ class RolloutLongIT {
                         && state(b, "delta").equals("done"));
         a.kill();
 
-        Site.await("a leader is held back", ROLLOUT, () -> reasons(b).contains("too few"));
+        Site.await("a leader is held back", ROLLOUT, () -> reasons(b).contains("quorum"));
         assertThat(states(b)).filteredOn("done"::equals).hasSize(1);
         done(c, "content:add " + site.random("meanwhile.bin", 1000));
         a.start().awaitReady();

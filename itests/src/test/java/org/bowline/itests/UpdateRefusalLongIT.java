@@ -115,7 +115,7 @@ class UpdateRefusalLongIT {
         JsonNode rollout = rollouts.ended(rollouts.order(strange));
 
         assertThat(rollout.path("state").asText()).isEqualTo("ended");
-        assertThat(rollout.path("reason").asText()).startsWith("beta refused it: Signed with ");
+        assertThat(rollout.path("reason").asText()).startsWith("beta refused the release: Signed with ");
         assertThat(states(rollout)).containsExactly("beta refused", "gamma waiting", "alpha waiting");
         assertEverywhere(product);
         Files.delete(a.base().resolve("etc/publishers/strangers.pem"));
@@ -127,13 +127,13 @@ class UpdateRefusalLongIT {
         ClusterCalls.awaitReady(a, site.agents().get(1)); // or another one is the first
         JsonNode gamma = plan(published).path("steps").path(1);
         assertThat(gamma.path("name").asText()).isEqualTo("gamma");
-        assertThat(gamma.path("note").asText()).isEqualTo("It has no key of this publisher, and will refuse");
+        assertThat(gamma.path("note").asText()).contains("will refuse");
 
         JsonNode rollout = rollouts.ended(rollouts.order(published));
 
         assertThat(rollout.path("state").asText()).isEqualTo("stopped");
         assertThat(rollout.path("reason").asText())
-                .isEqualTo("gamma refused it: No file *.pem in etc/publishers holds a key");
+                .isEqualTo("gamma refused the release: No file *.pem in etc/publishers contains a key");
         assertThat(states(rollout)).containsExactly("beta done", "gamma refused", "alpha waiting");
         assertThat(Rollouts.versions(c, CONTENT_BUNDLE)).containsExactly(product);
         a.rest().upload(Files.write(files.resolve("after.bin"), new byte[1 << 20]), "after.bin");

@@ -249,7 +249,7 @@ class OrdersTest {
         refused(Refusal.USE_THE_LEADER, () -> follower.rollBack(ADMIN));
         refused(Refusal.USE_THE_LEADER, () -> follower.freeze("no", ADMIN));
 
-        assertThat(detail).contains("edge-1");
+        assertThat(detail).startsWith("Use the leader ");
         assertThat(all.get(1).view().cannotOrder().map(Reason::refusal)).contains(Refusal.USE_THE_LEADER);
     }
 

@@ -187,7 +187,7 @@ class UpdatesIT {
 
         a.press("Confirm");
 
-        a.see(ROLLOUT, "back from bowline 0.1.1", "2 of 2 hosts done", "Local UI was updated");
+        a.see(ROLLOUT, "rollback of bowline 0.1.1", "2 of 2 hosts done", "Local UI was updated");
         a.press("Reload");
         a.seeRow("bowline 0.1.1", "Ready to roll out");
         a.look("updates-rolled-back");

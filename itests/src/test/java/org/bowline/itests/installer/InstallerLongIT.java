@@ -118,10 +118,10 @@ class InstallerLongIT {
 
         Properties state = orders.await(id, "returned", "watched");
         assertThat(state).containsEntry("phase", "returned");
-        assertThat(state.getProperty("reason")).contains("did not answer in 5 s");
+        assertThat(state.getProperty("reason")).contains("within 5 s");
         Site.await("another JVM", SOON, () -> hasAnotherPid(before));
         agent.awaitReady();
-        assertOld(orders.await(id, "returned"), "did not answer in 5 s");
+        assertOld(orders.await(id, "returned"), "within 5 s");
         assertThat(agent.base().resolve("data/update/clean-cache")).doesNotExist();
     }
 
