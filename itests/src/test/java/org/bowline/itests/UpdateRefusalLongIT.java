@@ -133,7 +133,7 @@ class UpdateRefusalLongIT {
 
         assertThat(rollout.path("state").asText()).isEqualTo("stopped");
         assertThat(rollout.path("reason").asText())
-                .isEqualTo("gamma refused the release: No file *.pem in etc/publishers contains a key");
+                .isEqualTo("gamma refused the release: No *.pem file in etc/publishers contains a key");
         assertThat(states(rollout)).containsExactly("beta done", "gamma refused", "alpha waiting");
         assertThat(Rollouts.versions(c, CONTENT_BUNDLE)).containsExactly(product);
         a.rest().upload(Files.write(files.resolve("after.bin"), new byte[1 << 20]), "after.bin");

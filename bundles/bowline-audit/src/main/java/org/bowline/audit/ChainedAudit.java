@@ -240,7 +240,8 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
 
     private static int checkLimit(int maxLines) {
         if (maxLines < 1 || maxLines > MAX_PAGE_LINES) {
-            throw new IllegalArgumentException("The page size must be between 1 and " + MAX_PAGE_LINES + ", but is " + maxLines);
+            throw new IllegalArgumentException(
+                    "The page size must be between 1 and " + MAX_PAGE_LINES + ", but is " + maxLines);
         }
         return maxLines;
     }

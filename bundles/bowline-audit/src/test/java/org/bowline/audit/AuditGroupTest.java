@@ -228,7 +228,9 @@ class AuditGroupTest {
                 .asString()
                 .startsWith("Line 5,")
                 .contains("truncated");
-        assertThat(verify(c, b).faults()).as("c never received the head of line 5").isEmpty();
+        assertThat(verify(c, b).faults())
+                .as("c never received the head of line 5")
+                .isEmpty();
     }
 
     @Test

@@ -75,8 +75,7 @@ class ChainedAuditTest {
 
         host.record(2);
         assertThat(host.audit().complaint())
-                .hasValueSatisfying(complaint ->
-                        assertThat(complaint.reason()).contains("since 2026"));
+                .hasValueSatisfying(complaint -> assertThat(complaint.reason()).contains("since 2026"));
 
         Files.delete(audit);
         Files.move(moved, audit);

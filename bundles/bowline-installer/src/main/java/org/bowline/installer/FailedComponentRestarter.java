@@ -65,7 +65,8 @@ final class FailedComponentRestarter {
             return;
         }
         if (!reasons.isEmpty()) {
-            LOG.error("Some components failed to start: {}. They restart automatically once the cause is fixed", reasons);
+            LOG.error(
+                    "Some components failed to start: {}. They restart automatically once the cause is fixed", reasons);
             causes.keySet().forEach(name -> LOG.warn("{}: {}", name, karaf.causes(name)));
         } else {
             LOG.info("All previously failed components have recovered");

@@ -72,7 +72,8 @@ final class FeatureInstaller {
      * @param known the features that may be uninstalled, in addition to the modules
      * @return the problem after the last attempt; empty on success
      */
-    Optional<String> ensureInstalled(FallbackSet set, FeatureVersions known, PostInstallCheck verifier, Duration limit, int times)
+    Optional<String> ensureInstalled(
+            FallbackSet set, FeatureVersions known, PostInstallCheck verifier, Duration limit, int times)
             throws RestartRequiredException, InterruptedException {
         if (isInstalled(set.features(), known, verifier)) {
             return Optional.empty();
@@ -113,7 +114,8 @@ final class FeatureInstaller {
     }
 
     private RestartRequiredException hang(Duration limit) {
-        Optional<ComponentSnapshot.BundleStatus> stopping = karaf.snapshot(Set.of()).stopping();
+        Optional<ComponentSnapshot.BundleStatus> stopping =
+                karaf.snapshot(Set.of()).stopping();
         return new RestartRequiredException(
                 "the features service did not respond within %d s: %s"
                         .formatted(
@@ -142,7 +144,8 @@ final class FeatureInstaller {
                 return Optional.empty();
             }
             boolean late = now.compareTo(deadline) > 0;
-            if (permanentFailure.holds(verifier.permanentFailure(snapshot), now, limits.steady()) || late && problem.isPresent()) {
+            if (permanentFailure.holds(verifier.permanentFailure(snapshot), now, limits.steady())
+                    || late && problem.isPresent()) {
                 return problem;
             }
             time.pause(POLL_INTERVAL);

@@ -120,7 +120,8 @@ final class InstallerStateMachine {
                 restoreKept(now);
             } else if (!settled && lost.isPresent() && !found.features().isEmpty()) {
                 // the features service does not detect this; features are empty after a clean start, so it cannot loop
-                throw new RestartRequiredException(lost.get() + " is missing, possibly because of a power failure", true);
+                throw new RestartRequiredException(
+                        lost.get() + " is missing, possibly because of a power failure", true);
             }
         } else if (found.phase().open()) {
             try {
@@ -131,7 +132,8 @@ final class InstallerStateMachine {
             }
         } else if (isNew(id, found) && start.isPast(AgentStart.MAX_TIMEOUT)) {
             take(found.of(id), InstallRequest.read(file));
-            throw new RestartRequiredException("the agent did not finish starting, so the installation cannot begin", true);
+            throw new RestartRequiredException(
+                    "the agent did not finish starting, so the installation cannot begin", true);
         }
     }
 
@@ -175,10 +177,7 @@ final class InstallerStateMachine {
         }
     }
 
-    /**
-     * Exits this JVM so that the launcher starts another installation on trial. The new agent completes the request, or
-     * this version does after a rollback.
-     */
+    /** Exits this JVM so that the launcher starts another installation on trial, which completes the request. */
     private void shutDownForRestart(InstallerState begun, InstallRequest ordered)
             throws RestartRequiredException, InterruptedException {
         Optional<String> problem = homes.problem(ordered.home());
@@ -222,8 +221,8 @@ final class InstallerStateMachine {
         PostInstallCheck verifier = verifier(ordered.bundles());
         FallbackSet wanted = new FallbackSet(product, ordered.features(), ordered.bundles(), ordered.repositories());
         FeatureVersions known = known(begun);
-        Optional<String> problem =
-                changes.ensureInstalled(wanted, known, verifier, ordered.limits().install(), times);
+        Optional<String> problem = changes.ensureInstalled(
+                wanted, known, verifier, ordered.limits().install(), times);
         jvm.at("after-call");
         InstallerState now = begun.with(changes.installed(known));
         if (problem.isEmpty()) {
@@ -259,7 +258,8 @@ final class InstallerStateMachine {
         } else if (problem.isPresent() && persistent) {
             revert(now, problem.get());
         } else if (verdict.isEmpty() && isPast(limits.verdict())) {
-            revert(now, "the installation was not confirmed within " + limits.verdict().toSeconds() + " s");
+            long seconds = limits.verdict().toSeconds();
+            revert(now, "the installation was not confirmed within " + seconds + " s");
         } else if (verdict.isPresent() && problem.isEmpty() && isPast(limits.watch())) {
             commit(now, ordered);
         }

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the problems that prevent the agent from working. Other modules read them from a service, a {@link
- * Supplier} of a map with the property {@code bowline.installer=hindrance}. {@code bin/bowline} reads them from the
- * file {@code run/trouble}, because the shell may not be available yet.
+ * Publishes the problems that prevent the agent from working. Other modules read them from a service, a
+ * {@link Supplier} of a map with the property {@code bowline.installer=hindrance}. {@code bin/bowline} reads them from
+ * the file {@code run/trouble}, because the shell may not be available yet.
  *
  * <p>A module that starts asynchronously reports its own problems by registering a text supplier with the property
  * {@code bowline.hindrance}. That service has {@code bowline.starting=true} until the module has started.

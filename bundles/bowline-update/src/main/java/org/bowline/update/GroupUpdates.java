@@ -67,8 +67,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the group's releases and rollouts. Owns three threads: {@code bowline-update} reconciles this host, {@code
- * bowline-update-lead} advances the rollout, and {@code bowline-update-verify} verifies release files.
+ * Manages the group's releases and rollouts. Owns three threads: {@code bowline-update} reconciles this host,
+ * {@code bowline-update-lead} advances the rollout, and {@code bowline-update-verify} verifies release files.
  */
 @Component(
         immediate = true,
@@ -195,7 +195,8 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     @Activate
     void start() {
-        watches = List.of(group.watch(this::changed), presence.watch(this::onPresenceChanged), catalog.watchItems(this::changed));
+        watches = List.of(
+                group.watch(this::changed), presence.watch(this::onPresenceChanged), catalog.watchItems(this::changed));
         hostRounds.start();
         leadRounds.start();
         verifyRounds.start();
@@ -253,7 +254,9 @@ public final class GroupUpdates implements Updates, HealthCheck {
         List<VerifiedRelease> releases = new ArrayList<>();
         for (CatalogItem item : catalog.items()) {
             verifier.known(item.digest())
-                    .or(() -> item.kind() == Kind.AGENT ? Optional.of(UpdateViews.placeholderFor(item)) : Optional.empty())
+                    .or(() -> item.kind() == Kind.AGENT
+                            ? Optional.of(UpdateViews.placeholderFor(item))
+                            : Optional.empty())
                     .ifPresent(releases::add);
         }
         return views.all(releases, verifier.publishers());
@@ -360,11 +363,12 @@ public final class GroupUpdates implements Updates, HealthCheck {
     @Override
     public Optional<Complaint> complaint() {
         Optional<Complaint> failed = reporter.last()
-                .filter(report -> report.state() == HostRollout.State.RETURNED || report.state() == HostRollout.State.REFUSED)
+                .filter(report ->
+                        report.state() == HostRollout.State.RETURNED || report.state() == HostRollout.State.REFUSED)
                 .map(report -> new Complaint(
                         "The group's release is not installed on this host: " + report.reason(),
                         "Fix the cause shown on the Updates page, then resume the rollout, or start a new one if it"
-                        + " has ended. Alternatively, roll back."));
+                                + " has ended. Alternatively, roll back."));
         return failed.or(() -> verifier.publishers().faults().stream()
                 .findFirst()
                 .map(fault -> new Complaint(

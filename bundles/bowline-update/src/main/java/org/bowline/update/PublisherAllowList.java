@@ -23,12 +23,12 @@ public final class PublisherAllowList implements SettingsForm {
             id = PID,
             name = "Trusted publishers",
             description = "Restricts which of the installed publisher keys are trusted. This setting cannot add a"
-            + " key; keys must be installed on each host.")
+                    + " key; keys must be installed on each host.")
     public @interface Config {
         @AttributeDefinition(
                 name = "Keys",
                 description = "The IDs of the trusted keys, or their first 12 digits, as shown on the Updates page."
-                + " Leave empty to trust all installed keys.")
+                        + " Leave empty to trust all installed keys.")
         String[] keys() default {};
     }
 

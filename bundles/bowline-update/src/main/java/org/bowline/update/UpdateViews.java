@@ -156,7 +156,8 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
 
     /** Returns a host's progress as recorded by the leader, updated with any newer report from that host. */
     private HostRollout lane(Rollout run, HostRolloutValue recorded, ReleaseSlice.Snapshot now) {
-        Optional<HostReport> newer = hosts.report(recorded.host()).filter(status -> isNewer(status, run, recorded, now));
+        Optional<HostReport> newer =
+                hosts.report(recorded.host()).filter(status -> isNewer(status, run, recorded, now));
         return new HostRollout(
                 recorded.host(),
                 recorded.name(),
@@ -272,7 +273,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
         List<String> notes = new ArrayList<>();
         notes.add("Links, content, settings, users and keys are not affected.");
         notes.add("A host rolls back automatically if the update fails on it."
-        + " The rollout stops if more hosts fail than allowed.");
+                + " The rollout stops if more hosts fail than allowed.");
         if (!wayBack) {
             notes.add("This release cannot be rolled back, because the current version cannot read its data.");
         }

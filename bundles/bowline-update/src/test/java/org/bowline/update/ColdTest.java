@@ -251,9 +251,8 @@ class ColdTest {
         soon(() -> assertThat(host.restProbes).hasPositiveValue());
         fleet.skip(Duration.ofSeconds(41));
 
-        soon(() -> assertThat(host.folder.resolve("verdict.properties"))
-                .content()
-                .contains("keep=false", "REST API"));
+        soon(() ->
+                assertThat(host.folder.resolve("verdict.properties")).content().contains("keep=false", "REST API"));
         assertThat(host.rollout().state()).isEqualTo(State.RUNNING);
     }
 

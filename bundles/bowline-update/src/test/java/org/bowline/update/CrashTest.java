@@ -100,7 +100,8 @@ class CrashTest {
         });
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
-        assertThat(leader.rollout().reason()).contains("edge-2 rolled back: The installer did not start the installation");
+        assertThat(leader.rollout().reason())
+                .contains("edge-2 rolled back: The installer did not start the installation");
         assertThat(canary.folder.resolve("order.properties")).doesNotExist();
         canary.installer.sleep(false);
         assertThat(canary.installer.orders()).isEmpty();
@@ -115,7 +116,9 @@ class CrashTest {
         leader.stop();
         canary.installer.sleep(false);
         soon(() -> assertThat(canary.installer.phase()).isEqualTo("watched"));
-        assertThat(second.installer.orders()).as("the rollout does not advance without a leader").isEmpty();
+        assertThat(second.installer.orders())
+                .as("the rollout does not advance without a leader")
+                .isEmpty();
         leader.restart();
 
         assertDoneOnce();

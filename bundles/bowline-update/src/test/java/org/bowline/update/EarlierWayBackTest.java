@@ -137,7 +137,9 @@ class EarlierWayBackTest {
 
         awaitState(State.DONE);
         assertThat(leader.view().wanted()).containsEntry("bowline-content", "0.1.2");
-        assertThat(leader.installer.orders()).as("the first release was never installed on the leader").hasSize(1);
+        assertThat(leader.installer.orders())
+                .as("the first release was never installed on the leader")
+                .hasSize(1);
     }
 
     @Test

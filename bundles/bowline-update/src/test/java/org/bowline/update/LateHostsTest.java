@@ -151,7 +151,9 @@ class LateHostsTest {
         fleet.share(release);
         late.follow(leader);
         soon(() -> assertThat(leader.state(late).upToDate()).contains(true));
-        assertThat(late.installer.orders()).as("the new host waits until the rollout completes").isEmpty();
+        assertThat(late.installer.orders())
+                .as("the new host waits until the rollout completes")
+                .isEmpty();
 
         follower.installer.sleep(false);
         awaitNext(late);
@@ -248,7 +250,7 @@ class LateHostsTest {
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.DONE);
         assertThat(leader.lane(keyless).state()).isEqualTo(HostRollout.State.REFUSED);
         assertThat(leader.rollout().reason())
-                .contains("edge-3 refused the release: No file *.pem in etc/publishers contains a key");
+                .contains("edge-3 refused the release: No *.pem file in etc/publishers contains a key");
         assertThat(keyless.installer.orders()).isEmpty();
         assertThat(leader.installer.orders()).isEmpty();
 
@@ -267,19 +269,25 @@ class LateHostsTest {
 
         soon(() -> assertThat(leader.state(follower).reason()).contains("it stopped"));
         assertThat(leader.state(follower).upToDate()).contains(false);
-        assertThat(leader.rollout().state()).as("the rollout has already completed").isEqualTo(State.DONE);
+        assertThat(leader.rollout().state())
+                .as("the rollout has already completed")
+                .isEqualTo(State.DONE);
         assertThat(follower.updates().complaint()).hasValueSatisfying(complaint -> {
             assertThat(complaint.reason()).contains("it stopped");
             assertThat(complaint.fix()).contains("start a new one");
         });
         follower.restart();
         soon(() -> assertThat(follower.state(follower).reason()).contains("it stopped"));
-        assertThat(follower.installer.orders()).as("there is no automatic retry").hasSize(1);
+        assertThat(follower.installer.orders())
+                .as("there is no automatic retry")
+                .hasSize(1);
 
         rollOut();
 
         awaitNext(follower);
-        assertThat(leader.installer.orders()).as("the leader already had the release").hasSize(1);
+        assertThat(leader.installer.orders())
+                .as("the leader already had the release")
+                .hasSize(1);
     }
 
     @Test
@@ -295,7 +303,9 @@ class LateHostsTest {
         follower.installer.gate(order -> "");
         rollOut();
         awaitNext(follower);
-        assertThat(leader.installer.orders()).as("the leader already had the release").hasSize(1);
+        assertThat(leader.installer.orders())
+                .as("the leader already had the release")
+                .hasSize(1);
     }
 
     @Test
@@ -310,7 +320,8 @@ class LateHostsTest {
         leader.leave(); // the leader no longer connects to the unlinked host
         follower.installer.sleep(false);
 
-        fleet.whileTimePasses(() -> assertThat(follower.state(follower).upToDate()).contains(true));
+        fleet.whileTimePasses(
+                () -> assertThat(follower.state(follower).upToDate()).contains(true));
         assertThat(follower.installer.features()).as("the previous features").isEqualTo(BUILT_IN);
     }
 

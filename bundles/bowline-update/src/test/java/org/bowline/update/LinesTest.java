@@ -101,7 +101,8 @@ class LinesTest {
         leader.updates().start(fleet.share(next("0.1.4", 4)), 0, ADMIN);
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
         assertThat(leader.lane(host).state()).isEqualTo(HostRollout.State.REFUSED);
-        assertThat(leader.rollout().reason().orElseThrow()).contains("edge-2", "bowline 0.1.4", "sequence 4", "sequence 5");
+        assertThat(leader.rollout().reason().orElseThrow())
+                .contains("edge-2", "bowline 0.1.4", "sequence 4", "sequence 5");
         assertThat(host.installer.features()).isEqualTo(BUILT_IN);
         assertThat(leader.installer.orders()).isEmpty();
 

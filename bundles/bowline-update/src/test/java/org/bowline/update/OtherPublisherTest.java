@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherPublisherTest {
     private static final String UNTRUSTED =
             "Roll out bowline-content again from a trusted publisher, because release bowline 0.1.1 is no longer"
-            + " trusted: Signed with ";
+                    + " trusted: Signed with ";
 
     @TempDir
     Path base;
@@ -66,7 +66,8 @@ class OtherPublisherTest {
         Digest without = next(new ReleaseBuilder("0.1.2", 3));
         await().until(() -> leader.updates().plan(without).refused().isPresent());
 
-        String reason = refused(Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(without, 0, ADMIN))
+        String reason = refused(
+                        Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(without, 0, ADMIN))
                 .detail();
 
         assertThat(reason).isEqualTo(UNTRUSTED + fleet.publisher.id());
@@ -81,6 +82,7 @@ class OtherPublisherTest {
 
         awaitState(State.ENDED);
 
-        assertThat(leader.rollout().reason()).contains("edge-2 refused the release: " + UNTRUSTED + fleet.publisher.id());
+        assertThat(leader.rollout().reason())
+                .contains("edge-2 refused the release: " + UNTRUSTED + fleet.publisher.id());
     }
 }

@@ -97,7 +97,8 @@ class RollBackTest {
         assertThat(leader.rollout().release()).isEmpty();
         assertThat(leader.rollout().lanes()).extracting(HostRollout::state).containsOnly(HostRollout.State.DONE);
         assertOnlyBuiltInFeatures();
-        assertThat(history()).containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
+        assertThat(history())
+                .containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
         for (Fleet.Node never : all.subList(done + 1, 3)) {
             assertThat(never.installer.orders()).as(never.name).isEmpty();
         }
@@ -118,7 +119,8 @@ class RollBackTest {
         assertThat(plan.parts()).extracting(ReleaseView.Part::version).containsExactly("0.1.0");
         awaitState(State.DONE);
         assertOnlyBuiltInFeatures();
-        assertThat(history()).containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
+        assertThat(history())
+                .containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
 
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
     }
@@ -150,7 +152,9 @@ class RollBackTest {
 
         awaitState(State.DONE);
         assertThat(all).extracting(node -> node.installer.features()).containsOnly(CONTENT_NEXT);
-        assertThat(all.get(0).installer.orders()).as("the canary already had the release").hasSize(1);
+        assertThat(all.get(0).installer.orders())
+                .as("the canary already had the release")
+                .hasSize(1);
         assertThat(all.get(1).installer.orders()).hasSize(2);
         assertThat(history()).containsExactly("bowline 0.1.1: Done on 3 of 3");
     }
@@ -222,7 +226,8 @@ class RollBackTest {
         assertThat(all).allMatch(node -> node.installer.features().contains("content/0.1.2"));
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
         assertThat(history())
-                .containsExactly("bowline 0.1.2: Done on 3 of 3", "bowline 0.1.1: edge-3 rolled back: activation failed");
+                .containsExactly(
+                        "bowline 0.1.2: Done on 3 of 3", "bowline 0.1.1: edge-3 rolled back: activation failed");
     }
 
     @Test

@@ -75,7 +75,8 @@ class RolloutOperationsTest {
         assertThat(done.status()).isEqualTo(Status.COMPLETED);
         assertThat(done.ended()).hasValue(THEN.plusSeconds(9));
         assertThat(done.cancelling()).isEmpty();
-        assertThat(toOperation(State.ENDED, HostRollout.State.RETURNED, "It hung").status())
+        assertThat(toOperation(State.ENDED, HostRollout.State.RETURNED, "It hung")
+                        .status())
                 .isEqualTo(Status.FAILED);
     }
 

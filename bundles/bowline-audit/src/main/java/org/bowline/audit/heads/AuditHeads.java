@@ -22,12 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the audit log heads that members have published, in {@code heads.json}. For example: {@code
- * {"v":1,"heads":{"<host id>":[{"number":7,"hash":"…","heard":"…","missed":false}]}}}.
+ * Stores the audit log heads that members have published, in {@code heads.json}. For example:
+ * {@code {"v":1,"heads":{"<host id>":[{"number":7,"hash":"…","heard":"…","missed":false}]}}}.
  *
- * <p>The heads of up to {@value #MAX_FORMER_MEMBERS} former members are retained, so that a host that is linked again is checked
- * against its earlier heads. This host's own heads are stored too, to detect a log that was rewritten while the agent
- * was down.
+ * <p>The heads of up to {@value #MAX_FORMER_MEMBERS} former members are retained, so that a host that is linked again
+ * is checked against its earlier heads. This host's own heads are stored too, to detect a log that was rewritten while
+ * the agent was down.
  *
  * <p>Thread-safe. Only {@link #load} and {@link #save} block on disk I/O.
  */

@@ -108,7 +108,7 @@ public final class ChainCheck {
         List<String> headFaults = new ArrayList<>(); // always reported, since their number is bounded
         for (AuditHead head : broken()) {
             String missing = "is missing: either the log was truncated or the host reported a line that it never"
-            + " wrote (%d of %d reported lines were found)";
+                    + " wrote (%d of %d reported lines were found)";
             headFaults.add("Line %d, which was reported to this host at %s, %s"
                     .formatted(
                             head.number(),

@@ -235,7 +235,8 @@ public final class ChainLog implements Closeable {
         finished.addAll(all.subList(0, all.size() - 1));
         if (tail.torn() > 0) {
             LOG.warn("Removing an incomplete line of {} bytes from {}", tail.torn(), last.file());
-            pending.add(repairEvent("An incomplete line of " + tail.torn() + " bytes was removed when the agent started"));
+            pending.add(
+                    repairEvent("An incomplete line of " + tail.torn() + " bytes was removed when the agent started"));
         }
     }
 

@@ -55,8 +55,8 @@ final class FileLogOutput implements LogOutput {
 
     private static ForeignException foreign(Path path, long expected) throws IOException {
         long found = found(path);
-        return new ForeignException(path.getFileName()
-                + (found < 0 ? " was deleted" : " has " + found + " bytes, expected " + expected));
+        return new ForeignException(
+                path.getFileName() + (found < 0 ? " was deleted" : " has " + found + " bytes, expected " + expected));
     }
 
     @Override

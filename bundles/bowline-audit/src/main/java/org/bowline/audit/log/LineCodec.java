@@ -125,7 +125,10 @@ public final class LineCodec {
             throw new IOException("the audit line has " + raw.length + " bytes, but the limit is " + MAX_LINE_SIZE);
         }
         Fields fields = READER.readValue(raw);
-        if (fields == null || !fields.complete() || !fields.withinLimits() || !UntrustedText.isWellFormed(fields.toString())) {
+        if (fields == null
+                || !fields.complete()
+                || !fields.withinLimits()
+                || !UntrustedText.isWellFormed(fields.toString())) {
             throw new IOException("malformed audit line");
         }
         try {

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a file line by line. Lines longer than {@link LineCodec#MAX_LINE_SIZE} are truncated. A final line without a line
- * feed is returned too.
+ * Reads a file line by line. Lines longer than {@link LineCodec#MAX_LINE_SIZE} are truncated. A final line without a
+ * line feed is returned too.
  */
 public final class LineReader implements Closeable {
     private static final byte LINE_FEED = '\n';

@@ -81,7 +81,8 @@ public final class AuditRequester {
         });
     }
 
-    private AuditFrame.End send(HostId host, AuditFrame request, Duration timeout, LineHandler handler) throws IOException {
+    private AuditFrame.End send(HostId host, AuditFrame request, Duration timeout, LineHandler handler)
+            throws IOException {
         try (Channel channel = peers.open(host, AuditResponder.PROTOCOL);
                 Deadline deadline = timeouts.closeAfter(timeout, channel::close)) {
             try {

@@ -69,7 +69,9 @@ public final class AuditResponder {
         InputStream in = new BufferedInputStream(channel.input(), BUFFER);
         OutputStream out = new BufferedOutputStream(channel.output(), BUFFER);
         Permits own = peers.computeIfAbsent(channel.peer(), peer -> new Permits(new Semaphore(2), new Semaphore(1)));
-        for (AuditFrame request = AuditFrame.read(channel, in); request != null; request = AuditFrame.read(channel, in)) {
+        for (AuditFrame request = AuditFrame.read(channel, in);
+                request != null;
+                request = AuditFrame.read(channel, in)) {
             switch (request.kind()) {
                 case AuditFrame.PAGE -> {
                     AuditFrame.Page page = request.as(AuditFrame.Page.class);

@@ -12,9 +12,9 @@ import org.bowline.api.audit.AuditPage;
 import org.bowline.api.identity.HostId;
 
 /**
- * Merges lines from many hosts as they arrive, keeping at most the requested number of lines and {@value #MAX_CHARACTERS}
- * characters. If a host's response was truncated, the page ends at that point, so that the next page skips no lines.
- * Thread-safe.
+ * Merges lines from many hosts as they arrive, keeping at most the requested number of lines and
+ * {@value #MAX_CHARACTERS} characters. If a host's response was truncated, the page ends at that point, so that the
+ * next page skips no lines. Thread-safe.
  */
 public final class PageMerge {
     static final long MAX_CHARACTERS = 4 << 20;
@@ -86,7 +86,9 @@ public final class PageMerge {
 
     /** Returns the time before which no more lines are needed, or empty if the page is not full yet. */
     public synchronized Optional<Instant> oldestNeeded() {
-        return lines.size() < maxLines ? Optional.empty() : Optional.of(lines.last().time());
+        return lines.size() < maxLines
+                ? Optional.empty()
+                : Optional.of(lines.last().time());
     }
 
     /** Returns a snapshot of the page. Lines that arrive later are not included. */

@@ -118,9 +118,7 @@ class AuditHeadsTest {
             heads.collect(reporting(next, AuditHeads.encode(1, hash(1))), Set.of(next), NOW.plusSeconds(i + 1));
         }
         heads.collect(Map.of(), Set.of(B), NOW);
-        assertThat(heads.of(A))
-                .as("the oldest former member is evicted")
-                .isEmpty();
+        assertThat(heads.of(A)).as("the oldest former member is evicted").isEmpty();
     }
 
     @Test

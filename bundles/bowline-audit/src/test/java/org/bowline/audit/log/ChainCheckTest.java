@@ -117,7 +117,10 @@ class ChainCheckTest {
         rewrite(testLog.raw().subList(0, 3));
 
         assertThat(faults()).isEmpty();
-        assertThat(faults(head)).singleElement().asString().contains("Line 5,", RECEIVED.toString(), "truncated", "0 of 1");
+        assertThat(faults(head))
+                .singleElement()
+                .asString()
+                .contains("Line 5,", RECEIVED.toString(), "truncated", "0 of 1");
     }
 
     @Test

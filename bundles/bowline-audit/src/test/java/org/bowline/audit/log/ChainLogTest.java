@@ -199,10 +199,7 @@ class ChainLogTest {
 
         Files.delete(testLog.files().get(0));
 
-        assertThat(TestLog.verify(log).faults())
-                .singleElement()
-                .asString()
-                .contains("are missing");
+        assertThat(TestLog.verify(log).faults()).singleElement().asString().contains("are missing");
     }
 
     @Test

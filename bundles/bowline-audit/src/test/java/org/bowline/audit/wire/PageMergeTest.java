@@ -48,8 +48,9 @@ class PageMergeTest {
     void anOversizedPageEndsEarlyWithoutSkippingLines() {
         String longText = "x".repeat(100_000);
         PageMerge merge = new PageMerge(1000);
-        List<AuditLine> lines =
-                IntStream.range(0, 100).mapToObj(i -> line(A, 200 - i, longText)).toList();
+        List<AuditLine> lines = IntStream.range(0, 100)
+                .mapToObj(i -> line(A, 200 - i, longText))
+                .toList();
         merge.add(lines, false, false);
         merge.add(List.of(line(B, 300), line(B, 10)), false, false);
 

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks which installation directory ("home") this host runs from, and which it should run from. A home is either
- * {@link #OWN} or a release, named by its version. If they differ, the newer version is used. Used only by the {@code
- * bowline-update} thread.
+ * {@link #OWN} or a release, named by its version. If they differ, the newer version is used. Used only by the
+ * {@code bowline-update} thread.
  */
 public final class ActiveHome {
     /** The name of the installation directory that the operator unpacked. */

@@ -66,7 +66,8 @@ public record HostReport(
         long needed = (bytes >> 20) + 1;
         return Optional.ofNullable(free)
                 .filter(available -> available < Math.min(needed, 1024))
-                .map(available -> "The release needs %d MB of disk space, but only %d MB are free".formatted(needed, available));
+                .map(available ->
+                        "The release needs %d MB of disk space, but only %d MB are free".formatted(needed, available));
     }
 
     /** Returns whether this report refers to the given rollout and attempt. */
@@ -88,7 +89,8 @@ public record HostReport(
         List<String> firstKeys = keys.stream().limit(MAX_KEYS).toList();
         TreeMap<String, String> fitting = new TreeMap<>(beyond);
         while (true) {
-            byte[] bytes = Json.bytes(new HostReport(rollout, attempt, set, state, shortReason, product, fitting, firstKeys, free));
+            byte[] bytes = Json.bytes(
+                    new HostReport(rollout, attempt, set, state, shortReason, product, fitting, firstKeys, free));
             if (bytes.length <= Presence.MAX_VALUE) {
                 return bytes;
             }

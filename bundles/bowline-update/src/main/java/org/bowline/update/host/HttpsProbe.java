@@ -46,8 +46,7 @@ public final class HttpsProbe {
 
     /** Returns whether the REST API reports that it is ready. Blocks for up to a few seconds. */
     public boolean isRestReady() {
-        return get("/api/v1/health")
-                .anyMatch(body -> body.replaceAll("\\s", "").contains("\"ready\":true"));
+        return get("/api/v1/health").anyMatch(body -> body.replaceAll("\\s", "").contains("\"ready\":true"));
     }
 
     /** Returns whether the Local UI serves its start page. Blocks for up to a few seconds. */
@@ -74,7 +73,8 @@ public final class HttpsProbe {
             request.setRequestProperty("Connection", "close");
             try {
                 return request.getResponseCode() == HttpsURLConnection.HTTP_OK
-                        ? Optional.of(new String(request.getInputStream().readNBytes(MAX_BODY_SIZE), StandardCharsets.UTF_8))
+                        ? Optional.of(
+                                new String(request.getInputStream().readNBytes(MAX_BODY_SIZE), StandardCharsets.UTF_8))
                         : Optional.empty();
             } finally {
                 request.disconnect();

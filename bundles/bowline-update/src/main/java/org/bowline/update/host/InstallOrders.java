@@ -52,7 +52,11 @@ public record InstallOrders(
         state.save(next.withNewAttempt(
                 round.attempt(id, UpdateAttempt.Outcome.OPEN, "", title, probe.reached(), probe.servesUi())));
         installer.order(order);
-        LOG.info("Install request {}: {}{}", id, home.isEmpty() ? "" : "restart from installation " + title + ", ", order.features());
+        LOG.info(
+                "Install request {}: {}{}",
+                id,
+                home.isEmpty() ? "" : "restart from installation " + title + ", ",
+                order.features());
     }
 
     private InstallRequest request(

@@ -76,7 +76,8 @@ public final class PeerProbe {
                 : Optional.of("");
     }
 
-    private static Optional<String> failIfTimedOut(UpdateAttempt last, Duration elapsed, Duration usual, String reason) {
+    private static Optional<String> failIfTimedOut(
+            UpdateAttempt last, Duration elapsed, Duration usual, String reason) {
         Duration timeout = last.cold() ? RESTART_TIMEOUT : usual;
         return elapsed.compareTo(timeout) < 0 ? Optional.empty() : Optional.of(reason);
     }
@@ -85,6 +86,7 @@ public final class PeerProbe {
         Map<HostId, PresenceReport> reports = presence.heard();
         return last.peers().stream()
                 .map(reports::get)
-                .anyMatch(report -> report != null && report.reachable() && report.age().compareTo(elapsed.plus(steady)) <= 0);
+                .anyMatch(report ->
+                        report != null && report.reachable() && report.age().compareTo(elapsed.plus(steady)) <= 0);
     }
 }

@@ -124,7 +124,8 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
             Optional<ReleaseManifest> origin = releases.known(installed.release());
             String version = next.getOrDefault(installed.feature(), "none");
             boolean replaced = parts.stream().anyMatch(part -> part.replaces().contains(installed.feature()));
-            boolean downgrade = !replaced && (version.equals("none") || InstalledProduct.newer(installed.version(), version));
+            boolean downgrade =
+                    !replaced && (version.equals("none") || InstalledProduct.newer(installed.version(), version));
             if (downgrade && origin.filter(release -> !release.wayBack()).isPresent()) {
                 throw new RefusedException(
                         Refusal.NO_WAY_BACK,
@@ -138,7 +139,8 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         if (!version.equals(manifest.product())) {
             throw new RefusedException(
                     Refusal.RELEASE_MISMATCH,
-                    "The rollout requests agent version %s, which release %s does not contain".formatted(version, manifest.title()));
+                    "The rollout requests agent version %s, which release %s does not contain"
+                            .formatted(version, manifest.title()));
         }
     }
 
@@ -190,7 +192,8 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         if (!manifest.older() && manifest.sequence() < newest) {
             throw new RefusedException(
                     Refusal.RELEASE_OLDER,
-                    manifest.title() + " has sequence " + manifest.sequence() + ", but this host has already seen sequence " + newest);
+                    manifest.title() + " has sequence " + manifest.sequence()
+                            + ", but this host has already seen sequence " + newest);
         }
     }
 }

@@ -163,10 +163,11 @@ public final class ReleaseReconciler {
         } catch (RefusedException e) {
             reporter.recordOnce(target, e); // audit first, so that the entry exists when the refusal is reported
             report(round, HostRollout.State.REFUSED, e.detail());
-            if (round.installer().phase() == InstallPhase.INSTALLED) { // the previous installation may still be rolled back
+            if (round.installer().phase() == InstallPhase.INSTALLED) { // the last install may still roll back
                 return RolloutTiming.IDLE_INTERVAL;
             }
-            state.save(state.get().withNewAttempt(round.attempt("", Outcome.REFUSED, e.detail(), from, List.of(), false)));
+            state.save(
+                    state.get().withNewAttempt(round.attempt("", Outcome.REFUSED, e.detail(), from, List.of(), false)));
             return WHILE_OPEN;
         } catch (IOException e) {
             report(round, HostRollout.State.STAGING, "Could not prepare the release: " + e);
@@ -213,7 +214,8 @@ public final class ReleaseReconciler {
     private String keptInstead(Round round) {
         Map<String, String> wanted =
                 FeatureSets.full(product, round.target().want().parts());
-        return "The installed features differ from the requested ones: " + round.installer().features().without(new FeatureVersions(wanted));
+        return "The installed features differ from the requested ones: "
+                + round.installer().features().without(new FeatureVersions(wanted));
     }
 
     /** Returns whether the last request for this target succeeded, although the installed features still differ. */

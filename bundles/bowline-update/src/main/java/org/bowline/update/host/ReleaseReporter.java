@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes this host's update progress in presence and records refusals in the audit log. Only the {@code
- * bowline-update} thread writes; any thread may call {@link #last}.
+ * Publishes this host's update progress in presence and records refusals in the audit log. Only the
+ * {@code bowline-update} thread writes; any thread may call {@link #last}.
  */
 public final class ReleaseReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseReporter.class);
@@ -78,6 +78,10 @@ public final class ReleaseReporter {
         refused = next;
         LOG.error("Refused to install the group's release on this host: {}", refusal.detail());
         audit.record(AuditEvent.refused(
-                Actor.SYSTEM, "update.install", target.rollout(), refusal.refusal().code(), refusal.detail()));
+                Actor.SYSTEM,
+                "update.install",
+                target.rollout(),
+                refusal.refusal().code(),
+                refusal.detail()));
     }
 }

@@ -118,7 +118,8 @@ public record RolloutChecks(
                 .filter(host -> !hosts.reachable(host))
                 .findFirst()
                 .map(host -> new Reason(
-                        Refusal.PEER_UNREACHABLE, now.view().name(host) + " cannot be updated first because it is unreachable")));
+                        Refusal.PEER_UNREACHABLE,
+                        now.view().name(host) + " cannot be updated first because it is unreachable")));
     }
 
     /** Checks that all given hosts are members of the group. */
@@ -139,7 +140,8 @@ public record RolloutChecks(
         if (!found) {
             String installed = parts.stream().map(ExtraFeature::feature).collect(Collectors.joining(", "));
             throw new RefusedException(
-                    Refusal.PLUGIN_UNKNOWN, "No plug-in is named " + name + "; installed: " + (installed.isEmpty() ? "none" : installed));
+                    Refusal.PLUGIN_UNKNOWN,
+                    "No plug-in is named " + name + "; installed: " + (installed.isEmpty() ? "none" : installed));
         }
         return now.want().with(parts);
     }
@@ -188,7 +190,8 @@ public record RolloutChecks(
         Optional<String> agent = Optional.of(manifest.product()).filter(version -> !version.isEmpty());
         boolean again = agent.isPresent() && (agent.equals(now.want().agent()) || agent.equals(agentInProgress(now)));
         if (!again && agent.equals(Optional.of(product.version()))) {
-            throw new RefusedException(Refusal.RELEASE_UNFIT, "This host already runs agent version " + product.version());
+            throw new RefusedException(
+                    Refusal.RELEASE_UNFIT, "This host already runs agent version " + product.version());
         }
         FeatureSets.requireFit(product, now.want().parts(), manifest, this::manifest);
     }
@@ -271,7 +274,8 @@ public record RolloutChecks(
         WantedReleases lacking = lacking(run.before());
         if (!lacking.equals(WantedReleases.NOTHING)) {
             throw new RefusedException(
-                    Refusal.CONTENT_UNKNOWN, "The rollback needs a release that was removed. Upload it again: " + lacking.text());
+                    Refusal.CONTENT_UNKNOWN,
+                    "The rollback needs a release that was removed. Upload it again: " + lacking.text());
         }
         return run;
     }

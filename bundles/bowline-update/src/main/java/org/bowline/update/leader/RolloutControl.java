@@ -119,7 +119,8 @@ public record RolloutControl(
     public Rollout cancel(String id, Actor actor) throws IOException {
         return retrying(run -> run.id() + run.over(), now -> {
             if (now.run().filter(run -> run.id().equals(id) && !run.over()).isEmpty()) {
-                throw new RefusedException(Refusal.NO_ROLLOUT, "The rollout has already ended; start a rollback instead");
+                throw new RefusedException(
+                        Refusal.NO_ROLLOUT, "The rollout has already ended; start a rollback instead");
             }
             return rollBack(now, actor);
         });
@@ -275,7 +276,9 @@ public record RolloutControl(
 
     private Rollout replace(ReleaseSlice.Snapshot now, Rollout next, Actor actor) throws IOException {
         group.commit(new Commit(
-                List.of(slice.put(Rollout.KEY, next)), List.of(ReleaseSlice.unchanged(Rollout.KEY, now.rollout())), actor));
+                List.of(slice.put(Rollout.KEY, next)),
+                List.of(ReleaseSlice.unchanged(Rollout.KEY, now.rollout())),
+                actor));
         return next;
     }
 
@@ -290,6 +293,7 @@ public record RolloutControl(
         Change change = reason.isEmpty()
                 ? slice.remove(UpdateFreeze.KEY)
                 : slice.put(UpdateFreeze.KEY, new UpdateFreeze(reason));
-        group.commit(new Commit(List.of(change), List.of(ReleaseSlice.unchanged(UpdateFreeze.KEY, now.frozen())), actor));
+        group.commit(
+                new Commit(List.of(change), List.of(ReleaseSlice.unchanged(UpdateFreeze.KEY, now.frozen())), actor));
     }
 }

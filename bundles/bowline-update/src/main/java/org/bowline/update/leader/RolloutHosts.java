@@ -48,7 +48,7 @@ final class RolloutHosts {
     private Map<HostId, PresenceReport> reports = Map.of();
     private long now; // the monotonic time of the last refresh
 
-    /** @param catalogRevision returns the revision at which a release was added to the catalog, or 0 if it is not there */
+    /** @param catalogRevision returns the revision at which a release entered the catalog, or 0 if absent */
     RolloutHosts(Presence presence, HostId self, ToLongFunction<Digest> catalogRevision, LongSupplier nanos) {
         this.presence = presence;
         this.self = self;
@@ -99,7 +99,8 @@ final class RolloutHosts {
         HostContentStatus named = status.missing().get(release.value());
         return named != null
                 ? named.state() == HostContentStatus.State.SYNCING
-                : status.state() == HostContentStatus.State.SYNCING && !status.holds(release, catalogRevision.applyAsLong(release));
+                : status.state() == HostContentStatus.State.SYNCING
+                        && !status.holds(release, catalogRevision.applyAsLong(release));
     }
 
     boolean reachable(HostId host) {

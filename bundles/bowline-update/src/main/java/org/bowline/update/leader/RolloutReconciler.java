@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Advances the rollout on the current leader, with one compare-and-set per round, based on the hosts' reports. A new
- * leader continues where the previous one stopped; only the canary timer restarts. Called only by the {@code
- * bowline-update-lead} thread.
+ * leader continues where the previous one stopped; only the canary timer restarts. Called only by the
+ * {@code bowline-update-lead} thread.
  */
 public final class RolloutReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutReconciler.class);

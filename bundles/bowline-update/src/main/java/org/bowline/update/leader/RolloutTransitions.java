@@ -78,7 +78,8 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
                 run.lanes().stream().filter(HostRolloutValue::failed).toList();
         if (failed.size() <= run.maxFailures()) {
             return lostCanary(run)
-                    .map(lane -> run.to(State.STOPPED, lane.name() + " has been unreachable since it started installing"))
+                    .map(lane ->
+                            run.to(State.STOPPED, lane.name() + " has been unreachable since it started installing"))
                     .orElse(run);
         }
         String reason = failed.get(0).failure();

@@ -179,13 +179,15 @@ public final class FeatureSets {
     }
 
     /** Refuses a feature that is older than the agent's own, which would immediately supersede it. */
-    private static void requireNotSuperseded(InstalledProduct product, ReleaseManifest release) throws RefusedException {
+    private static void requireNotSuperseded(InstalledProduct product, ReleaseManifest release)
+            throws RefusedException {
         for (ReleaseManifest.Feature feature : release.features()) {
             String own = product.features().get(feature.name());
             if (own != null && InstalledProduct.newer(own, feature.version())) {
                 throw new RefusedException(
                         Refusal.RELEASE_OLDER,
-                        "The release contains %s %s, but the agent already includes version %s".formatted(feature.name(), feature.version(), own));
+                        "The release contains %s %s, but the agent already includes version %s"
+                                .formatted(feature.name(), feature.version(), own));
             }
         }
     }
@@ -214,8 +216,8 @@ public final class FeatureSets {
     private static RefusedException cold(ReleaseManifest.Feature feature) {
         return unfit(ImpactRules.foreign(feature)
                 .map(bundle -> ("%s contains the OSGi bundle %s, which is treated as part of the platform;"
-                + " embed that library in your module instead")
-                .formatted(feature.name(), bundle))
+                                + " embed that library in your module instead")
+                        .formatted(feature.name(), bundle))
                 .orElse(feature.name() + " can be updated only by a release of the whole agent"));
     }
 

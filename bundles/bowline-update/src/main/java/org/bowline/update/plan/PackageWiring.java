@@ -109,10 +109,11 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
                 .map(exporter ->
                         "%s would no longer export. Update or remove %s first".formatted(exporter.getKey(), feature))
                 .orElse("no module exports in that version. Install the module that exports it first, or include it in"
-                + " the same release");
+                        + " the same release");
         return new RefusedException(
                 Refusal.RELEASE_UNFIT,
-                "%s imports the package %s %s, which %s".formatted(feature, required.name(), required.version(), cause));
+                "%s imports the package %s %s, which %s"
+                        .formatted(feature, required.name(), required.version(), cause));
     }
 
     private static boolean satisfied(PackageClause required, Collection<BundleIdentity> bundles) {

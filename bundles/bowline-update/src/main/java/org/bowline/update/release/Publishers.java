@@ -85,8 +85,8 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
     /**
      * Returns the trusted publishers that signed a release. The list is never empty.
      *
-     * @throws RefusedException {@code RELEASE_UNSIGNED}, {@code NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN}, {@code
-     *     RELEASE_TAMPERED}
+     * @throws RefusedException {@code RELEASE_UNSIGNED}, {@code NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN},
+     *     {@code RELEASE_TAMPERED}
      */
     List<Publisher> signers(Envelope envelope) throws RefusedException {
         List<String> keys = envelope.keys();

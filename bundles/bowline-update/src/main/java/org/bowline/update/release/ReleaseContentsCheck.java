@@ -106,7 +106,9 @@ public final class ReleaseContentsCheck {
         try {
             ProductDescriptor found = ProductDescriptor.read(home.resolve(ProductDescriptor.FILE));
             if (!found.version().equals(version)) {
-                throw mismatch("The release contains agent version " + found.version() + ", but was signed as " + version, null);
+                throw mismatch(
+                        "The release contains agent version " + found.version() + ", but was signed as " + version,
+                        null);
             }
         } catch (RefusedException e) {
             throw e;

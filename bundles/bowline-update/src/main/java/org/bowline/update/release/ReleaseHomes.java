@@ -90,7 +90,8 @@ public final class ReleaseHomes {
             boolean starts = Files.isRegularFile(home(version).resolve(ReleaseManifest.START));
             if (starts && (launcherValue("current").equals(version) || onTrial().contains(version))) {
                 throw new RefusedException(
-                        Refusal.RELEASE_UNFIT, "This host already has agent version " + version + " with different contents");
+                        Refusal.RELEASE_UNFIT,
+                        "This host already has agent version " + version + " with different contents");
             }
             AtomicFiles.deleteTree(release);
         }

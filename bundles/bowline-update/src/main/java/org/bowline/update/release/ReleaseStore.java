@@ -77,9 +77,9 @@ public final class ReleaseStore {
     /**
      * Verifies a release and stages its files durably. Blocks on disk I/O.
      *
-     * @throws RefusedException {@code CONTENT_NOT_HERE}, {@code NOT_A_RELEASE}, {@code RELEASE_UNSIGNED}, {@code
-     *     NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN}, {@code RELEASE_TAMPERED}, {@code RELEASE_MISMATCH}, or {@code
-     *     RELEASE_UNFIT} if its files conflict with those of another release
+     * @throws RefusedException {@code CONTENT_NOT_HERE}, {@code NOT_A_RELEASE}, {@code RELEASE_UNSIGNED},
+     *     {@code NO_PUBLISHER_KEY}, {@code PUBLISHER_UNKNOWN}, {@code RELEASE_TAMPERED}, {@code RELEASE_MISMATCH}, or
+     *     {@code RELEASE_UNFIT} if its files conflict with those of another release
      */
     public ReleaseManifest stage(Digest digest, Publishers publishers, boolean withHome) throws IOException {
         try (StagingFolder.Folder files = staging.folder();
@@ -172,7 +172,8 @@ public final class ReleaseStore {
             Optional<String> owner = owner(entry.path(), release);
             if (owner.isPresent()) {
                 throw new RefusedException(
-                        Refusal.RELEASE_UNFIT, entry.path() + " already exists with different contents, from release " + owner.get());
+                        Refusal.RELEASE_UNFIT,
+                        entry.path() + " already exists with different contents, from release " + owner.get());
             }
         }
         Files.createDirectories(target.getParent());

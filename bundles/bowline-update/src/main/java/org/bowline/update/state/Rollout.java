@@ -54,9 +54,9 @@ public record Rollout(
 
     /** Returns the title of a rollout that undoes the given one. */
     public static String rollbackOf(Rollout undone) {
-    return "rollback of " + undone.title();
+        return "rollback of " + undone.title();
     }
-    
+
     /** Returns whether this is a rollback, whose target is known to have worked before. */
     public boolean isRollback() {
         return undoes > 0;

@@ -34,7 +34,9 @@ class JacksonCacheCleanerTest {
         types.clearIfChanged(Map.of("bowline-content", "0.1.0"));
         WeakReference<ClassLoader> loader = readInAModule();
         System.gc();
-        assertThat(loader.get()).as("Jackson's shared cache retains the class loader").isNotNull();
+        assertThat(loader.get())
+                .as("Jackson's shared cache retains the class loader")
+                .isNotNull();
 
         types.clearIfChanged(Map.of("bowline-content", "0.1.1"));
 

@@ -27,15 +27,18 @@ class UpdateStateFileTest {
     void aSuccessfulAttemptIsRememberedIfTheNextOneFails() throws Exception {
         UpdateStateFile state = UpdateStateFile.read(folder).withNewAttempt(attempt(FIRST, Outcome.KEPT));
 
-        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held()).contains(FIRST);
-        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.REFUSED)).held()).contains(FIRST);
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held())
+                .contains(FIRST);
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.REFUSED)).held())
+                .contains(FIRST);
     }
 
     @Test
     void aFailedAttemptIsNotRecordedAsInstalled() throws Exception {
         UpdateStateFile state = UpdateStateFile.read(folder).withNewAttempt(attempt(FIRST, Outcome.RETURNED));
 
-        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held()).isEmpty();
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held())
+                .isEmpty();
     }
 
     @Test

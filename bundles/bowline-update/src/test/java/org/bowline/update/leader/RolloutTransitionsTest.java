@@ -89,7 +89,9 @@ class RolloutTransitionsTest {
         assertThat(rollout.run().reason()).isEqualTo("f2 refused the release: no key");
         assertThat(rollout.begun()).containsExactly("f1", "f2", "f3");
         rollout.done("f3").pass(RolloutSimulation.CANARY);
-        assertThat(rollout.lane("f3").state()).as("a host that has started still finishes").isEqualTo(HostRollout.State.DONE);
+        assertThat(rollout.lane("f3").state())
+                .as("a host that has started still finishes")
+                .isEqualTo(HostRollout.State.DONE);
         assertThat(rollout.begun()).as("no other host starts").containsExactly("f1", "f2", "f3");
     }
 
@@ -125,7 +127,9 @@ class RolloutTransitionsTest {
         rollout.returned("activation failed", "f1");
         assertThat(rollout.active()).containsExactly("f2");
         rollout.done("f2");
-        assertThat(rollout.active()).as("the new canary needs a canary period too").isEmpty();
+        assertThat(rollout.active())
+                .as("the new canary needs a canary period too")
+                .isEmpty();
 
         assertThat(rollout.pass(RolloutSimulation.CANARY).active()).containsExactly("f3", "f4");
     }
@@ -182,7 +186,9 @@ class RolloutTransitionsTest {
                 new RolloutSimulation(1, 3, 8, 0).lose("f2").step().done("f1").pass(RolloutSimulation.CANARY);
         assertThat(rollout.active()).containsExactly("f3");
         rollout.done("f3");
-        assertThat(rollout.active()).as("the unreachable host may still reconnect").isEmpty();
+        assertThat(rollout.active())
+                .as("the unreachable host may still reconnect")
+                .isEmpty();
 
         rollout.pass(Duration.ofSeconds(8));
         assertThat(rollout.active()).containsExactly("v1");
@@ -300,7 +306,9 @@ class RolloutTransitionsTest {
     void aLeaderStillInstallingThePreviousRolloutBlocksTheOtherLeaders() {
         RolloutSimulation rollout =
                 new RolloutSimulation(3, 0, 8, 0).asRollback().installsPreviousRollout("v3");
-        assertThat(rollout.active()).as("the installing leader may restart at any moment").isEmpty();
+        assertThat(rollout.active())
+                .as("the installing leader may restart at any moment")
+                .isEmpty();
         assertThat(rollout.lane("v2").reason()).contains("quorum");
 
         assertThat(rollout.done("v3").active()).containsExactly("v2");
@@ -324,8 +332,11 @@ class RolloutTransitionsTest {
 
     @Test
     void aNewLeaderContinuesTheRollout() {
-        RolloutSimulation rollout =
-                new RolloutSimulation(1, 3, 1, 0).lose("f3").step().restartLeader().step();
+        RolloutSimulation rollout = new RolloutSimulation(1, 3, 1, 0)
+                .lose("f3")
+                .step()
+                .restartLeader()
+                .step();
         assertThat(rollout.active()).containsExactly("f1");
 
         rollout.done("f1").restartLeader().step();
