@@ -11,7 +11,7 @@
   <artifactId>bowline-agent</artifactId>
   <packaging>karaf-assembly</packaging>
   <name>Bowline :: packed agent</name>
-  <description>The product: Karaf, Bowline's modules, and a small launcher.</description>
+  <description>The packaged agent: Karaf, Bowline's modules and a small launcher.</description>
 
   <dependencies>
     <dependency>
@@ -53,14 +53,14 @@
           <archiveTarGz>true</archiveTarGz>
           <useReferenceUrls>true</useReferenceUrls>
           <javase>17</javase>
-          <!-- All features of Karaf are listed here: one that is installed later would restart running bundles. -->
+          <!-- List every required Karaf feature here, because installing one later would restart running bundles. -->
           <startupFeatures>${module.features}framework,scr,shell,bundle,log,eventadmin</startupFeatures>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- Each module is a boot feature of its own, so that it can be replaced alone. The api comes with them. -->
+          <!-- Each module is a separate boot feature, so that it can be replaced independently. The API is installed as their dependency. -->
           <execution>
             <id>list-modules</id>
             <phase>initialize</phase>
@@ -79,7 +79,7 @@
               </target>
             </configuration>
           </execution>
-          <!-- Removes what Karaf's framework archive contains and an agent does not use. -->
+          <!-- Removes the parts of Karaf's framework archive that the agent does not use. -->
           <execution>
             <id>remove-unused-files</id>
             <phase>prepare-package</phase>
@@ -103,7 +103,7 @@
                 <copy todir="${home}">
                   <fileset dir="${maven.multiModuleProjectDirectory}" includes="LICENSE,README.md,CONTRIBUTING.md,docs/**" />
                 </copy>
-                <!-- The documents of modules go into the same folder as the others, and links follow them. -->
+                <!-- Copies the modules' documentation into the main docs directory, and rewrites the links to match. -->
                 <copy todir="${home}/docs" flatten="true">
                   <fileset dir="${maven.multiModuleProjectDirectory}/bundles" includes="*/docs/*" />
                 </copy>
@@ -215,7 +215,7 @@
             <data>
               <type>directory</type>
               <src>${basedir}/src/main/deb/root</src>
-              <excludes>usr/bin/*,**/setup-hint</excludes>
+              <excludes>usr/bin/*,**/setup-hint,**/manage-host</excludes>
               <mapper>
                 <type>perm</type>
                 <filemode>644</filemode>
@@ -225,7 +225,7 @@
             <data>
               <type>directory</type>
               <src>${basedir}/src/main/deb/root</src>
-              <includes>usr/bin/*,**/setup-hint</includes>
+              <includes>usr/bin/*,**/setup-hint,**/manage-host</includes>
               <mapper>
                 <type>perm</type>
                 <filemode>755</filemode>

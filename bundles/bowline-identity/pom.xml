@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-identity</artifactId>
   <name>Bowline :: identity</name>
-  <description>Who this host is, whom it trusts, and what its operator wrote in etc/bowline.yaml.</description>
+  <description>This host's identity, its trusted hosts, and its configuration from etc/bowline.yaml.</description>
 
   <properties>
     <tests.compilers>${tests.compilers.crypto}</tests.compilers>

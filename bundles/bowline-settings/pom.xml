@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-settings</artifactId>
   <name>Bowline :: settings</name>
-  <description>The settings that the group shares, and those of this host, applied through Configuration Admin.</description>
+  <description>Shared and host-local settings, applied through Configuration Admin.</description>
 
   <dependencies>
     <dependency>

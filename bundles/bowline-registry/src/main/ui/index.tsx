@@ -41,7 +41,9 @@ function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean })
   const notAdmin = useRole('admin');
   const [written, setWritten] = useState(false);
   const [busy, failed, write] = useAction(() => post(`/registry/mirrors/${mirror.engine}`), () => setWritten(true));
-  const closed = writable ? null : 'Bowline cannot write this file because system.apply is off in etc/bowline.yaml.';
+  const closed = writable ? null :
+    'system.apply is off. Run "bowline manage-host" as root on this host. If you installed from the tar.gz, ' +
+    'set system.apply: true in etc/bowline.yaml and run the agent as root.';
   return (
     <details class="file">
       <summary>

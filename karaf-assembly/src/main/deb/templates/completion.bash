@@ -1,4 +1,5 @@
-# Completes commands and options of bowline(1). It does not ask the agent, since "sudo bowline" is completed without root.
+# Completes commands and options of bowline(1). The agent is not queried, because completion for "sudo bowline"
+# does not run as root.
 
 _bowline() {
     local cur prev words cword command= choices i
@@ -6,6 +7,7 @@ _bowline() {
     local -A options=(
 @options@
         [login]=--help [keygen]=--help [release]=--help [sign]=--help [show]=--help
+        [manage-host]="--force --help --off"
         [deploy]="--first --help --key --max-failures --name --sequence --version --wait --yes -y"
     )
     [[ $prev != --base ]] || { _filedir -d; return; }

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Empty, so that the settings in the home of the service user are not read. -->
+<!-- Prevents Maven from reading the settings in the service user's home directory. -->
 <settings>
   <offline>true</offline>
 </settings>

@@ -13,6 +13,7 @@ import { Table } from '../../parts/Table';
 import { actorName, useStore } from '../../store';
 import { missingRole, planRevert, revert } from './actions';
 import { HostStates } from './HostStates';
+import { NotApplied } from './NotApplied';
 import { Differences, ScopeChip } from './Texts';
 
 const COLUMNS = ['Time', 'Setting', 'Change', 'Changed by', 'Hosts'];
@@ -117,6 +118,7 @@ function RevertDialog({ line, onClose }: { line: SettingChange; onClose: () => v
       {plan && (
         <>
           <Differences fields={plan.fields} />
+          <NotApplied plan={plan} />
           <p class="hint">Applies to {plan.hosts.join(', ')}. The revert is recorded in the journal.</p>
         </>
       )}

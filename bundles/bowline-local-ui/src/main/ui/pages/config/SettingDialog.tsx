@@ -6,6 +6,7 @@ import { ActionDialog } from '../../parts/Dialog';
 import { Fact } from '../../parts/Fact';
 import { Notice, ProblemNotice } from '../../parts/Notice';
 import { change, plan } from './actions';
+import { NotApplied } from './NotApplied';
 import { SettingInput } from './SettingInput';
 import { Differences, ScopeChip, Texts } from './Texts';
 
@@ -95,6 +96,7 @@ function Review({ planned }: { planned: SettingPlan }) {
       {planned.fields.length > 0 ? <Differences fields={planned.fields} /> : <p>No changes.</p>}
       <h3>Affected hosts</h3>
       <p>{planned.hosts.join(', ')}</p>
+      <NotApplied plan={planned} />
     </div>
   );
 }

@@ -128,7 +128,7 @@ class ContentFilesSlowIT {
     void aWrongOwnerIsShownWithItsFix() throws Exception {
         set("owner", "no-such-user");
 
-        awaitState(follower, "failed", "no user or group no-such-user. Add it, or choose another owner");
+        awaitState(follower, "failed", "no user or group no-such-user. Create it, or choose another owner");
         assertThat(folder.resolve("maps/north.txt")).hasContent("one");
 
         set("owner");

@@ -90,6 +90,17 @@ class SettingsSlowIT {
     @Test
     @Order(2)
     void aSharedSettingIsAppliedToEveryOperatingSystemThatAllowsIt() throws Exception {
+        Site.await(
+                "all hosts are in the group",
+                SOON,
+                () -> a.rest().get(NTP).path("hosts").size() == 3);
+        Site.await("the plan warns that alpha will not apply the setting", SOON, () -> {
+            JsonNode plan = set(a, NTP + "?dryRun=true", "*", "servers", List.of("192.0.2.1"))
+                    .body();
+            return plan.path("notApplied").findValuesAsText("name").equals(List.of("alpha"))
+                    && plan.at("/notApplied/0/fix").asText().contains("bowline manage-host");
+        });
+
         Rest.Answer changed = set(a, NTP, "\"0\"", "servers", List.of("192.0.2.1", "192.0.2.2"));
 
         assertThat(changed.status()).as("%s", changed.body()).isEqualTo(200);
@@ -103,7 +114,7 @@ class SettingsSlowIT {
                 "each host reports its state",
                 SOON,
                 () -> states(c, NTP).equals("alpha kept, beta applied, gamma applied"));
-        assertThat(a.rest().get(NTP).at("/hosts").toString()).contains("Set system.apply: true");
+        assertThat(a.rest().get(NTP).at("/hosts").toString()).contains("bowline manage-host");
     }
 
     /** The state of a setting on each host, as an agent shows it. */
@@ -222,8 +233,8 @@ class SettingsSlowIT {
         Shell.Outcome off = Shell.run(a, "", "host:reboot", "-y");
         assertThat(off.exitCode()).isEqualTo(5);
         assertThat(off.output()).contains("the only leader");
-        assertThat(off.errors()).contains("system.apply is off on alpha", "Set system.apply: true");
-        assertThat(reboot(c, "gamma").body().path("detail").asText()).contains("has no", "systemd-run");
+        assertThat(off.errors()).contains("system.apply is off on alpha", "bowline manage-host");
+        assertThat(reboot(c, "gamma").body().path("detail").asText()).contains("does not exist", "systemd-run");
 
         FakeSystemd systemd = new FakeSystemd(systems.resolve("gamma"));
         systemd.refuse("Access denied");
@@ -236,7 +247,7 @@ class SettingsSlowIT {
         assertThat(systemd.calls()).isEmpty();
 
         assertThat(reboot(c, "gamma").status()).isEqualTo(202);
-        assertThat(Shell.run(c, "", "host:poweroff", "-y").output()).contains("gamma goes down in 5 seconds");
+        assertThat(Shell.run(c, "", "host:poweroff", "-y").output()).contains("gamma will go down in 5 seconds");
         assertThat(systemd.calls())
                 .satisfiesExactly(
                         call -> assertThat(call).contains("--on-active=5").endsWith("systemctl reboot"),

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/** Writes the files that describe the packed product: notices and SBOM, manual page, completion and changelog. */
+/** Generates the third-party notices, SBOM, manual page, bash completion and changelog of the packaged agent. */
 public final class GeneratedFiles {
     private GeneratedFiles() {}
 
-    /** Takes the module's folder, the version and the time of the release. */
+    /** The arguments are the Maven module's directory, the version and the release timestamp. */
     public static void main(String[] args) throws Exception {
         Path module = Path.of(args[0]);
         Path home = module.resolve("target/assembly");
@@ -79,7 +79,7 @@ public final class GeneratedFiles {
         Files.write(file, file.toString().endsWith(".gz") ? gzip(text) : text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Like {@code gzip -9n}, as Debian's policy asks. */
+    /** Compresses like {@code gzip -9n}, as Debian policy requires. */
     private static byte[] gzip(String text) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes) {
@@ -90,7 +90,7 @@ public final class GeneratedFiles {
             out.write(text.getBytes(StandardCharsets.UTF_8));
         }
         byte[] packed = bytes.toByteArray();
-        packed[8] = 2; // XFL of RFC 1952 names the level, and Java leaves it out
+        packed[8] = 2; // the XFL byte (RFC 1952) records the compression level; Java leaves it unset
         return packed;
     }
 }

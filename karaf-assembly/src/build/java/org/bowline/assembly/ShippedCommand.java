@@ -16,14 +16,14 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * A shell command of Bowline's modules, as its annotations describe it.
+ * A Bowline shell command, as described by its annotations.
  *
- * @param name with its scope
+ * @param name the command name, including its scope
  */
 record ShippedCommand(String name, String description, Set<String> options) {
     private static final String ANNOTATIONS = "org.apache.karaf.shell.api.action.";
 
-    /** All of them, sorted by name. */
+    /** Returns all commands in the given jars, sorted by name. */
     static List<ShippedCommand> of(List<ShippedJar> jars) throws IOException, ReflectiveOperationException {
         List<URL> urls = new ArrayList<>();
         for (ShippedJar jar : jars) {
@@ -36,8 +36,9 @@ record ShippedCommand(String name, String description, Set<String> options) {
                 for (String name : jar.isOwn() ? classes(jar) : List.<String>of()) {
                     Class<?> type = loader.loadClass(name);
                     for (Annotation command : annotations(type, "Command")) {
-                        String called = value(command, "scope") + ":" + value(command, "name");
-                        commands.add(new ShippedCommand(called, (String) value(command, "description"), options(type)));
+                        String qualifiedName = value(command, "scope") + ":" + value(command, "name");
+                        commands.add(new ShippedCommand(
+                                qualifiedName, (String) value(command, "description"), options(type)));
                     }
                 }
             }
@@ -49,7 +50,7 @@ record ShippedCommand(String name, String description, Set<String> options) {
         return commands;
     }
 
-    /** None if the jar has no commands. */
+    /** Returns the class names in a jar, or an empty list if the jar has no commands. */
     private static List<String> classes(ShippedJar shipped) throws IOException {
         try (JarFile jar = new JarFile(shipped.file().toFile())) {
             if (jar.getManifest().getMainAttributes().getValue("Karaf-Commands") == null) {

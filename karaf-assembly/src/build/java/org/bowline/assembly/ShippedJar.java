@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a jar of the product says about itself.
+ * The metadata of a jar in the packaged agent.
  *
- * @param purl its package URL
- * @param license its header Bundle-License, or empty
- * @param embedded the package URLs of the other Maven artifacts that were copied into it
- * @param texts of its licences and notices
- * @param foreign whether it has classes that are not Bowline's
+ * @param purl the package URL
+ * @param license the Bundle-License header, or an empty string
+ * @param embedded the package URLs of the Maven artifacts that are embedded in the jar
+ * @param texts the licence and notice texts
+ * @param foreign whether the jar contains third-party classes
  */
 record ShippedJar(Path file, String purl, String license, Set<String> embedded, Set<String> texts, boolean foreign) {
     private static final Pattern REPOSITORY_PATH = Pattern.compile("system/(.+)/([^/]+)/([^/]+)/[^/]+");
@@ -51,7 +51,9 @@ record ShippedJar(Path file, String purl, String license, Set<String> embedded, 
         }
     }
 
-    /** By its place in the Maven repository, else by the artifact in it that has the name of the file. */
+    /**
+     * Identifies a jar by its path in the Maven repository, or else by the pom.properties that matches its file name.
+     */
     private static String identify(Path path, Set<String> artifacts) {
         Matcher place = REPOSITORY_PATH.matcher(path.toString().replace('\\', '/'));
         if (place.matches()) {
@@ -60,7 +62,7 @@ record ShippedJar(Path file, String purl, String license, Set<String> embedded, 
         Optional<String> named = artifacts.stream()
                 .filter(purl -> path.getFileName().toString().startsWith(name(purl)))
                 .findFirst();
-        return named.orElseThrow(() -> new IllegalStateException(path + " has no pom.properties of its own"));
+        return named.orElseThrow(() -> new IllegalStateException(path + " has no matching pom.properties"));
     }
 
     private static String purl(JarFile jar, JarEntry entry) throws IOException {
@@ -83,7 +85,7 @@ record ShippedJar(Path file, String purl, String license, Set<String> embedded, 
         }
     }
 
-    /** The name in a package URL, without group and version. */
+    /** Returns the artifact name from a package URL. */
     static String name(String purl) {
         return purl.replaceAll(".*/|@.*", "");
     }

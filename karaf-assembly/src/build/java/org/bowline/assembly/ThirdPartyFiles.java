@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Writes {@code THIRD-PARTY.txt} and {@code sbom.cdx.json} from the jars of the packed product. Maven's dependencies
- * would not do: they lack what Karaf's features bring, and what is copied into other jars.
+ * Generates {@code THIRD-PARTY.txt} and {@code sbom.cdx.json} from the jars of the packaged agent. Maven's dependency
+ * list is not sufficient, because it omits libraries that come from Karaf features or are embedded in other jars.
  */
 final class ThirdPartyFiles {
     private static final Pattern APACHE = Pattern.compile("Apache-2\\.0|apache\\.org/licenses/LICENSE-2\\.0");
@@ -28,7 +28,7 @@ final class ThirdPartyFiles {
     private final List<List<String>> embedded;
     private final Map<String, ShippedJar> jars = new TreeMap<>();
 
-    /** @param tables the folder with {@code licenses.txt}, {@code embedded.txt} and the texts of licences */
+    /** @param tables the directory that contains {@code licenses.txt}, {@code embedded.txt} and the licence texts */
     ThirdPartyFiles(Path tables, List<ShippedJar> jars) throws IOException {
         this.tables = tables;
         this.licenses = rows(tables.resolve("licenses.txt"));
@@ -50,12 +50,13 @@ final class ThirdPartyFiles {
                 .filter(row -> row.get(0).equals(ShippedJar.name(jar.purl())))
                 .forEach(row -> all.add(row.get(1)));
         if (jar.isOwn() && jar.foreign() && all.isEmpty()) {
-            throw new IllegalStateException(jar.purl() + " has classes of others: name them in embedded.txt");
+            throw new IllegalStateException(
+                    jar.purl() + " contains third-party classes: list their libraries in embedded.txt");
         }
         return all;
     }
 
-    /** The row of {@code licenses.txt}, or one like it. */
+    /** Returns the matching row of {@code licenses.txt}, or a generated row for an Apache-licensed jar. */
     private List<String> license(String purl) {
         for (List<String> row : licenses) {
             if (purl.startsWith(row.get(0))) {
@@ -66,14 +67,14 @@ final class ThirdPartyFiles {
         if (jar != null && (jar.isOwn() || APACHE.matcher(jar.license()).find())) {
             return List.of(purl, "Apache-2.0");
         }
-        throw new IllegalStateException("The licence of " + purl + " is not known: add it to licenses.txt");
+        throw new IllegalStateException("The licence of " + purl + " is unknown: add it to licenses.txt");
     }
 
-    /** The list of libraries, and then each different licence and notice once. */
+    /** Returns the list of libraries, followed by each distinct licence and notice. */
     String notices() throws IOException {
         StringBuilder out = new StringBuilder("""
-                Bowline contains these libraries. Those that are indented are inside the one above, whole or in part.
-                Their sources are at Maven Central or npm, under the names given here. Licences have their names from
+                Bowline contains the following libraries. Indented ones are fully or partly embedded in the one above.
+                Their sources are available from Maven Central or npm under these names. Licence identifiers are from
                 https://spdx.org/licenses.
 
                 """);
@@ -107,7 +108,7 @@ final class ThirdPartyFiles {
         users.computeIfAbsent(text, any -> new TreeSet<>()).add(purl);
     }
 
-    /** CycloneDX 1.5, without time and serial number, so that the build stays reproducible. */
+    /** Returns a CycloneDX 1.5 SBOM. The timestamp and serial number are omitted to keep the build reproducible. */
     String sbom(String version) throws IOException, NoSuchAlgorithmException {
         List<String> components = new ArrayList<>();
         for (ShippedJar jar : jars.values()) {
@@ -133,7 +134,7 @@ final class ThirdPartyFiles {
                         String.join(",\n", components));
     }
 
-    /** Package URLs and SPDX expressions have no character that JSON escapes. */
+    /** Package URLs and SPDX expressions never need JSON escaping. */
     private String fields(String purl) {
         String[] path = purl.split("/");
         String group = path.length > 2 ? " \"group\": \"" + path[1] + "\"," : "";

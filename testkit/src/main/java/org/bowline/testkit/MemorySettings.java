@@ -46,6 +46,9 @@ public final class MemorySettings implements Settings {
     /** Why the group's settings cannot be changed here; empty if they can. */
     public volatile Optional<Reason> closed = Optional.empty();
 
+    /** The hosts that every plan reports as unable to apply the setting. */
+    public volatile List<OnHost> notApplied = List.of();
+
     public MemorySettings() {
         values.put(NTP, Map.of("servers", List.of()));
         values.put(LOG, Map.of("level", List.of("info")));
@@ -114,7 +117,7 @@ public final class MemorySettings implements Settings {
             }
         }
         List<String> hosts = now.hosts().stream().map(OnHost::name).toList();
-        return new SettingPlan(pid, now.name(), now.revision(), changes, hosts, now.cannotChange());
+        return new SettingPlan(pid, now.name(), now.revision(), changes, hosts, now.cannotChange(), notApplied);
     }
 
     private Setting known(String pid) throws RefusedException {

@@ -7,18 +7,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.osgi.framework.BundleContext;
 
 /**
- * Where this agent's files lie, as the launcher says.
+ * The agent's directories, as set by the launcher.
  *
- * @param base the agent's own folder
- * @param etc holds the one file a person edits
- * @param data holds all state
+ * @param base the base directory
+ * @param etc the directory that contains {@code bowline.yaml}
+ * @param data the directory that contains all state
  */
 public record AgentFolders(Path base, Path etc, Path data) {
     /**
-     * Reads {@code bowline.base}, {@code bowline.etc} and {@code bowline.data}. A Karaf without the launcher has none
-     * of them: there the base is the folder {@code bowline} in Karaf's own.
+     * Reads the properties {@code bowline.base}, {@code bowline.etc} and {@code bowline.data}. They are not set in a
+     * stock Karaf, where the base directory defaults to {@code bowline} in Karaf's base directory.
      *
-     * @throws IOException if the folder for the state cannot be made
+     * @throws IOException if the data directory cannot be created
      */
     public static AgentFolders of(BundleContext context) throws IOException {
         Path base = property(
@@ -30,16 +30,16 @@ public record AgentFolders(Path base, Path etc, Path data) {
             Files.createDirectories(data);
             Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
         }
-        if (context.getProperty("bowline.base") == null) { // the launcher's umask does not protect bowline.yaml
+        if (context.getProperty("bowline.base") == null) { // without the launcher, no umask protects bowline.yaml
             Files.createDirectories(base);
             Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwx------"));
         }
         return new AgentFolders(base, property(context, "bowline.etc", base.resolve("etc")), data);
     }
 
-    private static Path property(BundleContext context, String name, Path otherwise) {
+    private static Path property(BundleContext context, String name, Path fallback) {
         String value = context.getProperty(name);
-        return (value == null || value.isBlank() ? otherwise : Path.of(value))
+        return (value == null || value.isBlank() ? fallback : Path.of(value))
                 .toAbsolutePath()
                 .normalize();
     }

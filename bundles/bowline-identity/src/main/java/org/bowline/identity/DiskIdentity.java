@@ -32,13 +32,13 @@ import org.osgi.service.component.annotations.Component;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This host's key under {@code data/identity}, made at the first start. */
+/** This host's key pair, which is generated at the first start and stored in {@code data/identity}. */
 @Component
 public final class DiskIdentity implements Identity {
     private static final Logger LOG = LoggerFactory.getLogger(DiskIdentity.class);
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     static final String KEY = "host.key";
-    /** While it is there, the next identity that is read is a new one. */
+    /** A marker file that causes a new identity to be generated at the next activation. */
     private static final String RENEW = "renew";
 
     private record KeyEntry(PrivateKey key, X509Certificate certificate) {}
@@ -53,7 +53,7 @@ public final class DiskIdentity implements Identity {
         this(AgentFolders.of(context.getBundleContext()).data(), () -> restart(context));
     }
 
-    /** Restarts all that depends on the identity, a moment later, so that whoever asked for it still gets an answer. */
+    /** Restarts all components that depend on the identity. The delay lets the caller receive its response first. */
     private static void restart(ComponentContext context) {
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, work -> new Thread(work, "bowline-identity").start())
                 .execute(() -> {
@@ -80,7 +80,7 @@ public final class DiskIdentity implements Identity {
                 old.delete();
             }
         }
-        refuseOthers(file.path());
+        requireOwnerOnly(file.path());
         Optional<KeyEntry> stored = read(file);
         if (stored.isEmpty() && Files.exists(members.path())) {
             throw new IOException(damaged(file.path()));
@@ -91,7 +91,7 @@ public final class DiskIdentity implements Identity {
         entry = (stored.isPresent() ? stored : read(file)).orElseThrow();
         id = HostId.of(entry.certificate().getPublicKey());
         if (stored.isEmpty()) {
-            LOG.info("This host is new; its id is {}", id);
+            LOG.info("Generated a new identity; the host id is {}", id);
         }
     }
 
@@ -124,24 +124,24 @@ public final class DiskIdentity implements Identity {
             signature.update(message);
             return signature.sign();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the host key cannot sign", e);
+            throw new IllegalStateException("cannot sign with the host key", e);
         }
     }
 
-    /** The certificate and, behind it, the private key as PKCS #8, both DER. */
+    /** Generates a key file: the certificate followed by the PKCS #8 private key, both DER-encoded. */
     private static byte[] newKey() throws IOException {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             KeyPair keys = generator.generateKeyPair();
-            byte[] certificate = SelfSignedCertificate.around(keys);
+            byte[] certificate = SelfSignedCertificate.create(keys);
             byte[] key = keys.getPrivate().getEncoded();
             return ByteBuffer.allocate(certificate.length + key.length)
                     .put(certificate)
                     .put(key)
                     .array();
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java cannot make a P-256 key", e);
+            throw new IOException("this Java runtime cannot generate a P-256 key", e);
         }
     }
 
@@ -160,7 +160,7 @@ public final class DiskIdentity implements Identity {
         return new KeyEntry(key, (X509Certificate) certificate);
     }
 
-    /** The host that a key file belongs to; fails unless it holds a P-256 certificate and the matching private key. */
+    /** Returns the host id of a key file, which must contain a P-256 certificate and the matching private key. */
     static HostId idOf(byte[] file) throws GeneralSecurityException {
         KeyEntry parsed = parse(file);
         Signature signature = Signature.getInstance("SHA256withECDSA");
@@ -174,15 +174,15 @@ public final class DiskIdentity implements Identity {
                 .orElseThrow(() -> new GeneralSecurityException("the key is not a P-256 key"));
     }
 
-    /** Whether a key that others may have read is still good is for a person to say. */
-    private static void refuseOthers(Path key) throws IOException {
+    /** The key may have been exposed, so the operator must decide whether to keep using it. */
+    private static void requireOwnerOnly(Path key) throws IOException {
         if (Files.exists(key) && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(key))) {
             throw new IOException(
-                    "Others may read " + key + ", this host's key; the agent starts once you run: chmod 600 " + key);
+                    "The host key " + key + " is accessible to other users. To start the agent, run: chmod 600 " + key);
         }
     }
 
     private static String damaged(Path file) {
-        return file + " is missing or damaged: remove its directory to start as a new host";
+        return file + " is missing or damaged. Delete its directory to start as a new host";
     }
 }

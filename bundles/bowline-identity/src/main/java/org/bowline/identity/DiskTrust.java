@@ -24,8 +24,9 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * The member list in {@code data/identity/members.json}, read before the service exists, so before anything connects.
- * Where it is damaged, this host trusts itself alone until its group, which has the list too, is read.
+ * The list of trusted members in {@code data/identity/members.json}. It is loaded before the service is registered, and
+ * therefore before any connection is made. If the file is damaged, this host trusts only itself until the list is
+ * restored from the group's state.
  */
 @Component
 public final class DiskTrust implements Trust {
@@ -45,14 +46,14 @@ public final class DiskTrust implements Trust {
 
     /**
      * @param data the agent's data directory
-     * @param identity trusted alone until the group says more
-     * @throws IOException if the disk fails
+     * @param identity this host's identity, which is the only trusted one until members are added
+     * @throws IOException if a disk error occurs
      */
     public DiskTrust(Path data, Identity identity) throws IOException {
         file = IdentityFolder.file(data, FILE);
         Optional<Map<HostId, TrustedHost>> stored = file.readOrDrop(
                 bytes -> byId(Json.MAPPER.readValue(bytes, Members.class).members()));
-        members = stored.orElseGet(() -> byId(List.of(itself(identity))));
+        members = stored.orElseGet(() -> byId(List.of(self(identity))));
     }
 
     @Override
@@ -75,7 +76,7 @@ public final class DiskTrust implements Trust {
         Map<HostId, TrustedHost> nextById = byId(next);
         try {
             synchronized (file) {
-                members = staying(nextById.keySet()); // a full disk keeps nobody's access
+                members = retained(nextById.keySet()); // revoke access even if the write fails
                 file.write(Json.MAPPER.writeValueAsBytes(new Members(revision, List.copyOf(next))));
                 members = nextById;
             }
@@ -84,10 +85,10 @@ public final class DiskTrust implements Trust {
         }
     }
 
-    private Map<HostId, TrustedHost> staying(Set<HostId> next) {
-        Map<HostId, TrustedHost> staying = new LinkedHashMap<>(members);
-        staying.keySet().retainAll(next);
-        return Collections.unmodifiableMap(staying);
+    private Map<HostId, TrustedHost> retained(Set<HostId> next) {
+        Map<HostId, TrustedHost> retained = new LinkedHashMap<>(members);
+        retained.keySet().retainAll(next);
+        return Collections.unmodifiableMap(retained);
     }
 
     @Override
@@ -95,7 +96,7 @@ public final class DiskTrust implements Trust {
         return listeners.watch(changed);
     }
 
-    private static TrustedHost itself(Identity identity) {
+    private static TrustedHost self(Identity identity) {
         byte[] key = identity.certificate().getPublicKey().getEncoded();
         return new TrustedHost(identity.id(), Base64.getEncoder().encodeToString(key), List.of());
     }
@@ -104,7 +105,7 @@ public final class DiskTrust implements Trust {
         Map<HostId, TrustedHost> byId = new LinkedHashMap<>();
         for (TrustedHost host : hosts) {
             if (!HostId.of(Base64.getDecoder().decode(host.key())).equals(host.id())) {
-                throw new IllegalArgumentException("the key of member " + host.id() + " is not its");
+                throw new IllegalArgumentException("the key of member " + host.id() + " does not match its id");
             }
             byId.put(host.id(), host);
         }

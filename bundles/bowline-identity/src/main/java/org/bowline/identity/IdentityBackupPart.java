@@ -9,7 +9,7 @@ import org.bowline.base.file.StateFile;
 import org.bowline.identity.host.ChoiceFiles;
 import org.osgi.service.component.annotations.Component;
 
-/** The host's key and its stored choices in a backup. */
+/** Adds the host key and the stored overrides, such as the host name, to backups. */
 @Component
 public final class IdentityBackupPart implements BackupPart {
     @Override
@@ -19,7 +19,7 @@ public final class IdentityBackupPart implements BackupPart {
 
     @Override
     public boolean includes(String path) {
-        return !path.contains("/") && !path.equals("renew"); // that file would delete the restored key
+        return !path.contains("/") && !path.equals("renew"); // restoring the renewal marker would delete the key
     }
 
     @Override
@@ -31,7 +31,7 @@ public final class IdentityBackupPart implements BackupPart {
             throw new IOException(file + " is the key of host " + found + ", not of " + host);
         }
         ChoiceFiles.check(directory);
-        // The key is never written again, so nothing else would make its copy.
+        // The key file is never rewritten, so its redundant copy must be created here.
         Files.copy(file, directory.resolve(DiskIdentity.KEY + ".copy"));
     }
 }

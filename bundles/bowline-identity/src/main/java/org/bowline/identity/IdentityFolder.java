@@ -11,7 +11,7 @@ import org.bowline.base.file.StateFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The folder {@code data/identity}, which its owner alone may enter. */
+/** The directory {@code data/identity}, which only its owner may access. */
 public final class IdentityFolder {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityFolder.class);
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
@@ -19,7 +19,7 @@ public final class IdentityFolder {
     private IdentityFolder() {}
 
     /**
-     * A file in it. The folder is made if need be, and closed to others if they may enter it.
+     * Returns a file in the identity directory. Creates the directory if necessary, and restricts it to its owner.
      *
      * @param data the agent's data directory
      */
@@ -30,7 +30,7 @@ public final class IdentityFolder {
         }
         if (!OWNER_ONLY.containsAll(Files.getPosixFilePermissions(folder))) {
             Files.setPosixFilePermissions(folder, OWNER_ONLY);
-            LOG.warn("Others could enter {}; now its owner alone can", folder);
+            LOG.warn("{} was accessible to other users; restricted it to its owner", folder);
         }
         return new StateFile(folder.resolve(name));
     }

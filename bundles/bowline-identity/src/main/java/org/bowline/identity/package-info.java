@@ -1,4 +1,4 @@
-/** The key that this host is known by, and the keys that it trusts, on disk. */
+/** Stores this host's key and the keys of the hosts that it trusts. */
 @NullMarked
 package org.bowline.identity;
 

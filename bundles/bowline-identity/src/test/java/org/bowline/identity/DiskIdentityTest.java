@@ -20,7 +20,7 @@ class DiskIdentityTest {
     private Path data;
 
     @Test
-    void staysTheSameHostOverRestarts() throws Exception {
+    void keepsItsIdentityAcrossRestarts() throws Exception {
         DiskIdentity first = new DiskIdentity(data);
         DiskIdentity second = new DiskIdentity(data);
 
@@ -30,7 +30,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void isAnotherHostOnceItIsRenewed() throws Exception {
+    void renewalGeneratesANewIdentity() throws Exception {
         DiskIdentity first = new DiskIdentity(data);
         new DiskTrust(data, first).replace(List.of(), 7);
 
@@ -43,7 +43,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void signsWhatItsCertificateProves() throws Exception {
+    void signaturesVerifyAgainstTheCertificate() throws Exception {
         DiskIdentity identity = new DiskIdentity(data);
         byte[] message = {1, 2, 3};
 
@@ -55,7 +55,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void certificateHoldsForeverWhateverTheClockSays() throws Exception {
+    void theCertificateNeverExpires() throws Exception {
         var certificate = new DiskIdentity(data).certificate();
 
         assertThat(certificate.getNotBefore().toInstant().atZone(ZoneOffset.UTC).getYear())
@@ -66,7 +66,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void keyIsForItsOwnerAlone() throws Exception {
+    void onlyTheOwnerCanAccessTheKey() throws Exception {
         new DiskIdentity(data);
 
         assertThat(mode("identity")).isEqualTo("rwx------");
@@ -74,7 +74,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void refusesAKeyThatOthersMayRead() throws Exception {
+    void refusesAKeyThatOtherUsersCanRead() throws Exception {
         new DiskIdentity(data);
         Path key = data.resolve("identity/host.key");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r-----"));
@@ -85,7 +85,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void shutsADirectoryThatOthersMayEnter() throws Exception {
+    void restrictsADirectoryThatOtherUsersCanAccess() throws Exception {
         new DiskIdentity(data);
         Path directory = data.resolve("identity");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -96,7 +96,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void isTheHostOfTheKeyThatWasRestored() throws Exception {
+    void usesARestoredKey() throws Exception {
         HostId id = new DiskIdentity(data).id();
         Path key = data.resolve("identity/host.key");
         byte[] mine = Files.readAllBytes(key);
@@ -108,7 +108,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void readsTheCopyOfItsKeyAndNamesTheFixWhereThatIsDamagedToo() throws Exception {
+    void fallsBackToTheKeyCopyAndSuggestsAFixIfBothAreDamaged() throws Exception {
         DiskIdentity first = new DiskIdentity(data);
         Path key = data.resolve("identity/host.key");
         Files.write(key, new byte[0]);
@@ -126,7 +126,7 @@ class DiskIdentityTest {
     }
 
     @Test
-    void doesNotBecomeANewHostWhereMembersAreStored() throws Exception {
+    void doesNotGenerateANewKeyIfAMemberListExists() throws Exception {
         DiskIdentity identity = new DiskIdentity(data);
         new DiskTrust(data, identity).replace(java.util.List.of(), 1);
         Files.delete(data.resolve("identity/host.key"));

@@ -23,7 +23,7 @@ class DiskTrustTest {
     private Path data;
 
     @Test
-    void trustsItselfAloneAtFirst() throws Exception {
+    void initiallyTrustsOnlyItself() throws Exception {
         DiskTrust trust = new DiskTrust(data, SELF);
 
         assertThat(trust.all()).extracting(TrustedHost::id).containsExactly(SELF.id());
@@ -31,7 +31,7 @@ class DiskTrustTest {
     }
 
     @Test
-    void strangersMayOnlyPair() throws Exception {
+    void unknownHostsMayOnlyPair() throws Exception {
         DiskTrust trust = new DiskTrust(data, SELF);
 
         assertThat(trust.mayOpen(OTHER.id(), "pair/1")).isTrue();
@@ -40,7 +40,7 @@ class DiskTrustTest {
     }
 
     @Test
-    void remembersMembersOverARestart() throws Exception {
+    void remembersMembersAcrossRestarts() throws Exception {
         new DiskTrust(data, SELF).replace(List.of(SELF.trusted(), OTHER_HOST), 7);
 
         DiskTrust again = new DiskTrust(data, SELF);
@@ -50,7 +50,7 @@ class DiskTrustTest {
     }
 
     @Test
-    void tellsWatchersUntilTheyClose() throws Exception {
+    void notifiesListenersUntilTheyUnsubscribe() throws Exception {
         DiskTrust trust = new DiskTrust(data, SELF);
         List<Boolean> seen = new ArrayList<>();
         var watch = trust.watch(() -> seen.add(trust.mayOpen(OTHER.id(), "feed/1")));
@@ -64,12 +64,12 @@ class DiskTrustTest {
     }
 
     @Test
-    void whoIsTakenOutLosesAccessThoughTheDiskFails() throws Exception {
+    void aRemovedMemberLosesAccessEvenIfTheWriteFails() throws Exception {
         DiskTrust trust = new DiskTrust(data, SELF);
         trust.replace(List.of(SELF.trusted(), OTHER_HOST), 1);
         List<Boolean> seen = new ArrayList<>();
         trust.watch(() -> seen.add(trust.mayOpen(OTHER.id(), "feed/1")));
-        Path inTheWay = Files.createDirectories(data.resolve("identity/members.json.tmp/full"));
+        Path obstacle = Files.createDirectories(data.resolve("identity/members.json.tmp/full"));
 
         assertThatThrownBy(() -> trust.replace(List.of(SELF.trusted()), 2)).isInstanceOf(IOException.class);
 
@@ -77,14 +77,14 @@ class DiskTrustTest {
         assertThat(trust.mayOpen(SELF.id(), "feed/1")).isTrue();
         assertThat(seen).containsExactly(false);
 
-        Files.delete(inTheWay);
+        Files.delete(obstacle);
         trust.replace(List.of(SELF.trusted()), 2);
 
         assertThat(new DiskTrust(data, SELF).find(OTHER.id())).isEmpty();
     }
 
     @Test
-    void refusesAMemberWithAForeignKey() throws Exception {
+    void refusesAMemberWhoseKeyDoesNotMatchItsId() throws Exception {
         DiskTrust trust = new DiskTrust(data, SELF);
         TrustedHost forged = new TrustedHost(OTHER.id(), SELF.key(), List.of());
 
@@ -93,11 +93,13 @@ class DiskTrustTest {
     }
 
     @Test
-    void trustsItselfAloneWhereItsListIsDamaged() throws Exception {
+    void trustsOnlyItselfIfTheMemberListIsDamaged() throws Exception {
         new DiskTrust(data, SELF).replace(List.of(SELF.trusted(), OTHER_HOST), 1);
         Files.writeString(data.resolve("identity/members.json"), "{\"revision\": 1, \"mem");
 
-        assertThat(new DiskTrust(data, SELF).find(OTHER.id())).as("by the copy").isPresent();
+        assertThat(new DiskTrust(data, SELF).find(OTHER.id()))
+                .as("read from the copy")
+                .isPresent();
 
         Files.writeString(data.resolve("identity/members.json"), "");
         Files.writeString(data.resolve("identity/members.json.copy"), "");

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IdentityBackupPartTest {
     @Test
-    void acceptsOnlyTheCertificateOfTheHostWithItsOwnPrivateKey(@TempDir Path data, @TempDir Path elsewhere)
+    void acceptsOnlyTheHostsCertificateWithAMatchingPrivateKey(@TempDir Path data, @TempDir Path elsewhere)
             throws Exception {
         DiskIdentity own = new DiskIdentity(data);
         DiskIdentity other = new DiskIdentity(elsewhere);
-        Files.delete(data.resolve("identity/host.key.copy")); // an unpacked backup has none
+        Files.delete(data.resolve("identity/host.key.copy")); // backups do not include the copy
         IdentityBackupPart check = new IdentityBackupPart();
         check.prepareRestore(data.resolve("identity"), own.id());
         assertThat(Files.deleteIfExists(data.resolve("identity/host.key.copy")))

@@ -15,6 +15,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
+import org.bowline.base.process.HostManagement;
 import org.bowline.base.process.SystemProgram;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
@@ -27,8 +28,8 @@ import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Reboots or powers off this machine, where {@code system.apply} allows it. It uses a transient systemd timer, so a
- * refusal is known at once, and the machine goes down only after the response. Thread-safe.
+ * Reboots or shuts down this machine if {@code system.apply} is enabled. A transient systemd timer is used, so that
+ * errors are reported immediately but the machine goes down only after the response has been sent. Thread-safe.
  */
 @Component(
         service = {Power.class, Routes.class},
@@ -36,21 +37,21 @@ import org.osgi.service.component.annotations.Reference;
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 @RoutePaths({"/host/reboot", "/host/poweroff"})
 public final class Power implements Routes {
-    /** What the machine is asked to do. */
+    /** The power action to perform. */
     public enum Action {
-        /** It starts again. */
+        /** Restarts the machine. */
         REBOOT,
-        /** It stays off. */
+        /** Shuts down the machine. */
         POWEROFF
     }
 
     /**
-     * What it means that this host goes down.
+     * The consequences of rebooting or shutting down this host.
      *
-     * @param host its name
-     * @param delaySeconds from the answer until it begins to go down
-     * @param warnings what its group cannot do meanwhile, a sentence each
-     * @param refused why it cannot be done; empty if it can be tried
+     * @param host the host name
+     * @param delaySeconds the delay between the response and the start of the shutdown
+     * @param warnings how the group is affected while the host is down
+     * @param refused why the action is not allowed; empty if it can be attempted
      */
     public record Plan(String host, int delaySeconds, List<String> warnings, Optional<Reason> refused) {}
 
@@ -63,23 +64,20 @@ public final class Power implements Routes {
         String root() default "/";
     }
 
-    private static final RefusalType SYSTEM_APPLY_OFF = RefusalType.of(
-            "system-apply-off",
-            409,
-            "Bowline may not change this operating system",
-            "Set system.apply: true in etc/bowline.yaml and restart the agent as root.");
+    private static final RefusalType SYSTEM_APPLY_OFF =
+            RefusalType.of("system-apply-off", 409, "Bowline is not allowed to manage this host", HostManagement.FIX);
     private static final RefusalType HOST_NOT_CONFIRMED = RefusalType.of(
             "host-not-confirmed",
             400,
-            "The name is not that of this host",
-            "If you mean this host, confirm with its name.");
+            "The name does not match this host",
+            "Check that you are connected to the right host, then enter its name to confirm.");
     private static final RefusalType POWER_FAILED = RefusalType.of(
             "power-failed",
             409,
             "The machine cannot be rebooted or shut down",
-            "It needs systemd, and an agent that runs as root: see What needs root in docs/operating.md.");
+            "This action requires systemd and an agent that runs as root. " + HostManagement.FIX);
 
-    /** Below {@code system.root}, never from the PATH: a test with another root cannot reach the real program. */
+    /** Resolved against {@code system.root} rather than the PATH, so that tests cannot run the real program. */
     private static final String SYSTEMD_RUN = "/usr/bin/systemd-run";
 
     private static final int DELAY = 5; // seconds
@@ -99,7 +97,7 @@ public final class Power implements Routes {
         this.audit = audit;
     }
 
-    /** What to know before the machine goes down. */
+    /** Returns the consequences of a reboot or shutdown, without performing it. */
     public Plan plan() {
         String name = host.facts().name();
         return new Plan(name, DELAY, warnings(group.view()), refused(name));
@@ -111,28 +109,27 @@ public final class Power implements Routes {
         }
         return Files.exists(program, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.empty()
-                : Optional.of(new Reason(POWER_FAILED, name + " has no " + program));
+                : Optional.of(new Reason(POWER_FAILED, program + " does not exist on " + name));
     }
 
     static List<String> warnings(GroupView view) {
         int voters = view.voters().size();
-        int left = voters - view.silent().size() - 1;
-        if (view.alone() || !view.voter() || left > voters / 2) {
+        int remaining = voters - view.silent().size() - 1;
+        if (view.alone() || !view.voter() || remaining > voters / 2) {
             return List.of();
         }
-        String cause = voters == 1
-                ? "This host is the only leader."
-                : "Without this host the control-plane nodes have no majority.";
-        return List.of(cause + " Nothing in the group can be changed while it is down.");
+        String cause =
+                voters == 1 ? "This host is the only leader." : "The control plane has no quorum without this host.";
+        return List.of(cause + " The group cannot accept changes while this host is down.");
     }
 
     /**
-     * Has the operating system do it in a few seconds, so that the audit line is on the disk and the caller can answer
-     * first. Waits until the operating system has accepted it.
+     * Schedules the action a few seconds from now, which leaves time to write the audit record and send a response.
+     * Blocks until systemd has accepted the timer.
      *
-     * @param name the name of this host, as proof that the caller means this one
-     * @return the plan that is carried out
-     * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code HOST_NOT_CONFIRMED}, {@code POWER_FAILED}
+     * @param name the name of this host, as confirmation
+     * @return the plan that is being carried out
+     * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code HOST_NOT_CONFIRMED} or {@code POWER_FAILED}
      */
     public Plan schedule(Action action, String name, Actor actor) throws IOException {
         String verb = action.name().toLowerCase(Locale.ROOT);
@@ -141,7 +138,7 @@ public final class Power implements Routes {
                 "host." + verb,
                 "",
                 () -> startTimer(verb, name),
-                plan -> plan.host() + " goes down in " + DELAY + " s");
+                plan -> plan.host() + " will go down in " + DELAY + " s");
     }
 
     private Plan startTimer(String verb, String name) throws RefusedException {
@@ -151,7 +148,7 @@ public final class Power implements Routes {
             throw new RefusedException(HOST_NOT_CONFIRMED, "This host is " + plan.host());
         }
         try {
-            String accuracy = "--timer-property=AccuracySec=1s"; // else up to a minute later
+            String accuracy = "--timer-property=AccuracySec=1s"; // the default accuracy is one minute
             List<String> line = List.of(
                     program.toString(), "--no-ask-password", "--on-active=" + DELAY, accuracy, "systemctl", verb);
             SystemProgram.run(SYSTEMD_RUN, line, code -> false);
@@ -169,7 +166,8 @@ public final class Power implements Routes {
     }
 
     private Route route(String path, Action action, String verb) {
-        String summary = verb + " this machine after a few seconds. Requires system.apply, root, and the host's name.";
+        String summary = verb + " this machine after a few seconds. The request must contain the host name. Requires"
+                + " bowline manage-host, or system.apply and root.";
         return Route.of("POST", path, Role.ADMIN, exchange -> schedule(exchange, action))
                 .describedAs(summary)
                 .withBody(Confirmation.class)

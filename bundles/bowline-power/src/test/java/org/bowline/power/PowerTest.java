@@ -20,17 +20,17 @@ class PowerTest {
     private static final HostId C = new HostId("c".repeat(26));
 
     @Test
-    void warnsOnlyIfTheGroupCannotDecideWithoutThisHost() {
+    void warnsOnlyIfTheGroupHasNoQuorumWithoutThisHost() {
         assertThat(warnings(Set.of(SELF), Set.of())).singleElement().asString().contains("only leader");
         assertThat(warnings(Set.of(SELF, B, C), Set.of(C)))
                 .singleElement()
                 .asString()
-                .contains("no majority");
+                .contains("no quorum");
         assertThat(warnings(Set.of(SELF, B, C), Set.of())).isEmpty();
         assertThat(warnings(Set.of(B), Set.of())).isEmpty();
     }
 
-    private static List<String> warnings(Set<HostId> voters, Set<HostId> silent) {
+    private static List<String> warnings(Set<HostId> voters, Set<HostId> unreachable) {
         List<Member> members = Stream.of(SELF, B, C)
                 .map(id -> new Member(
                         id, "key", TestHost.linkable("edge", Path.of("data")).facts(), 1))
@@ -49,6 +49,6 @@ class PowerTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                silent));
+                unreachable));
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,6 +25,7 @@ import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.identity.TokenCheck;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.jetty.ConnectionLimiter;
+import org.bowline.base.process.HostManagement;
 import org.bowline.registry.api.ImageRegistry;
 import org.bowline.registry.api.ImageRegistry.Mirror;
 import org.osgi.service.component.annotations.Activate;
@@ -144,7 +145,7 @@ public final class HostRegistry implements ImageRegistry {
 
     private synchronized Mirror write(Mirror mirror) throws IOException {
         if (!config.apply()) {
-            throw new RefusedException(MIRROR_NOT_WRITTEN, "system.apply is off in etc/bowline.yaml");
+            throw new RefusedException(MIRROR_NOT_WRITTEN, "system.apply is off. " + HostManagement.FIX);
         }
         Path file = Path.of(config.root(), mirror.path());
         String before = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
@@ -155,8 +156,12 @@ public final class HostRegistry implements ImageRegistry {
             createFolder(Objects.requireNonNull(file.getParent()));
             AtomicFiles.replace(file, mirror.text().getBytes(StandardCharsets.US_ASCII));
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        } catch (AccessDeniedException e) {
-            throw new RefusedException(MIRROR_NOT_WRITTEN, "The agent's user may not write " + e.getFile(), e);
+        } catch (FileSystemException e) {
+            if (!HostManagement.isPermissionError(e)) {
+                throw e;
+            }
+            throw new RefusedException(
+                    MIRROR_NOT_WRITTEN, "The agent needs root to write " + e.getFile() + ". " + HostManagement.FIX, e);
         }
         return mirror;
     }

@@ -31,8 +31,8 @@ public final class RegistryRoutes implements Routes {
                         .describedAs("Shows this host's registry and the mirror files for container engines.")
                         .returns(ImageRegistry.View.class),
                 Route.of("POST", "/registry/mirrors/{engine}", Role.ADMIN, this::write)
-                        .describedAs(
-                                "Writes the mirror file of podman, containerd, k3s, rke2 or docker. Requires system.apply.")
+                        .describedAs("Writes the mirror file of podman, containerd, k3s, rke2 or docker."
+                                + " Requires bowline manage-host or system.apply.")
                         .returns(ImageRegistry.Mirror.class));
     }
 

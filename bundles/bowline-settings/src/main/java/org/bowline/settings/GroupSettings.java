@@ -55,8 +55,7 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * The settings of the group and of this host. Owns the thread {@code bowline-settings}, which applies them to this
- * host.
+ * Manages shared and host-local settings. Owns the thread {@code bowline-settings}, which applies them to this host.
  */
 @Component(
         immediate = true,
@@ -65,7 +64,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = GroupSettings.Config.class)
 public final class GroupSettings implements Settings, HealthCheck {
-    /** What the operator's file says about the operating system. */
+    /** The {@code system} section of {@code bowline.yaml}. */
     @ObjectClassDefinition(name = "Bowline settings")
     public @interface Config {
         @AttributeDefinition(
@@ -73,7 +72,7 @@ public final class GroupSettings implements Settings, HealthCheck {
                 description = "Whether the group's settings may change files outside the agent.")
         boolean apply() default false;
 
-        @AttributeDefinition(name = "Root folder", description = "Where the files of the operating system are.")
+        @AttributeDefinition(name = "Root directory", description = "The root of the operating system's files.")
         String root() default "/";
     }
 
@@ -104,13 +103,15 @@ public final class GroupSettings implements Settings, HealthCheck {
         this.forms = forms;
         Path folder = host.data().resolve("settings");
         shared = new GroupSettingStore(group);
-        HostSettingStore own = new HostSettingStore(folder, group.view().self());
-        views = new SettingViews(group, presence, host, forms, Map.of(Scope.GROUP, shared, Scope.HOST, own));
+        HostSettingStore local = new HostSettingStore(folder, group.view().self());
         SystemDrivers system = SystemDrivers.of(
                         config.apply(), Path.of(config.root()), host.facts().osId())
                 .with(ContentFiles.PID, this::applyFiles);
+        Map<Scope, SettingStore> stores = Map.of(Scope.GROUP, shared, Scope.HOST, local);
+        views = new SettingViews(
+                group, presence, host, forms, stores, system.drivers().keySet());
         SettingsReconciler reconciler =
-                new SettingsReconciler(host, group, presence, forms, shared, own, configurations, system, folder);
+                new SettingsReconciler(host, group, presence, forms, shared, local, configurations, system, folder);
         loop = new ReconcileLoop("bowline-settings", reconciler::round);
     }
 
@@ -126,11 +127,11 @@ public final class GroupSettings implements Settings, HealthCheck {
         loop.close();
     }
 
-    /** Dynamic, so that the other settings outlive an update of the content module. */
+    /** The reference is dynamic, so that other settings remain available while the content module is updated. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void addFiles(ContentFileDriver driver) {
         files = driver;
-        driver.watch(loop::wake); // ends with the driver
+        driver.watch(loop::wake); // the subscription ends when the driver stops
         loop.wake();
     }
 
@@ -140,10 +141,10 @@ public final class GroupSettings implements Settings, HealthCheck {
         }
     }
 
-    private void applyFiles(FormValues values, boolean again) throws IOException {
+    private void applyFiles(FormValues values, boolean force) throws IOException {
         ContentFileDriver driver = files;
         if (driver != null) {
-            driver.apply(values, again);
+            driver.apply(values, force);
         } else if (!values.all("names").isEmpty()) {
             throw new PendingException("The content module has not started.");
         }
@@ -162,8 +163,8 @@ public final class GroupSettings implements Settings, HealthCheck {
     @Override
     public Map<String, List<String>> effective(String pid) throws RefusedException {
         Form form = forms.get(pid);
-        return form.effective(
-                        shared.opened(form, views.store(form.scope()).get(pid).values()))
+        return form.effective(shared.withSecrets(
+                        form, views.store(form.scope()).get(pid).values()))
                 .byField();
     }
 
@@ -172,7 +173,7 @@ public final class GroupSettings implements Settings, HealthCheck {
         Form form = forms.get(pid);
         Stored stored = views.store(form.scope()).get(pid);
         FormValues next = draft(form, stored, values).values();
-        return views.plan(form, StoredFieldChange.between(stored.values(), next), Optional.empty());
+        return views.plan(form, StoredFieldChange.between(stored.values(), next), next, Optional.empty());
     }
 
     @Override
@@ -191,9 +192,9 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     private StaleSettingException stale(Form form, Map<String, List<String>> values, long revision) {
         Map<String, List<String>> masked = new TreeMap<>();
-        values.forEach((field, wanted) -> masked.put(field, form.masked(field, wanted)));
+        values.forEach((field, requested) -> masked.put(field, form.masked(field, requested)));
         Setting current = views.setting(form);
-        String detail = "%s was changed since it was read: it has revision %d, not %d"
+        String detail = "%s was changed by someone else: the current revision is %d, not %d"
                 .formatted(form.name(), current.revision(), revision);
         return new StaleSettingException(detail, current, masked);
     }
@@ -208,9 +209,11 @@ public final class GroupSettings implements Settings, HealthCheck {
         JournalEntry entry = entry(id);
         Form form = forms.get(entry.pid());
         List<StoredFieldChange> reverse = entry.differences().stream()
-                .map(one -> new StoredFieldChange(one.field(), one.to(), one.from()))
+                .map(change -> new StoredFieldChange(change.field(), change.to(), change.from()))
                 .toList();
-        return views.plan(form, reverse, views.cannotRevert(form, entry));
+        FormValues next =
+                entry.without(views.store(form.scope()).get(form.pid()).values());
+        return views.plan(form, reverse, next, views.cannotRevert(form, entry));
     }
 
     @Override
@@ -230,10 +233,10 @@ public final class GroupSettings implements Settings, HealthCheck {
                 }
             }
         }
-        throw new RefusedException(Refusal.SETTING_UNKNOWN, "The journal has no change " + id);
+        throw new RefusedException(Refusal.SETTING_UNKNOWN, "Change " + id + " is not in the journal");
     }
 
-    /** Works new values out from the stored ones. */
+    /** Computes the new values from the stored ones. */
     private interface Edit {
         Form.Draft of(Form form, Stored stored) throws RefusedException;
     }
@@ -243,15 +246,15 @@ public final class GroupSettings implements Settings, HealthCheck {
     private Setting write(String action, String pid, Actor actor, Edit edit) throws IOException {
         Written written =
                 audit.during(actor, action, pid, () -> write(forms.get(pid), actor, edit), done -> text(done.fields()));
-        changed(); // the group tells nothing about a change of this host's own settings
+        changed(); // the group's listeners are not called for host-local settings
         return views.setting(written.form());
     }
 
-    /** Answers what has changed; nothing if all values were so already. */
+    /** Returns the changed fields, which are empty if the setting already had the requested values. */
     private Written write(Form form, Actor actor, Edit edit) throws IOException {
         SettingStore store = views.store(form.scope());
         return Attempt.untilFresh(
-                () -> { // others may change other settings at the same time
+                () -> { // retry if another setting is changed concurrently
                     RefusedException.throwIf(store.cannotChange());
                     Stored stored = store.get(form.pid());
                     Form.Draft next = edit.of(form, stored);
@@ -265,10 +268,10 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     private static String text(List<FieldChange> fields) {
         if (fields.isEmpty()) {
-            return "It was set like that already";
+            return "No values changed";
         }
         return fields.stream()
-                .map(one -> one.name() + ": " + shown(one.from()) + " -> " + shown(one.to()))
+                .map(change -> change.name() + ": " + shown(change.from()) + " -> " + shown(change.to()))
                 .collect(Collectors.joining("; "));
     }
 
@@ -299,13 +302,13 @@ public final class GroupSettings implements Settings, HealthCheck {
                 .map(fault -> {
                     String name = forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey());
                     return new Complaint(
-                            "A setting is not applied here. " + name + ": " + fault.getValue(),
+                            "The setting \"" + name + "\" could not be applied on this host: " + fault.getValue(),
                             "Fix the cause, or change the setting on the Configuration page.");
                 })
                 .or(() -> forms.problems().stream()
                         .findFirst()
                         .map(problem -> new Complaint(
-                                "A settings form is ignored. " + problem,
+                                "A settings form was ignored. " + problem,
                                 "Update or remove the plug-in that registers the form.")));
     }
 }

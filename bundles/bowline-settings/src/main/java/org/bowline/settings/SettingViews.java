@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -30,8 +31,18 @@ import org.bowline.settings.state.SettingStore;
 import org.bowline.settings.state.SettingStore.Stored;
 import org.bowline.settings.state.StoredFieldChange;
 
-/** Settings and their journal as people see them. Safe for use by any thread; no call waits. */
-record SettingViews(Group group, Presence presence, Host host, Forms forms, Map<Scope, SettingStore> stores) {
+/**
+ * Builds the user-facing views of settings and their journal. Thread-safe and non-blocking.
+ *
+ * @param systemPids the PIDs of the settings that change the operating system
+ */
+record SettingViews(
+        Group group,
+        Presence presence,
+        Host host,
+        Forms forms,
+        Map<Scope, SettingStore> stores,
+        Set<String> systemPids) {
 
     SettingStore store(Scope scope) {
         return Objects.requireNonNull(stores.get(scope));
@@ -64,7 +75,7 @@ record SettingViews(Group group, Presence presence, Host host, Forms forms, Map<
                 hosts.with(form, stored.revision()));
     }
 
-    /** The values of all fields. Where nothing is set for this host, they are what the host uses now. */
+    /** Returns the values of all fields. Unset fields of the "This host" form show the values currently in use. */
     Map<String, List<String>> shown(Form form, Stored stored) {
         Map<String, List<String>> values = new HashMap<>();
         if (form.pid().equals(ThisHost.PID)) {
@@ -90,67 +101,70 @@ record SettingViews(Group group, Presence presence, Host host, Forms forms, Map<
                 "identity", List.of(group.view().self().value()));
     }
 
-    SettingPlan plan(Form form, List<StoredFieldChange> differences, Optional<Reason> refused) {
+    SettingPlan plan(Form form, List<StoredFieldChange> differences, FormValues next, Optional<Reason> refused) {
         Setting setting = setting(form);
+        boolean changesSystem = systemPids.contains(form.pid()) && !next.isEmpty();
         return new SettingPlan(
                 form.pid(),
                 form.name(),
                 setting.revision(),
                 fields(form, differences),
                 setting.hosts().stream().map(OnHost::name).toList(),
-                refused.or(setting::cannotChange));
+                refused.or(setting::cannotChange),
+                changesSystem ? hosts().unableToApply(form.pid()) : List.of());
     }
 
     static List<FieldChange> fields(Form form, List<StoredFieldChange> differences) {
         return differences.stream()
-                .map(one -> new FieldChange(
-                        one.field(),
-                        form.field(one.field()).map(field -> field.name()).orElse(one.field()),
-                        form.masked(one.field(), one.from()),
-                        form.masked(one.field(), one.to())))
+                .map(change -> new FieldChange(
+                        change.field(),
+                        form.field(change.field()).map(field -> field.name()).orElse(change.field()),
+                        form.masked(change.field(), change.from()),
+                        form.masked(change.field(), change.to())))
                 .toList();
     }
 
-    /** Both journals by time; each keeps its own order, whatever the clocks say. */
+    /** Merges the shared and host-local journals by time. Each keeps its internal order, even if clocks disagree. */
     List<SettingChange> journal() {
         List<JournalEntry> shared = new ArrayList<>(store(Scope.GROUP).journal());
-        List<JournalEntry> own = new ArrayList<>(store(Scope.HOST).journal());
+        List<JournalEntry> local = new ArrayList<>(store(Scope.HOST).journal());
         GroupView view = group.view();
         List<SettingChange> merged = new ArrayList<>();
-        while (!shared.isEmpty() || !own.isEmpty()) {
-            boolean first = own.isEmpty()
+        while (!shared.isEmpty() || !local.isEmpty()) {
+            boolean first = local.isEmpty()
                     || !shared.isEmpty()
-                            && shared.get(0).time().isAfter(own.get(0).time());
-            JournalEntry line = (first ? shared : own).remove(0);
-            forms.find(line.pid()).ifPresent(form -> merged.add(change(form, line, view)));
+                            && shared.get(0).time().isAfter(local.get(0).time());
+            JournalEntry entry = (first ? shared : local).remove(0);
+            forms.find(entry.pid()).ifPresent(form -> merged.add(change(form, entry, view)));
         }
         return merged;
     }
 
-    private SettingChange change(Form form, JournalEntry line, GroupView view) {
+    private SettingChange change(Form form, JournalEntry entry, GroupView view) {
         return new SettingChange(
-                line.id(),
+                entry.id(),
                 form.pid(),
                 form.name(),
                 form.scope(),
-                fields(form, line.differences()),
-                line.actor(),
-                line.host(),
-                view.name(line.host()),
-                line.time(),
-                cannotRevert(form, line).or(() -> store(form.scope()).cannotChange()));
+                fields(form, entry.differences()),
+                entry.actor(),
+                entry.host(),
+                view.name(entry.host()),
+                entry.time(),
+                cannotRevert(form, entry).or(() -> store(form.scope()).cannotChange()));
     }
 
     /**
-     * Why a change cannot be reverted: its values were changed again, or the values before it do not go with the other
-     * fields.
+     * Returns why a change cannot be reverted: either its fields have been changed again, or the previous values
+     * conflict with the other fields.
      */
-    Optional<Reason> cannotRevert(Form form, JournalEntry line) {
+    Optional<Reason> cannotRevert(Form form, JournalEntry entry) {
         Stored stored = store(form.scope()).get(form.pid());
-        return line.differences().stream()
-                .filter(one -> !stored.values().all(one.field()).equals(one.to()))
+        return entry.differences().stream()
+                .filter(change -> !stored.values().all(change.field()).equals(change.to()))
                 .findFirst()
-                .map(one -> new Reason(Refusal.STALE_REVISION, form.name() + " was changed again since"))
-                .or(() -> form.unfit(line.without(stored.values())));
+                .map(change ->
+                        new Reason(Refusal.STALE_REVISION, form.name() + " has been changed again in the meantime"))
+                .or(() -> form.validationError(entry.without(stored.values())));
     }
 }

@@ -13,9 +13,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * A joining host brings no settings. Those of its own group are replaced by the group's, and are listed before that.
- */
+/** Lists the shared settings that a host loses when it joins a group. They are replaced by the group's settings. */
 @Component
 public final class SettingsLinkParticipant implements LinkParticipant {
     private final Settings settings;
@@ -41,7 +39,7 @@ public final class SettingsLinkParticipant implements LinkParticipant {
                 .filter(setting -> setting.scope() == Scope.GROUP)
                 .filter(setting -> setting.fields().stream()
                         .anyMatch(field -> !value(setting, field).equals(field.defaults())))
-                .map(SettingsLinkParticipant::line)
+                .map(SettingsLinkParticipant::summary)
                 .toList();
     }
 
@@ -49,7 +47,7 @@ public final class SettingsLinkParticipant implements LinkParticipant {
         return setting.values().getOrDefault(field.id(), List.of());
     }
 
-    private static String line(Setting setting) {
+    private static String summary(Setting setting) {
         return setting.fields().stream()
                 .flatMap(field -> value(setting, field).stream())
                 .map(text -> text.lines().findFirst().orElse(""))
@@ -58,6 +56,6 @@ public final class SettingsLinkParticipant implements LinkParticipant {
 
     @Override
     public void accept(HostId host, byte[] offer, Actor actor) {
-        // nothing comes with it
+        // a joining host contributes no settings
     }
 }

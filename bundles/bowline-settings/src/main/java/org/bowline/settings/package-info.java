@@ -1,4 +1,4 @@
-/** What the group shares of its settings, what is this host's own, and how both are applied. */
+/** Manages shared and host-local settings. */
 @NullMarked
 package org.bowline.settings;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the group shares: changed on a leader, the same everywhere, never overwritten unseen. */
+/** Tests shared settings, which are changed on a leader, replicated, and protected from lost updates. */
 class GroupSettingsTest {
     private static final String NTP = "bowline.ntp";
     private static final String PROXY = "bowline.proxy";
@@ -59,7 +59,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void whatIsChangedOnTheLeaderCountsOnEveryHostAndIsToldOfEach() throws IOException {
+    void aChangeOnTheLeaderIsAppliedAndReportedByEveryHost() throws IOException {
         leader.change("bowline.tags", "tags", "berlin", "line=4");
 
         assertThat(follower.value("bowline.tags", "tags")).containsExactly("berlin", "line=4");
@@ -70,7 +70,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void aFollowerChangesNothingOfTheGroupsAndSaysWhoDoes() {
+    void aFollowerRefusesSharedChangesAndNamesTheLeader() {
         RefusedException refused = refused(() -> follower.change(NTP, "servers", "192.0.2.1"));
 
         assertThat(refused.refusal()).isEqualTo(Refusal.USE_THE_LEADER);
@@ -83,7 +83,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void aMinorityRefusesBeforeAnybodyHasTypedAnything() throws IOException {
+    void settingsAreReadOnlyWithoutAQuorum() throws IOException {
         leader.group.wantVoters(Set.of(leader.identity.id(), follower.identity.id()));
         leader.group.loseLeader(Optional.of(Duration.ofSeconds(42)));
 
@@ -108,7 +108,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void aWrongValueOrFieldIsRefusedByNameAndChangesNothing() {
+    void anInvalidValueOrFieldIsRefusedAndChangesNothing() {
         for (ThrowingCallable wrong : List.<ThrowingCallable>of(
                 () -> leader.change(NTP, "servers", "not a host"),
                 () -> leader.change(NTP, "serverz", "192.0.2.1"),
@@ -123,7 +123,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void aSecretIsNeverToldAndSentBackMaskedItStays() throws IOException {
+    void aSecretIsNeverRevealedAndSubmittingTheMaskKeepsIt() throws IOException {
         Map<String, List<String>> values = Map.of(
                 "http", List.of("http://proxy.example:3128"),
                 "user", List.of("site"),
@@ -145,7 +145,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void aRevertBringsBackWhatStoodThereASecretToo() throws IOException {
+    void aRevertRestoresThePreviousSecret() throws IOException {
         leader.change(PROXY, "http", "http://proxy.example:3128");
         leader.settings.change(
                 PROXY,
@@ -168,7 +168,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void whatWouldNotGoWithTheRestIsNotReverted() throws IOException {
+    void aRevertThatConflictsWithOtherFieldsIsRefused() throws IOException {
         leader.settings.change(
                 PROXY,
                 Map.of("http", List.of("http://proxy.example:3128"), "user", List.of("site")),
@@ -185,7 +185,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void whatWasChangedAgainSinceIsNotReverted() throws IOException {
+    void aSupersededChangeCannotBeReverted() throws IOException {
         leader.change(NTP, "servers", "192.0.2.1");
         String first = leader.settings.journal().get(0).id();
         leader.change(NTP, "servers", "192.0.2.2");
@@ -201,7 +201,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void aPlanTellsWhatWouldDifferAndWhereAndChangesNothing() throws IOException {
+    void aPlanListsChangesAndHostsWithoutChangingAnything() throws IOException {
         SettingPlan plan = leader.settings.plan(NTP, Map.of("servers", List.of("192.0.2.1", "ntp.example")));
 
         assertThat(plan.hosts()).containsExactlyInAnyOrder("edge-1", "edge-2");
@@ -211,6 +211,26 @@ class GroupSettingsTest {
         });
         assertThat(follower.settings.plan(NTP, Map.of()).refused()).isPresent();
         assertThat(leader.setting(NTP).revision()).isZero();
+    }
+
+    @Test
+    void aPlanListsTheHostsThatWillNotApplyASystemSetting() throws IOException {
+        Map<String, List<String>> servers = Map.of("servers", List.of("192.0.2.1"));
+        leader.restart(true);
+
+        await().untilAsserted(() -> assertThat(
+                        leader.settings.plan(NTP, servers).notApplied())
+                .singleElement()
+                .satisfies(host -> {
+                    assertThat(host.name()).isEqualTo("edge-2");
+                    assertThat(host.fix()).contains("bowline manage-host");
+                }));
+        assertThat(leader.settings
+                        .plan("bowline.tags", Map.of("tags", List.of("a")))
+                        .notApplied())
+                .isEmpty();
+        assertThat(leader.settings.plan(NTP, Map.of("servers", List.of())).notApplied())
+                .isEmpty();
     }
 
     @Test
@@ -231,7 +251,7 @@ class GroupSettingsTest {
     }
 
     @Test
-    void theLogLevelReachesTheAgentsLogAndGoesBack() throws IOException {
+    void theLogLevelIsAppliedAndCanBeReset() throws IOException {
         leader.change("bowline.log", "level", "debug");
         await().until(() -> follower.level().equals("DEBUG"));
 

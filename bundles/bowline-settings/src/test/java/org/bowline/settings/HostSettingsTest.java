@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is a host's own, and what becomes of the group's when the host comes and goes. */
+/** Tests host-local settings, and what happens to shared settings when a host joins or leaves a group. */
 class HostSettingsTest {
     private static final String HOST = "bowline.host";
     private static final String NTP = "bowline.ntp";
@@ -49,7 +50,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void aNameIsChangedOnAFollowerItselfAndOnNoOtherHost() throws IOException {
+    void renamingAFollowerAffectsOnlyThatHost() throws IOException {
         other.follow(leader);
 
         other.change(HOST, "name", "Tor Süd");
@@ -66,7 +67,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void aNameOutlivesARestartWithItsJournalAndIsReverted() throws IOException {
+    void aRenameSurvivesARestartAndCanBeReverted() throws IOException {
         other.change(HOST, "name", "gate");
         other.restart(false);
         assertThat(other.setting(HOST).revision()).isEqualTo(1);
@@ -79,9 +80,9 @@ class HostSettingsTest {
     }
 
     @Test
-    void aNameIsTakenBackAlsoBeforeItIsInForce() throws IOException {
+    void aRenameCanBeUndoneBeforeItIsApplied() throws IOException {
         CountDownLatch taken = new CountDownLatch(1);
-        other.meanwhile(() -> taken.await(1, TimeUnit.MINUTES));
+        other.afterNextGroupRead(() -> taken.await(1, TimeUnit.MINUTES));
 
         other.change(HOST, "name", "gate");
         other.change(HOST, "name", "edge-2");
@@ -92,7 +93,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void whatStandsInTheFileIsShownAndNotChangedHere() {
+    void valuesFromTheConfigurationFileAreReadOnly() {
         Setting host = other.setting(HOST);
         assertThat(host.values().get("ports")).contains("ui 5080");
 
@@ -104,7 +105,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void aFormMayBeSentBackWholeWithOneFieldChanged() throws IOException {
+    void submittingTheWholeFormRecordsOnlyTheChangedField() throws IOException {
         Map<String, List<String>> values = new HashMap<>(other.setting(HOST).values());
         values.put("name", List.of("gate"));
 
@@ -115,7 +116,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void whatAJoiningHostHadSetGivesWayAndIsListedBefore() throws IOException {
+    void theSettingsOfAJoiningHostAreListedAndThenReplaced() throws IOException {
         leader.change(NTP, "servers", "192.0.2.1");
         other.change(NTP, "servers", "198.51.100.1");
         other.change("bowline.tags", "tags", "paris");
@@ -130,7 +131,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void afterAnUnlinkAHostGoesOnWithWhatWasInEffectButForSecrets() throws IOException {
+    void anUnlinkedHostKeepsItsSettingsExceptSecrets() throws IOException {
         leader.change(NTP, "servers", "192.0.2.1");
         leader.settings.change(
                 "bowline.proxy",
@@ -161,7 +162,7 @@ class HostSettingsTest {
         leader.change(NTP, "servers", "192.0.2.1");
         other.follow(leader);
         leader.awaitState(other, NTP, Setting.State.KEPT);
-        other.meanwhile(() -> {
+        other.afterNextGroupRead(() -> {
             other.group.leave();
             return null;
         });
@@ -173,7 +174,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void aHostThatWasAwayIsPendingAndFollowsWhenItIsBack() throws IOException {
+    void anUnreachableHostIsPendingUntilItReconnects() throws IOException {
         other.follow(leader);
         leader.change(NTP, "servers", "192.0.2.1");
         leader.awaitState(other, NTP, Setting.State.KEPT);
@@ -183,18 +184,37 @@ class HostSettingsTest {
         leader.change(NTP, "servers", "192.0.2.2");
 
         assertThat(leader.on(other, NTP).state()).isEqualTo(Setting.State.PENDING);
-        assertThat(leader.on(other, NTP).reason()).contains("when it is back");
+        assertThat(leader.on(other, NTP).reason()).contains("unreachable");
         other.restart(true);
         leader.awaitState(other, NTP, Setting.State.APPLIED);
     }
 
     @Test
-    void aPathAloneIsNoReason() throws IOException {
+    void anAgentWithoutPrivilegesReportsThatItNeedsRootAndStaysHealthy() throws IOException {
+        Files.createDirectories(other.system());
+        Files.createSymbolicLink(other.system().resolve("etc"), Path.of("/proc/sys")); // not writable, even for root
+        other.restart(true);
+        other.follow(leader);
+
+        leader.change(NTP, "servers", "192.0.2.1");
+
+        leader.awaitState(other, NTP, Setting.State.KEPT);
+        assertThat(leader.on(other, NTP).reason()).contains("needs root");
+        assertThat(leader.on(other, NTP).fix()).contains("bowline manage-host");
+        assertThat(other.settings.complaint()).isEmpty();
+    }
+
+    @Test
+    void fileErrorsAreReportedWithMoreThanAPath() throws IOException {
         other.follow(leader);
         other.configurations.fault = Optional.of(new AccessDeniedException("/root/.ssh"));
         leader.change(NTP, "servers", "192.0.2.1");
         leader.awaitState(other, NTP, Setting.State.FAILED);
-        assertThat(leader.on(other, NTP).reason()).isEqualTo("The agent may not write /root/.ssh: run it as root");
+        assertThat(leader.on(other, NTP).reason()).contains("/root/.ssh", "bowline manage-host");
+
+        other.configurations.fault = Optional.of(new FileSystemException("/etc/x", null, "Read-only file system"));
+        leader.change(NTP, "servers", "192.0.2.3");
+        await().untilAsserted(() -> assertThat(leader.on(other, NTP).reason()).contains("/etc/x", "needs root"));
 
         other.configurations.fault = Optional.of(new NoSuchFileException("/home/ann/.ssh"));
         leader.change(NTP, "servers", "192.0.2.2");
@@ -203,7 +223,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void oneSettingThatFailsIsToldWithItsReasonAndLeavesTheOthersAlone() throws IOException {
+    void aFailedSettingIsReportedAndDoesNotBlockOthers() throws IOException {
         Files.createDirectories(other.system().resolve("etc"));
         Files.writeString(other.system().resolve("etc/systemd"), "in the way");
         other.restart(true);

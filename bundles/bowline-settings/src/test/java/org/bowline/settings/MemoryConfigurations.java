@@ -8,10 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.bowline.settings.host.Configurations;
 
-/** What other modules of one host would be handed. */
+/** An in-memory replacement for one host's Configuration Admin. */
 final class MemoryConfigurations implements Configurations {
     final Map<String, Map<String, Object>> byPid = new ConcurrentHashMap<>();
-    volatile Optional<IOException> fault = Optional.empty(); // of each put
+    volatile Optional<IOException> fault = Optional.empty(); // thrown by every put
 
     MemoryConfigurations() {
         byPid.put("org.ops4j.pax.logging", Map.of("log4j2.logger.bowline.level", "INFO"));

@@ -102,7 +102,7 @@ class PluginFormsTest {
     }
 
     @Test
-    void theConfigurationOutlivesAReplacementAndTheValuesOutliveARemoval() throws IOException {
+    void theConfigurationSurvivesAModuleUpdateAndValuesSurviveItsRemoval() throws IOException {
         leader.change(HELLO, "greeting", "moin");
         leader.awaitState(leader, HELLO, State.APPLIED);
 
@@ -126,7 +126,7 @@ class PluginFormsTest {
     }
 
     @Test
-    void aFormOfOneHostIsValidatedAndConfiguredThere() throws IOException {
+    void aHostLocalFormIsValidatedAndAppliedLocally() throws IOException {
         follower.forms.addForm(new PluginForm(LOCAL, Scope.HOST));
 
         assertThat(refusal(() -> follower.change(LOCAL, "loud", "maybe"))).isEqualTo(Refusal.SETTING_INVALID);
@@ -139,7 +139,7 @@ class PluginFormsTest {
     }
 
     @Test
-    void theSecondFormOfAPidIsReportedAndWaitsForTheFirstToGo() throws IOException {
+    void aDuplicateFormIsReportedAndUsedOnlyAfterTheFirstIsRemoved() throws IOException {
         leader.forms.addForm(new PluginForm(HELLO, Scope.GROUP, values -> {
             throw new IllegalStateException("a bug");
         }));

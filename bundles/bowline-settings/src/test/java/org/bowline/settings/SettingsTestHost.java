@@ -28,12 +28,12 @@ import org.bowline.testkit.ModuleThreads;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** One host of a test: this module, and everything below it in memory. */
+/** A test host that runs the settings module on in-memory services. */
 final class SettingsTestHost implements AutoCloseable {
     static final Actor ANN = new Actor("ann", "rest");
     private static final String THREAD = "bowline-settings";
 
-    /** What the hosts of one test have in common. */
+    /** The state shared by all hosts in a test. */
     static final class World {
         final MemoryGroup.World groups = new MemoryGroup.World();
         final MemoryPresence.Board board = new MemoryPresence.Board();
@@ -48,7 +48,7 @@ final class SettingsTestHost implements AutoCloseable {
     final MemoryGroup group;
     private final Path base;
     private final MemoryPresence presence;
-    private final AtomicReference<Callable<?>> meanwhile = new AtomicReference<>(() -> null);
+    private final AtomicReference<Callable<?>> afterNextGroupRead = new AtomicReference<>(() -> null);
     private final ModuleThreads threads = new ModuleThreads(THREAD);
     GroupSettings settings;
 
@@ -60,7 +60,7 @@ final class SettingsTestHost implements AutoCloseable {
         settings = start(false);
     }
 
-    /** The agent starts again; from now on settings reach its operating system, or do not. */
+    /** Restarts the module with the given value of {@code system.apply}. */
     void restart(boolean apply) throws IOException {
         close();
         settings = start(apply);
@@ -73,7 +73,7 @@ final class SettingsTestHost implements AutoCloseable {
         return next;
     }
 
-    /** What the operator's file says. */
+    /** The {@code system} section of {@code bowline.yaml}. */
     private record Config(boolean apply, String root) implements GroupSettings.Config {
         Config(boolean apply, Path system) {
             this(apply, system.toString());
@@ -85,24 +85,24 @@ final class SettingsTestHost implements AutoCloseable {
         }
     }
 
-    /** Once the module's thread has looked at the group next time, that happens before it goes on. */
-    void meanwhile(Callable<?> act) {
-        meanwhile.set(act);
+    /** Runs an action once on the module's thread, right after the thread next reads the group view. */
+    void afterNextGroupRead(Callable<?> act) {
+        afterNextGroupRead.set(act);
     }
 
     private Group watched() {
         return (Group) Proxy.newProxyInstance(
                 Group.class.getClassLoader(), new Class<?>[] {Group.class}, (self, method, args) -> {
-                    Object answer = asked(method, args);
-                    boolean looks = method.getName().equals("view");
-                    if (looks && Thread.currentThread().getName().equals(THREAD)) {
-                        meanwhile.getAndSet(() -> null).call();
+                    Object result = delegate(method, args);
+                    boolean readsView = method.getName().equals("view");
+                    if (readsView && Thread.currentThread().getName().equals(THREAD)) {
+                        afterNextGroupRead.getAndSet(() -> null).call();
                     }
-                    return answer;
+                    return result;
                 });
     }
 
-    private Object asked(Method method, Object[] args) throws Throwable {
+    private Object delegate(Method method, Object[] args) throws Throwable {
         try {
             return method.invoke(group, args);
         } catch (InvocationTargetException e) {
@@ -110,7 +110,7 @@ final class SettingsTestHost implements AutoCloseable {
         }
     }
 
-    /** Where the files of its operating system lie. */
+    /** Returns the root directory of this host's system files. */
     Path system() {
         return base.resolve("system");
     }
@@ -136,7 +136,7 @@ final class SettingsTestHost implements AutoCloseable {
         return setting(pid).values().getOrDefault(field, List.of());
     }
 
-    /** What the agent's log is told to write. */
+    /** Returns the configured log level. */
     String level() {
         Object level = configurations
                 .byPid
@@ -145,7 +145,7 @@ final class SettingsTestHost implements AutoCloseable {
         return String.valueOf(level);
     }
 
-    /** How a host stands with a setting, as this one is told. */
+    /** Returns the state of a setting on another host, as seen from this host. */
     OnHost on(SettingsTestHost other, String pid) {
         return setting(pid).hosts().stream()
                 .filter(one -> one.host().equals(other.identity.id()))

@@ -309,6 +309,6 @@ class UpdatesIT {
     @Order(14)
     void aRebootSaysWhatItCostsAndWhyItIsRefused() {
         a.press("Reboot");
-        a.lookAndLeave("reboot-off", "the only leader", "Set system.apply: true");
+        a.lookAndLeave("reboot-off", "the only leader", "bowline manage-host");
     }
 }

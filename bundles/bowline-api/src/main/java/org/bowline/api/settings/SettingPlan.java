@@ -13,6 +13,8 @@ import org.bowline.api.Reason;
  * @param fields the fields that would change; empty if they already have the requested values
  * @param hosts the names of the affected hosts
  * @param refused why the change is not currently allowed on this host; empty if it is allowed
+ * @param notApplied the affected hosts that would store the setting but not apply it, each with the reason and the fix.
+ *     Hosts that have not reported their state are omitted.
  */
 public record SettingPlan(
         String pid,
@@ -20,9 +22,11 @@ public record SettingPlan(
         long revision,
         List<SettingChange.FieldChange> fields,
         List<String> hosts,
-        Optional<Reason> refused) {
+        Optional<Reason> refused,
+        List<Setting.OnHost> notApplied) {
     public SettingPlan {
         fields = List.copyOf(fields);
         hosts = List.copyOf(hosts);
+        notApplied = List.copyOf(notApplied);
     }
 }

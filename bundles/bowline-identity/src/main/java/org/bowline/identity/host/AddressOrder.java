@@ -11,14 +11,14 @@ import java.util.function.Function;
 import org.bowline.api.identity.IpLiteral;
 
 /**
- * Which of the machine's addresses comes first: one over which this host talks with others. The first network card may
- * lead elsewhere, and may even have the same address on every host. The choice lies in {@code data/identity/address},
- * since what runs in a cluster goes by it: it stays until the machine has lost that address, or nobody has been reached
- * over it for a while and somebody is over another.
+ * Chooses the machine's primary address: one that this host actually uses to reach its peers. The first network
+ * interface may be on another network, and may even have the same address on every host. Cluster workloads depend on
+ * the choice, so it is stored in {@code data/identity/address}. It changes only if the machine loses the address, or if
+ * peers have been reachable only through another address for some time.
  */
 final class AddressOrder {
-    /** A network that broke may be back within this time. */
-    private static final Duration LAPSE = Duration.ofMinutes(10);
+    /** How long to wait for a failed network to recover before choosing another address. */
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(10);
 
     private final StoredChoice first;
     private long usedAt; // nanoTime; guarded by this
@@ -34,37 +34,40 @@ final class AddressOrder {
 
     static void check(String address) {
         if (IpLiteral.parse(address).isEmpty()) {
-            throw new IllegalArgumentException(address + " is no address");
+            throw new IllegalArgumentException(address + " is not an IP address");
         }
     }
 
-    /** The same addresses with the chosen one first, if it is among them. */
+    /** Returns the addresses with the primary address first, if it is among them. */
     List<String> inOrder(List<String> addresses) {
         return first.first(addresses);
     }
 
     /**
-     * Looks whether the choice still holds.
+     * Checks whether the primary address is still in use, and chooses another if necessary.
      *
-     * @param addresses all of the machine
-     * @param others where others are that this host talks with now
-     * @param towards the address of this machine that leads to another's
-     * @param now a clock that only goes forward, in nanoseconds
-     * @throws IOException if the disk fails; the old choice stays
+     * @param addresses all addresses of the machine
+     * @param peers the addresses of the currently connected peers
+     * @param sourceAddress returns the local address that is used to reach a peer
+     * @param now a monotonic time in nanoseconds
+     * @throws IOException if a disk error occurs; the primary address is then unchanged
      */
     synchronized void review(
-            List<String> addresses, Collection<String> others, Function<String, Optional<String>> towards, long now)
+            List<String> addresses,
+            Collection<String> peers,
+            Function<String, Optional<String>> sourceAddress,
+            long now)
             throws IOException {
         List<String> used = new ArrayList<>();
-        for (String other : others) {
-            String own = towards.apply(other).orElse("");
+        for (String peer : peers) {
+            String own = sourceAddress.apply(peer).orElse("");
             if (own.equals(first.get()) && addresses.contains(own)) {
                 usedAt = now;
-                return; // the others need not be asked about: there may be hundreds
+                return; // skip the remaining peers, of which there may be hundreds
             }
             used.add(own);
         }
-        if (addresses.contains(first.get()) && now - usedAt <= LAPSE.toNanos()) {
+        if (addresses.contains(first.get()) && now - usedAt <= GRACE_PERIOD.toNanos()) {
             return;
         }
         Optional<String> next = addresses.stream().filter(used::contains).findFirst();

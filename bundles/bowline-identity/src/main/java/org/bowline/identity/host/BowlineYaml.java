@@ -22,7 +22,7 @@ import org.bowline.base.yaml.YamlSection;
 import org.bowline.identity.password.Argon2idPasswords;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads {@code etc/bowline.yaml}: every spelling that is in use, nothing silently skipped. */
+/** Parses {@code etc/bowline.yaml}. Accepts all known spellings of a key, and warns about unknown keys. */
 final class BowlineYaml {
     private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?");
     private static final List<String> TRANSPORTS = List.of(HostConfig.TLS, HostConfig.SSH);
@@ -34,27 +34,37 @@ final class BowlineYaml {
     private static final Set<String> ROLES = Set.of("metrics", "pull", "viewer", "operator", "deployer", "admin");
     private static final Map<String, Integer> SHIFTS = Map.of("", 0, "KiB", 10, "MiB", 20, "GiB", 30, "TiB", 40);
 
-    private static final Pattern HARMLESS =
+    private static final Pattern NON_SECRET_KEYS =
             Pattern.compile("(stylus\\.)?(enableMultiNode|installationMode|managementMode)"
                     + "|name|deploymentMode|osRelease|workloadMarkers|addresses|hostNames|bind|transports?|discovery"
                     + "|ports\\.(ui|registry|tls|ssh)|store\\.quota|system\\.(apply|root)");
 
     private final YamlSection file;
+    private final boolean managed;
     private final List<String> warnings = new ArrayList<>();
 
-    /** @throws YamlException if it is not YAML */
+    /** @throws YamlException if the bytes are not valid YAML */
     BowlineYaml(byte[] bytes) {
+        this(bytes, false);
+    }
+
+    /**
+     * @param managed the default for {@code system.apply}
+     * @throws YamlException if the bytes are not valid YAML
+     */
+    BowlineYaml(byte[] bytes, boolean managed) {
+        this.managed = managed;
         Node root = YamlParser.parse(bytes)
                 .or(() -> YamlParser.parse(new byte[] {'{', '}'}))
                 .orElseThrow();
         file = YamlSection.dotted("the file", root);
     }
 
-    /** The keys of the file, one on each line. Only values that cannot be secret are shown. */
+    /** Returns the file's keys, one per line. Values that might be secret are hidden. */
     String redacted() {
         StringBuilder text = new StringBuilder();
         for (String key : file.keys()) {
-            String value = HARMLESS.matcher(key).matches() ? String.join(", ", texts(key)) : "(hidden)";
+            String value = NON_SECRET_KEYS.matcher(key).matches() ? String.join(", ", texts(key)) : "(hidden)";
             text.append(key).append(": ").append(value).append('\n');
         }
         return text.toString();
@@ -64,9 +74,9 @@ final class BowlineYaml {
         return file.texts(key, any -> true, "");
     }
 
-    /** @throws YamlException if a value is wrong */
+    /** @throws YamlException if a value is invalid */
     HostConfig read() {
-        HostConfig description = new HostConfig(
+        HostConfig config = new HostConfig(
                 file.text("name").map(this::name),
                 deploymentMode(),
                 multiNode(),
@@ -86,10 +96,10 @@ final class BowlineYaml {
                 system(),
                 join());
         warnings.addAll(file.unknown());
-        return description;
+        return config;
     }
 
-    /** What is odd but does no harm, after {@link #read}. */
+    /** Returns the non-fatal problems that {@link #read} found. */
     List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -131,7 +141,7 @@ final class BowlineYaml {
         Optional<String> mode = Optional.empty();
         for (String prefix : List.of("stylus.", "")) {
             for (String word : List.of("installationMode", "managementMode")) {
-                Optional<String> next = file.text(prefix + word).map(BowlineYaml::today);
+                Optional<String> next = file.text(prefix + word).map(BowlineYaml::normaliseMode);
                 refuseContradiction(first, mode, prefix + word, next);
                 first = mode.isPresent() ? first : prefix + word;
                 mode = mode.or(() -> next);
@@ -140,15 +150,15 @@ final class BowlineYaml {
         return mode.orElse("connected");
     }
 
-    /** The newer spelling {@code managementMode: local} means what {@code airgap} means. */
-    private static String today(String mode) {
+    /** The newer spelling {@code managementMode: local} is equivalent to {@code airgap}. */
+    private static String normaliseMode(String mode) {
         String lower = mode.toLowerCase(Locale.ROOT);
         return lower.equals("local") ? HostFacts.AIRGAP : lower;
     }
 
     private <T> void refuseContradiction(String key, Optional<T> value, String otherKey, Optional<T> other) {
         if (value.isPresent() && other.isPresent() && !value.equals(other)) {
-            throw file.fault(otherKey, "contradicts " + key + "; keep one of them");
+            throw file.fault(otherKey, "contradicts " + key + "; remove one of them");
         }
     }
 
@@ -157,7 +167,7 @@ final class BowlineYaml {
         for (String text : texts("addresses")) {
             InetAddress address = ip("addresses", text);
             if (!IpLiteral.isUnicast(address)) {
-                throw file.fault("addresses", text + " is no address of a host");
+                throw file.fault("addresses", text + " is not a unicast address");
             }
             literals.add(address.getHostAddress());
         }
@@ -192,14 +202,14 @@ final class BowlineYaml {
         Set<Integer> seen = new HashSet<>();
         for (int port : List.of(ports.ui(), ports.registry(), ports.tls(), ports.ssh())) {
             if (!seen.add(port)) {
-                throw file.fault("ports", port + " is given to two listeners; each needs a port of its own");
+                throw file.fault("ports", port + " is assigned to two listeners; each needs a different port");
             }
         }
         return ports;
     }
 
-    private static int port(YamlSection file, String key, int usual) {
-        String text = file.text(key).orElse(String.valueOf(usual));
+    private static int port(YamlSection file, String key, int defaultPort) {
+        String text = file.text(key).orElse(String.valueOf(defaultPort));
         int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > 65535) {
             throw file.fault(key, "expected a port from 1 to 65535");
@@ -238,7 +248,7 @@ final class BowlineYaml {
         if (!Argon2idPasswords.reads(hash)) {
             throw file.fault(
                     "admin.passwordHash",
-                    "expected a whole Argon2id hash in quotes (\"$argon2id$v=19$…\"),"
+                    "expected a complete Argon2id hash in quotes (\"$argon2id$v=19$…\"),"
                             + " with m up to 65536, t up to 10 and p up to 4");
         }
         return Optional.of(new HostConfig.Admin(name, hash));
@@ -269,7 +279,7 @@ final class BowlineYaml {
         }
         Matcher token = JOIN_TOKEN.matcher(file.text("join.token").orElse(""));
         if (!token.matches()) {
-            throw file.fault("join.token", "expected the whole token, as link:join-token-create prints it");
+            throw file.fault("join.token", "expected the complete token, as printed by link:join-token-create");
         }
         List<JoinConfig.Leader> leaders = new ArrayList<>();
         for (Node item : file.items("join.leaders")) {
@@ -305,7 +315,7 @@ final class BowlineYaml {
 
     private List<Path> workloadMarkers() {
         if (!file.has("workloadMarkers")) {
-            return WorkloadDetector.USUAL_MARKERS;
+            return WorkloadDetector.DEFAULT_MARKERS;
         }
         List<Path> markers = new ArrayList<>();
         for (String text : texts("workloadMarkers")) {
@@ -322,7 +332,7 @@ final class BowlineYaml {
         if (!root.startsWith("/") || root.indexOf('\0') >= 0) {
             throw file.fault("system.root", "expected an absolute path such as /");
         }
-        return new HostConfig.OperatingSystem(bool("system.apply").orElse(false), root);
+        return new HostConfig.OperatingSystem(bool("system.apply").orElse(managed), root);
     }
 
     private long quota() {

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.bowline.base.file.StateFile;
 
-/** The files of all {@link StoredChoice}s. */
+/** Validates the files of all {@link StoredChoice}s. */
 public final class ChoiceFiles {
     private ChoiceFiles() {}
 
-    /** @throws IOException if one of them in that directory is damaged */
+    /** @throws IOException if one of the files in the directory is damaged */
     public static void check(Path directory) throws IOException {
         read(directory, "name", ConfiguredHost::checkName);
         read(directory, "address", AddressOrder::check);

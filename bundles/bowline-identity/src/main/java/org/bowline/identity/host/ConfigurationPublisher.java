@@ -8,7 +8,7 @@ import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 
-/** Hands each module its part of the operator's file, as the configuration of its PID. */
+/** Publishes each module's part of {@code bowline.yaml} to Configuration Admin. */
 final class ConfigurationPublisher {
     private static final String TRANSPORT = "bowline.transport.";
 
@@ -17,59 +17,59 @@ final class ConfigurationPublisher {
 
     private final boolean withoutSsh;
 
-    ConfigurationPublisher(HostConfig wanted, String shellSocket) {
-        for (String transport : wanted.transports()) {
-            byPid.put(TRANSPORT + transport, Map.of("port", wanted.ports().of(transport), "bind", wanted.bind()));
+    ConfigurationPublisher(HostConfig config, String shellSocket) {
+        for (String transport : config.transports()) {
+            byPid.put(TRANSPORT + transport, Map.of("port", config.ports().of(transport), "bind", config.bind()));
         }
-        withoutSsh = !wanted.transports().contains(HostConfig.SSH);
-        byPid.put("bowline.discovery", Map.of("enabled", wanted.discovery()));
-        byPid.put("bowline.content", Map.of("quota.bytes", wanted.quota()));
+        withoutSsh = !config.transports().contains(HostConfig.SSH);
+        byPid.put("bowline.discovery", Map.of("enabled", config.discovery()));
+        byPid.put("bowline.content", Map.of("quota.bytes", config.quota()));
         byPid.put(
                 "bowline.settings",
-                Map.of("apply", wanted.system().apply(), "root", wanted.system().root()));
+                Map.of("apply", config.system().apply(), "root", config.system().root()));
         byPid.put(
                 "bowline.registry",
                 Map.of(
                         "port",
-                        wanted.ports().registry(),
+                        config.ports().registry(),
                         "bind",
-                        wanted.bind(),
+                        config.bind(),
                         "apply",
-                        wanted.system().apply(),
+                        config.system().apply(),
                         "root",
-                        wanted.system().root()));
+                        config.system().root()));
         byPid.put("bowline.shell", Map.of("socket", shellSocket));
-        byPid.put("bowline.rest", rest(wanted));
+        byPid.put("bowline.rest", rest(config));
     }
 
-    private static Map<String, Object> rest(HostConfig wanted) {
+    private static Map<String, Object> rest(HostConfig config) {
         Map<String, Object> rest = new HashMap<>();
-        rest.put("port", wanted.ports().ui());
-        rest.put("bind", wanted.bind());
-        rest.put("hostNames", wanted.hostNames().toArray(String[]::new));
-        rest.put("adminName", wanted.admin().map(HostConfig.Admin::name).orElse(""));
+        rest.put("port", config.ports().ui());
+        rest.put("bind", config.bind());
+        rest.put("hostNames", config.hostNames().toArray(String[]::new));
+        rest.put("adminName", config.admin().map(HostConfig.Admin::name).orElse(""));
         rest.put(
                 "adminPasswordHash",
-                wanted.admin().map(HostConfig.Admin::passwordHash).orElse(""));
+                config.admin().map(HostConfig.Admin::passwordHash).orElse(""));
         rest.put(
                 "apiTokens",
-                wanted.tokens().stream()
+                config.tokens().stream()
                         .map(token -> token.name() + " " + token.role() + " " + token.sha256())
                         .toArray(String[]::new));
         return rest;
     }
 
-    /** Updates what differs, so that a warm start bounces no component. */
+    /** Updates only configurations that have changed, so that no component restarts unnecessarily. */
     void pushTo(ConfigurationAdmin admin) throws IOException {
         for (Map.Entry<String, Map<String, Object>> entry : byPid.entrySet()) {
             admin.getConfiguration(entry.getKey(), "?").updateIfDifferent(new Hashtable<>(entry.getValue()));
         }
-        if (withoutSsh) { // it may have been offered before
+        if (withoutSsh) { // SSH may have been enabled previously
             delete(admin, TRANSPORT + HostConfig.SSH);
         }
     }
 
-    /** Asking for it by name would make it, which a full disk refuses. */
+    /** Avoids {@code getConfiguration}, which would create the configuration and can fail on a full disk. */
     private static void delete(ConfigurationAdmin admin, String pid) throws IOException {
         try {
             Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");

@@ -24,26 +24,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This host as {@code etc/bowline.yaml} describes it. Whoever holds it may rely on every module's settings having been
- * handed out; the file is read at start only. Addresses and cluster workload are looked for each time: they may change
- * while the agent runs.
+ * This host as configured in {@code etc/bowline.yaml}, which is read only at startup. By the time this service is
+ * available, every module's configuration has been published. Addresses and cluster workloads are detected on each
+ * call, because they can change while the agent runs.
  */
-@Component(immediate = true) // a module that waits for its settings may be the first to want it
+@Component(immediate = true) // immediate, because other modules wait for the configuration that it publishes
 public final class ConfiguredHost implements Host {
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredHost.class);
     private static final String FILE = "bowline.yaml";
-    private static final String SHOWN = "etc/" + FILE;
+    private static final String DISPLAY_PATH = "etc/" + FILE;
+
+    /** Set by {@code bowline manage-host} in the systemd unit, so that it does not have to edit the operator's file. */
+    private static final boolean MANAGED = Boolean.parseBoolean(System.getenv("BOWLINE_SYSTEM_APPLY"));
 
     private final LocalMachine machine = new LocalMachine();
     private final String bootId = UUID.randomUUID().toString();
     private final Path data;
     private final Path etc;
-    private final HostConfig description;
+    private final HostConfig config;
     private final StoredChoice transport;
     private final StoredChoice name;
     private final PendingJoin join;
     private final AddressOrder addressOrder;
-    private final String givenName; // by the operator's file or the machine
+    private final String defaultName; // from bowline.yaml, or the machine's host name
     private final String version;
     private final OsRelease os;
 
@@ -55,24 +58,24 @@ public final class ConfiguredHost implements Host {
                 .resolve("run")
                 .resolve("shell.sock")
                 .toString();
-        new ConfigurationPublisher(description, socket).pushTo(admin);
+        new ConfigurationPublisher(config, socket).pushTo(admin);
     }
 
     /**
-     * @param version the agent's
-     * @throws IllegalArgumentException if the operator's file has a wrong value
+     * @param version the agent version
+     * @throws IllegalArgumentException if {@code bowline.yaml} contains an invalid value
      */
     ConfiguredHost(AgentFolders folders, String version) throws IOException {
         this.version = version;
         data = folders.data();
         etc = folders.etc();
-        description = read(etc.resolve(FILE));
+        config = read(etc.resolve(FILE));
         transport = new StoredChoice(data, "transport", any -> {});
         name = new StoredChoice(data, "name", ConfiguredHost::checkName);
-        join = new PendingJoin(etc.resolve(FILE), data, description.join());
-        givenName = description.name().orElseGet(machine::name);
+        join = new PendingJoin(etc.resolve(FILE), data, config.join());
+        defaultName = config.name().orElseGet(machine::name);
         addressOrder = new AddressOrder(data, System.nanoTime());
-        os = osRelease(Path.of(description.osRelease()));
+        os = osRelease(Path.of(config.osRelease()));
     }
 
     @Override
@@ -80,37 +83,37 @@ public final class ConfiguredHost implements Host {
         return new HostFacts(
                 name(),
                 version,
-                description.deploymentMode(),
+                config.deploymentMode(),
                 os.id(),
                 os.versionId(),
-                description.multiNode(),
-                description.installationMode(),
+                config.multiNode(),
+                config.installationMode(),
                 endpoints(),
-                description.ports().ui(),
-                WorkloadDetector.found(description.workloadMarkers()));
+                config.ports().ui(),
+                WorkloadDetector.found(config.workloadMarkers()));
     }
 
     @Override
     public List<String> transports() {
-        return transport.first(StoredChoice.first(description.transport(), description.transports()));
+        return transport.first(StoredChoice.first(config.transport(), config.transports()));
     }
 
     @Override
-    public void prefer(String wanted) throws IOException {
-        if (!description.transports().contains(wanted)) {
+    public void prefer(String requested) throws IOException {
+        if (!config.transports().contains(requested)) {
             throw new IllegalArgumentException(
-                    wanted + " is no transport of this host; it offers " + description.transports());
+                    "This host does not support the transport " + requested + "; it supports " + config.transports());
         }
-        transport.set(wanted);
-        LOG.info("This host prefers {} from now on", wanted);
+        transport.set(requested);
+        LOG.info("The preferred transport is now {}", requested);
     }
 
     @Override
-    public void rename(String wanted) throws IOException {
+    public void rename(String requested) throws IOException {
         String before = name();
-        name.set(wanted);
+        name.set(requested);
         if (!name().equals(before)) {
-            LOG.info("This host is called {} from now on, before it {}", name(), before);
+            LOG.info("Renamed this host from {} to {}", before, name());
         }
     }
 
@@ -122,13 +125,13 @@ public final class ConfiguredHost implements Host {
 
     private String name() {
         String chosen = name.get();
-        return chosen.isEmpty() ? givenName : chosen;
+        return chosen.isEmpty() ? defaultName : chosen;
     }
 
     @Override
     public void talksWith(Collection<String> others) throws IOException {
-        if (findsAddresses()) {
-            addressOrder.review(machine.addresses(), others, machine::towards, System.nanoTime());
+        if (detectsAddresses()) {
+            addressOrder.review(machine.addresses(), others, machine::sourceAddress, System.nanoTime());
         }
     }
 
@@ -146,8 +149,8 @@ public final class ConfiguredHost implements Host {
     public String redactedConfig() throws IOException {
         try {
             return parse(etc.resolve(FILE)).redacted();
-        } catch (YamlException e) { // its message may quote a part of a secret
-            throw new IOException("it is not valid YAML");
+        } catch (YamlException e) { // the exception's message might quote part of a secret
+            throw new IOException("the file is not valid YAML");
         }
     }
 
@@ -166,49 +169,49 @@ public final class ConfiguredHost implements Host {
         return bootId;
     }
 
-    /** Asked of the kernel each time: an address may change while the agent runs. */
+    /** Queries the kernel on each call, because addresses can change while the agent runs. */
     private List<String> addresses() {
-        if (findsAddresses()) {
+        if (detectsAddresses()) {
             return addressOrder.inOrder(machine.addresses());
         }
-        return description.addresses().isEmpty() ? List.of(description.bind()) : description.addresses();
+        return config.addresses().isEmpty() ? List.of(config.bind()) : config.addresses();
     }
 
-    /** Whether the operator's file names no address, so that those of the machine count. */
-    private boolean findsAddresses() {
-        return description.addresses().isEmpty()
-                && IpLiteral.parse(description.bind()).orElseThrow().isAnyLocalAddress();
+    /** Whether addresses are detected automatically, because {@code bowline.yaml} does not specify any. */
+    private boolean detectsAddresses() {
+        return config.addresses().isEmpty()
+                && IpLiteral.parse(config.bind()).orElseThrow().isAnyLocalAddress();
     }
 
-    /** Address by address: whoever can store only a few keeps every transport, and loses the last addresses. */
+    /** Ordered by address, so that a truncated list loses the last addresses but still has every transport. */
     private List<Endpoint> endpoints() {
         List<String> transports = transports();
         return addresses().stream()
                 .flatMap(ip -> transports.stream()
-                        .map(name -> new Endpoint(name, ip, description.ports().of(name))))
+                        .map(name -> new Endpoint(name, ip, config.ports().of(name))))
                 .toList();
     }
 
     private static HostConfig read(Path file) throws IOException {
         try {
             BowlineYaml yaml = parse(file);
-            HostConfig description = yaml.read();
-            yaml.warnings().forEach(warning -> LOG.warn("{} {}; it is ignored", SHOWN, warning));
-            return description;
+            HostConfig config = yaml.read();
+            yaml.warnings().forEach(warning -> LOG.warn("{} {}; it is ignored", DISPLAY_PATH, warning));
+            return config;
         } catch (YamlException e) {
-            throw new IllegalArgumentException(SHOWN + " " + e.getMessage());
+            throw new IllegalArgumentException(DISPLAY_PATH + " " + e.getMessage());
         }
     }
 
     private static BowlineYaml parse(Path file) throws IOException {
-        return new BowlineYaml(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
+        return new BowlineYaml(Files.exists(file) ? Files.readAllBytes(file) : new byte[0], MANAGED);
     }
 
     private static OsRelease osRelease(Path file) {
         try {
             return OsRelease.read(file);
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("{} cannot be read; set osRelease in etc/bowline.yaml", file, e);
+            LOG.warn("Cannot read {}; set osRelease in etc/bowline.yaml", file, e);
             return new OsRelease("linux", "");
         }
     }

@@ -7,22 +7,22 @@ import org.bowline.api.identity.DeploymentMode;
 import org.bowline.api.identity.JoinConfig;
 
 /**
- * What the operator wrote, with defaults for the rest.
+ * The contents of {@code bowline.yaml}, with defaults applied.
  *
- * @param name empty: the machine's own
- * @param osRelease path of the os-release file
- * @param addresses IP literals that others reach this host at; empty: all of the machine
- * @param hostNames further names of the Local UI
- * @param bind the address that everything listens on
- * @param transports what other hosts may dial, {@code tls} among it
- * @param transport the one of them that this host prefers, unless another was chosen since
- * @param discovery whether members that moved are looked for on the LAN
- * @param admin provisioned first admin, if any
- * @param tokens provisioned API tokens
- * @param workloadMarkers files that show a cluster workload on this host; empty: nobody looks
- * @param quota bytes the store may take; 0: as many as the disk has
- * @param system whether settings reach the operating system
- * @param join the join token by which this host links itself, if any
+ * @param name the host name; empty to use the machine's host name
+ * @param osRelease the path of the os-release file
+ * @param addresses the IP addresses to advertise; empty to advertise all of the machine's addresses
+ * @param hostNames additional DNS names for the Local UI
+ * @param bind the address that all listeners bind to
+ * @param transports the transports that other hosts may connect with; always includes {@code tls}
+ * @param transport the preferred transport, unless it was overridden at runtime
+ * @param discovery whether to search the LAN for members whose address has changed
+ * @param admin the provisioned first admin, if any
+ * @param tokens the provisioned API tokens
+ * @param workloadMarkers files that indicate a cluster workload on this host; empty to disable detection
+ * @param quota the maximum size of the store in bytes; 0 for no limit
+ * @param system whether settings are applied to the operating system
+ * @param join the join token that this host uses to link automatically, if any
  */
 record HostConfig(
         Optional<String> name,
@@ -46,7 +46,7 @@ record HostConfig(
     static final String TLS = "tls";
     static final String SSH = "ssh";
 
-    /** TCP ports, all different. */
+    /** The TCP ports, which must all be different. */
     record Ports(int ui, int registry, int tls, int ssh) {
         /** The port of a transport. */
         int of(String transport) {
@@ -55,14 +55,14 @@ record HostConfig(
     }
 
     /**
-     * What the group's settings may do to the host below the agent.
+     * Controls how the group's settings are applied to the operating system.
      *
-     * @param apply whether they may change its files
-     * @param root the folder in which these lie, {@code /} but for tests and images
+     * @param apply whether settings may change system files
+     * @param root the root directory of the system files; {@code /} except in tests and image builds
      */
     record OperatingSystem(boolean apply, String root) {}
 
-    /** A first admin; the hash never shows. */
+    /** The first admin. {@code toString} omits the hash. */
     record Admin(String name, String passwordHash) {
         @Override
         public String toString() {
@@ -70,7 +70,7 @@ record HostConfig(
         }
     }
 
-    /** An API token, known by its hash; the hash never shows. */
+    /** An API token, identified by its hash. {@code toString} omits the hash. */
     record ApiToken(String name, String role, String sha256) {
         @Override
         public String toString() {

@@ -23,7 +23,7 @@ import org.bowline.base.net.NetworkCards;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The machine as the kernel knows it; no name server is ever asked. Safe for use by any thread. */
+/** Reads the machine's host name and addresses from the kernel, without any DNS lookup. Thread-safe. */
 final class LocalMachine {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMachine.class);
     private static final Path KERNEL_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -31,22 +31,22 @@ final class LocalMachine {
 
     private static final int ANY_PORT = 9; // discard, RFC 863
 
-    /** Some systems take a card's addresses away with its link; for so long they may be back. */
-    private static final Duration LAPSE = Duration.ofMinutes(10);
+    /** Some systems remove an interface's addresses when its link goes down. They are remembered for this long. */
+    private static final Duration GRACE_PERIOD = Duration.ofMinutes(10);
 
-    private final Map<Place, Told> told = new TreeMap<>(Place.ORDER); // guarded by this
+    private final Map<SortKey, Observation> observed = new TreeMap<>(SortKey.ORDER); // guarded by this
 
     String name() {
         try {
             String name = Files.readString(KERNEL_NAME).strip();
             return name.isEmpty() ? "host" : name;
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, this host is called \"host\"", KERNEL_NAME, e);
+            LOG.warn("Cannot read {}; using the host name \"host\"", KERNEL_NAME, e);
             return "host";
         }
     }
 
-    /** Addresses that others may reach, IPv4 first; loopback if there is none. */
+    /** Returns the addresses to advertise, IPv4 first, or the loopback address if there are none. */
     List<String> addresses() {
         List<Card> cards = new ArrayList<>();
         try {
@@ -58,40 +58,41 @@ final class LocalMachine {
                 }
             }
         } catch (SocketException e) {
-            LOG.warn("The machine does not tell its addresses; set addresses in bowline.yaml", e);
+            LOG.warn("Cannot list the machine's addresses; set addresses in bowline.yaml", e);
         }
         return addresses(cards, System.nanoTime());
     }
 
-    /** The address from which packets to that one go; nothing is sent to find out. */
-    Optional<String> towards(String other) {
+    /** Returns the local address that would be used to reach the given address. Sends no packets. */
+    Optional<String> sourceAddress(String other) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(IpLiteral.parse(other).orElseThrow(), ANY_PORT));
             return Optional.of(IpLiteral.of(socket.getLocalAddress()));
         } catch (SocketException e) {
-            LOG.debug("No way leads to {} now", other, e);
+            LOG.debug("No route to {}", other, e);
             return Optional.empty();
         }
     }
 
     /**
-     * The addresses of the oldest card come first, so that the host's first address does not change when a card is
-     * added. A card contributes no address before it has had a link, but keeps its addresses while a switch restarts.
+     * Lists the addresses of the oldest interface first, so that adding an interface does not change the host's first
+     * address. An interface is ignored until its link has been up once, but keeps its addresses while a switch
+     * restarts.
      *
-     * @param now a clock that only goes forward, in nanoseconds
+     * @param now a monotonic time in nanoseconds
      */
     synchronized List<String> addresses(List<Card> cards, long now) {
         for (Card card : cards) {
-            Map<Place, List<InetAddress>> borne =
-                    card.addresses().stream().collect(Collectors.groupingBy(address -> Place.of(card, address)));
-            if (!card.serves()) {
-                borne.keySet().retainAll(told.keySet());
+            Map<SortKey, List<InetAddress>> current =
+                    card.addresses().stream().collect(Collectors.groupingBy(address -> SortKey.of(card, address)));
+            if (!card.isUp()) {
+                current.keySet().retainAll(observed.keySet());
             }
-            borne.forEach((place, addresses) -> told.put(place, new Told(addresses, card.lan(), now)));
+            current.forEach((key, addresses) -> observed.put(key, new Observation(addresses, card.lan(), now)));
         }
-        told.values().removeIf(last -> now - last.seen() > LAPSE.toNanos());
-        boolean anyLan = told.values().stream().anyMatch(Told::lan);
-        List<String> literals = told.values().stream()
+        observed.values().removeIf(last -> now - last.seen() > GRACE_PERIOD.toNanos());
+        boolean anyLan = observed.values().stream().anyMatch(Observation::lan);
+        List<String> literals = observed.values().stream()
                 .filter(last -> last.lan() || !anyLan)
                 .flatMap(last -> last.addresses().stream())
                 .map(IpLiteral::of)
@@ -100,37 +101,39 @@ final class LocalMachine {
         return literals.isEmpty() ? LOOPBACK : literals;
     }
 
-    /** The order of the addresses of all cards; a card may get one kind back before the other. */
-    private record Place(boolean ipv6, int card) {
-        static final Comparator<Place> ORDER = Comparator.comparing(Place::ipv6).thenComparing(Place::card);
+    /** The sort key for addresses. IPv4 and IPv6 are tracked separately, because one may recover before the other. */
+    private record SortKey(boolean ipv6, int card) {
+        static final Comparator<SortKey> ORDER =
+                Comparator.comparing(SortKey::ipv6).thenComparing(SortKey::card);
 
-        static Place of(Card card, InetAddress address) {
-            return new Place(!(address instanceof Inet4Address), card.index());
+        static SortKey of(Card card, InetAddress address) {
+            return new SortKey(!(address instanceof Inet4Address), card.index());
         }
     }
 
-    /** @param seen when the card had them last */
-    private record Told(List<InetAddress> addresses, boolean lan, long seen) {}
+    /** @param seen when the interface last had these addresses */
+    private record Observation(List<InetAddress> addresses, boolean lan, long seen) {}
 
     /**
-     * A network card.
+     * A network interface.
      *
-     * @param index the kernel's; a card that comes later has a higher one
-     * @param addresses those that may be advertised, oldest first
-     * @param lan false if it probably leads only to guests; it then counts only if there is no other card
-     * @param link whether others can reach it now
+     * @param index the kernel's interface index, which is higher for interfaces that were added later
+     * @param addresses the addresses that may be advertised, oldest first
+     * @param lan false if the interface probably connects only to local containers or VMs; it is then used only as a
+     *     last resort
+     * @param link reports whether the link is up
      */
     record Card(int index, List<InetAddress> addresses, boolean lan, Link link) {
-        /** Asks the kernel. */
+        /** Queries the link state from the kernel. */
         interface Link {
-            boolean serves() throws SocketException;
+            boolean isUp() throws SocketException;
         }
 
-        private boolean serves() {
+        private boolean isUp() {
             try {
-                return link.serves();
+                return link.isUp();
             } catch (SocketException e) {
-                LOG.debug("Network card {} does not answer: it may have gone just now", index, e);
+                LOG.debug("Cannot query network interface {}; it may have just been removed", index, e);
                 return false;
             }
         }

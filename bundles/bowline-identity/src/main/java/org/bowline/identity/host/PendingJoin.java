@@ -13,21 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The join token of the operator's file, until it has linked this host. After that it is never used again: a host that
- * was unlinked must not link itself at its next start, even if somebody has put the file back. Safe for use by any
- * thread.
+ * The join token from {@code bowline.yaml}, until it has been used to link this host. A used token is never tried
+ * again, so a host that was unlinked does not relink at its next start, even if the original file is restored.
+ * Thread-safe.
  */
 final class PendingJoin {
     private static final Logger LOG = LoggerFactory.getLogger(PendingJoin.class);
 
-    /** Takes the place of the secret. It is as long, so that the file keeps its owner and mode and is never cut. */
+    /** Overwrites the secret in place. It has the same length, so the file is never truncated or recreated. */
     private static final String REMOVED = "removed-after-the-link";
 
     private final Path file;
     private final Optional<JoinConfig> config;
     private final StoredChoice used; // SHA-256 of the token
 
-    /** @throws IOException if the disk fails */
+    /** @throws IOException if a disk error occurs */
     PendingJoin(Path file, Path data, Optional<JoinConfig> config) throws IOException {
         this.file = file;
         this.config = config.filter(join -> !join.secret().equals(REMOVED));
@@ -39,7 +39,7 @@ final class PendingJoin {
         return config.filter(join -> !isUsed(join));
     }
 
-    /** @throws IOException if it cannot be recorded; a file that cannot be changed is only logged */
+    /** @throws IOException if the token cannot be recorded as used; a failure to edit the file is only logged */
     synchronized void done() throws IOException {
         Optional<JoinConfig> join = get();
         if (join.isPresent()) {
@@ -63,10 +63,10 @@ final class PendingJoin {
                 channel.write(StandardCharsets.US_ASCII.encode(REMOVED), at);
             }
             channel.force(false);
-            LOG.info("The secret of the {} was removed from {}", join, file);
+            LOG.info("Removed the secret of the {} from {}", join, file);
         } catch (IOException e) {
             LOG.warn(
-                    "The secret of the {} is still in {}. Remove the section join yourself: {}",
+                    "Cannot remove the secret of the {} from {}. Delete the join section manually. Cause: {}",
                     join,
                     file,
                     e.toString());

@@ -11,19 +11,19 @@ import org.bowline.base.file.StateFile;
 import org.bowline.identity.IdentityFolder;
 
 /**
- * Something that was chosen while this host ran, and counts more than the operator's file: a line of text in
- * {@code data/identity}. Safe for use by any thread.
+ * A value that was chosen at runtime and overrides {@code bowline.yaml}. It is stored as a line of text in
+ * {@code data/identity}. Thread-safe.
  */
 final class StoredChoice {
     private final StateFile file;
     private final Consumer<String> check;
-    private volatile String value; // empty: nothing was chosen
+    private volatile String value; // empty if not set
 
     /**
      * @param data the agent's data directory
-     * @param name of the file
-     * @param check throws an {@link IllegalArgumentException} if that cannot be chosen
-     * @throws IOException if the disk fails; a damaged choice is forgotten
+     * @param name the file name
+     * @param check throws an {@link IllegalArgumentException} if a value is invalid
+     * @throws IOException if a disk error occurs; a damaged file is ignored
      */
     StoredChoice(Path data, String name, Consumer<String> check) throws IOException {
         this.file = IdentityFolder.file(data, name);
@@ -37,34 +37,34 @@ final class StoredChoice {
                 .decode(ByteBuffer.wrap(bytes))
                 .toString();
         if (!text.endsWith("\n")) {
-            throw new IOException("it ends in the middle");
+            throw new IOException("the file is truncated");
         }
         check.accept(text.strip());
         return text.strip();
     }
 
-    /** Empty if nothing was chosen. */
+    /** Returns the value, or an empty string if it is not set. */
     String get() {
         return value;
     }
 
-    /** All of these, the chosen one first if it is among them. */
+    /** Returns the list with the stored value moved to the front, if the list contains it. */
     List<String> first(List<String> all) {
         return first(value, all);
     }
 
-    static List<String> first(String one, List<String> all) {
+    static List<String> first(String preferred, List<String> all) {
         List<String> inOrder = new ArrayList<>(all);
-        if (inOrder.remove(one)) {
-            inOrder.add(0, one);
+        if (inOrder.remove(preferred)) {
+            inOrder.add(0, preferred);
         }
         return inOrder;
     }
 
     /**
-     * Takes another choice; an empty one ends it.
+     * Stores a new value. An empty string clears it.
      *
-     * @throws IOException if the disk fails; the old choice stays
+     * @throws IOException if a disk error occurs; the value is then unchanged
      */
     synchronized void set(String next) throws IOException {
         check.accept(next);

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cluster workload on this host, known by a file that only a node of a cluster has: the kubelet's access to its
- * cluster, or the server's. Read by nobody, only seen to be there.
+ * Detects a cluster workload on this host by looking for files that exist only on cluster nodes, such as the kubelet's
+ * kubeconfig. The files are never read.
  */
 final class WorkloadDetector {
-    /** By the directory that a Kubernetes distribution keeps to itself, how people call it. */
-    private static final Map<String, String> PRODUCTS = Map.of(
+    /** The names of Kubernetes distributions, keyed by their directories. */
+    private static final Map<String, String> DISTRIBUTIONS = Map.of(
             "/etc/kubernetes", "kubeadm",
             "/etc/rancher/k3s", "k3s",
             "/var/lib/rancher/k3s", "k3s",
@@ -22,8 +22,8 @@ final class WorkloadDetector {
             "/var/lib/k0s", "k0s",
             "/var/snap/microk8s", "MicroK8s");
 
-    /** Where to look if the operator does not say: a server's file first, then an agent's. */
-    static final List<Path> USUAL_MARKERS = Stream.of(
+    /** The default marker files. For each distribution, the server's file comes before the agent's. */
+    static final List<Path> DEFAULT_MARKERS = Stream.of(
                     "/etc/kubernetes/kubelet.conf",
                     "/etc/rancher/k3s/k3s.yaml",
                     "/var/lib/rancher/k3s/agent/kubelet.kubeconfig",
@@ -37,25 +37,24 @@ final class WorkloadDetector {
     private WorkloadDetector() {}
 
     /**
-     * The first of these that is there, with its product if that is known; else empty. A file in a directory that the
-     * agent may not enter counts as there: rather a host that has to be told where to look than a cluster node that
-     * joins.
+     * Describes the first marker that exists, or returns an empty string. A marker in a directory that the agent cannot
+     * access is assumed to exist, because a false alarm is safer than linking a node of another cluster.
      */
     static String found(List<Path> markers) {
         return markers.stream()
-                .filter(marker -> !Files.notExists(marker)) // also false where nobody can tell
+                .filter(marker -> !Files.notExists(marker)) // includes markers whose existence is unknown
                 .findFirst()
                 .map(WorkloadDetector::text)
                 .orElse("");
     }
 
     static String text(Path marker) {
-        String where = Files.exists(marker) ? marker.toString() : marker + ", which the agent may not see";
-        return product(marker).map(name -> name + " (" + where + ")").orElse(where);
+        String where = Files.exists(marker) ? marker.toString() : marker + ", which the agent cannot access";
+        return distribution(marker).map(name -> name + " (" + where + ")").orElse(where);
     }
 
-    private static Optional<String> product(Path marker) {
-        return PRODUCTS.entrySet().stream()
+    private static Optional<String> distribution(Path marker) {
+        return DISTRIBUTIONS.entrySet().stream()
                 .filter(entry -> marker.startsWith(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .findAny();

@@ -1,4 +1,4 @@
-/** What the operator wrote in {@code etc/bowline.yaml}, read strictly and handed to the modules. */
+/** Parses and validates {@code etc/bowline.yaml}, and publishes its values to the modules. */
 @NullMarked
 package org.bowline.identity.host;
 

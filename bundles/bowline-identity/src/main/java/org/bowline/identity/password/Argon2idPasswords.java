@@ -12,8 +12,9 @@ import org.bowline.api.identity.Passwords;
 import org.osgi.service.component.annotations.Component;
 
 /**
- * Argon2id with 19 MiB, two passes and one lane; reads hashes of up to 64 MiB, ten passes and four lanes. All calls
- * together take at most 64 MiB at a time: three usual ones, or one of the largest.
+ * Hashes passwords with Argon2id, using 19 MiB, two passes and one lane. Verifies hashes of up to 64 MiB, ten passes
+ * and four lanes. Concurrent calls share a budget of 64 MiB, which is enough for three default hashes or one of the
+ * maximum size.
  */
 @Component
 public final class Argon2idPasswords implements Passwords {
@@ -21,15 +22,15 @@ public final class Argon2idPasswords implements Passwords {
     private static final int HASH_BYTES = 32;
 
     private final SecureRandom random = new SecureRandom();
-    private final Semaphore memoryKiB = new Semaphore(PhcHash.MOST_MEMORY_KIB, true);
+    private final Semaphore memoryKiB = new Semaphore(PhcHash.MAX_MEMORY_KIB, true);
 
-    /** Whether a password can match that hash: it is one, and within the limits. */
+    /** Returns whether the hash is well-formed and within the cost limits. */
     public static boolean reads(String hash) {
         return PhcHash.parse(hash).isPresent();
     }
 
-    /** The cost is the least that OWASP's cheat sheet on storing passwords calls enough. */
-    private static PhcHash withUsualCost(byte[] salt, byte[] hash) {
+    /** Uses the minimum cost recommended by the OWASP Password Storage Cheat Sheet. */
+    private static PhcHash withDefaultCost(byte[] salt, byte[] hash) {
         return new PhcHash(19456, 2, 1, salt, hash);
     }
 
@@ -37,25 +38,26 @@ public final class Argon2idPasswords implements Passwords {
     public String hash(char[] password) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
-        byte[] hash = derive(password, withUsualCost(salt, new byte[0]), HASH_BYTES);
-        return withUsualCost(salt, hash).toString();
+        byte[] hash = derive(password, withDefaultCost(salt, new byte[0]), HASH_BYTES);
+        return withDefaultCost(salt, hash).toString();
     }
 
     @Override
     public boolean matches(char[] password, String hash) {
         Optional<PhcHash> readable = PhcHash.parse(hash);
-        PhcHash wanted = readable.orElseGet(() -> withUsualCost(new byte[SALT_BYTES], new byte[0]));
-        int length = readable.isPresent() ? wanted.hash().length : HASH_BYTES;
-        return MessageDigest.isEqual(derive(password, wanted, length), wanted.hash()); // nothing equals an empty hash
+        PhcHash expected = readable.orElseGet(() -> withDefaultCost(new byte[SALT_BYTES], new byte[0]));
+        int length = readable.isPresent() ? expected.hash().length : HASH_BYTES;
+        return MessageDigest.isEqual(
+                derive(password, expected, length), expected.hash()); // an empty hash never matches
     }
 
-    private byte[] derive(char[] password, PhcHash like, int length) {
+    private byte[] derive(char[] password, PhcHash parameters, int length) {
         byte[] bytes = utf8(password);
-        memoryKiB.acquireUninterruptibly(like.memoryKiB());
+        memoryKiB.acquireUninterruptibly(parameters.memoryKiB());
         try {
-            return like.derive(bytes, length);
+            return parameters.derive(bytes, length);
         } finally {
-            memoryKiB.release(like.memoryKiB());
+            memoryKiB.release(parameters.memoryKiB());
             Arrays.fill(bytes, (byte) 0);
         }
     }

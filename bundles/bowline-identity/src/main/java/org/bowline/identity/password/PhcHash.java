@@ -8,39 +8,39 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * An Argon2id hash (RFC 9106) in the PHC string format, such as {@code $argon2id$v=19$m=19456,t=2,p=1$<salt>$<hash>},
- * both in base64 without padding. The upper bounds keep a hash that someone wrote into a file from taking the agent's
+ * An Argon2id hash (RFC 9106) in the PHC string format, such as {@code $argon2id$v=19$m=19456,t=2,p=1$<salt>$<hash>}.
+ * The salt and hash are in unpadded base64. The cost limits prevent a configured hash from exhausting the agent's
  * memory.
  *
- * @param memoryKiB KiB of memory while it is made, {@code m}
- * @param passes over that memory, {@code t}
- * @param lanes of computation, {@code p}
+ * @param memoryKiB the memory cost in KiB, {@code m}
+ * @param passes the number of passes, {@code t}
+ * @param lanes the degree of parallelism, {@code p}
  */
 record PhcHash(int memoryKiB, int passes, int lanes, byte[] salt, byte[] hash) {
-    /** The most that any hash may take. */
-    static final int MOST_MEMORY_KIB = 64 << 10;
+    /** The maximum memory cost of a hash. */
+    static final int MAX_MEMORY_KIB = 64 << 10;
 
-    private static final int MOST_PASSES = 10;
-    private static final int MOST_LANES = 4;
-    private static final int LEAST_KIB_PER_LANE = 8;
-    /** Of the hash's base64: 16 to 64 bytes; of the salt's: 8 to 64 bytes. */
+    private static final int MAX_PASSES = 10;
+    private static final int MAX_LANES = 4;
+    private static final int MIN_KIB_PER_LANE = 8;
+    /** Allows a salt of 8 to 64 bytes and a hash of 16 to 64 bytes. */
     private static final Pattern FORM = Pattern.compile("\\$argon2id\\$v=19\\$m=([1-9]\\d{0,5}),t=([1-9]\\d?),p=([1-9])"
             + "\\$([A-Za-z0-9+/]{11,86})\\$([A-Za-z0-9+/]{22,86})");
 
     private static final Base64.Encoder BASE64 = Base64.getEncoder().withoutPadding();
 
     PhcHash {
-        if (lanes > MOST_LANES
-                || passes > MOST_PASSES
-                || memoryKiB < LEAST_KIB_PER_LANE * lanes
-                || memoryKiB > MOST_MEMORY_KIB) {
+        if (lanes > MAX_LANES
+                || passes > MAX_PASSES
+                || memoryKiB < MIN_KIB_PER_LANE * lanes
+                || memoryKiB > MAX_MEMORY_KIB) {
             throw new IllegalArgumentException(
                     "Argon2 with m=%d,t=%d,p=%d, expected 8 KiB per lane to 64 MiB, at most 10 passes and 4 lanes"
                             .formatted(memoryKiB, passes, lanes));
         }
     }
 
-    /** Reads it; empty if it is anything else, or costs more than allowed. */
+    /** Parses a hash. Returns empty if it is malformed or exceeds the cost limits. */
     static Optional<PhcHash> parse(String text) {
         Matcher part = FORM.matcher(text);
         if (!part.matches()) {
@@ -54,11 +54,11 @@ record PhcHash(int memoryKiB, int passes, int lanes, byte[] salt, byte[] hash) {
                     Base64.getDecoder().decode(part.group(4)),
                     Base64.getDecoder().decode(part.group(5))));
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // out of bounds, or no base64
+            return Optional.empty(); // cost out of range, or invalid base64
         }
     }
 
-    /** The form that {@link #parse} reads: all there is to know of the password, so a secret. */
+    /** Returns the format that {@link #parse} accepts. It includes the hash, so treat it as a secret. */
     @Override
     public String toString() {
         return "$argon2id$v=19$m=%d,t=%d,p=%d$%s$%s"

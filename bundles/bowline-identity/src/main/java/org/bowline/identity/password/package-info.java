@@ -1,4 +1,4 @@
-/** Hashes of passwords; Bouncy Castle is loaded with the first one. */
+/** Password hashing. Bouncy Castle is loaded on first use. */
 @NullMarked
 package org.bowline.identity.password;
 

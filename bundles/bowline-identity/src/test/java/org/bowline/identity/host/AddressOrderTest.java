@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first card has the same address on every host, the second one is on the LAN. */
+/** The first interface has the same address on every host; the second is on the LAN. */
 class AddressOrderTest {
     private static final String SHARED = "10.0.2.15";
     private static final String LAN = "192.0.2.7";
@@ -33,10 +33,10 @@ class AddressOrderTest {
     }
 
     @Test
-    void theAddressThatLeadsToOthersComesFirstAndOutlivesARestart() throws IOException {
+    void theAddressThatReachesPeersComesFirstEvenAfterARestart() throws IOException {
         assertThat(first.inOrder(ALL)).isEqualTo(ALL);
 
-        talksWith(ALL, "192.0.2.8");
+        connectTo(ALL, "192.0.2.8");
 
         assertThat(first.inOrder(ALL)).containsExactly(LAN, SHARED, SECOND_LAN);
         start();
@@ -44,37 +44,37 @@ class AddressOrderTest {
     }
 
     @Test
-    void itStaysWhileOthersAreReachedOverItAndForAWhileAfterwards() throws IOException {
-        talksWith(ALL, "198.51.100.8");
+    void thePrimaryAddressIsKeptWhileInUseAndForAGracePeriod() throws IOException {
+        connectTo(ALL, "198.51.100.8");
 
         for (int i = 0; i < 9; i++) {
             now += Duration.ofMinutes(9).toNanos();
-            talksWith(ALL, "192.0.2.8", "198.51.100.8");
+            connectTo(ALL, "192.0.2.8", "198.51.100.8");
         }
         now += Duration.ofMinutes(9).toNanos();
-        talksWith(ALL, "192.0.2.8");
-        talksWith(ALL);
+        connectTo(ALL, "192.0.2.8");
+        connectTo(ALL);
         assertThat(first.inOrder(ALL)).startsWith(SECOND_LAN);
 
         now += Duration.ofMinutes(2).toNanos();
-        talksWith(ALL);
+        connectTo(ALL);
         assertThat(first.inOrder(ALL)).startsWith(SECOND_LAN);
-        talksWith(ALL, "192.0.2.8");
+        connectTo(ALL, "192.0.2.8");
         assertThat(first.inOrder(ALL)).startsWith(LAN);
     }
 
     @Test
-    void oneThatTheMachineHasLostGivesWayAtOnce() throws IOException {
-        talksWith(ALL, "192.0.2.8");
+    void aLostPrimaryAddressIsReplacedImmediately() throws IOException {
+        connectTo(ALL, "192.0.2.8");
         List<String> moved = List.of(SHARED, SECOND_LAN);
         assertThat(first.inOrder(moved)).isEqualTo(moved);
 
-        talksWith(moved, "192.0.2.8", "198.51.100.8");
+        connectTo(moved, "192.0.2.8", "198.51.100.8");
 
         assertThat(first.inOrder(moved)).startsWith(SECOND_LAN);
     }
 
-    private void talksWith(List<String> own, String... others) throws IOException {
+    private void connectTo(List<String> own, String... others) throws IOException {
         first.review(own, List.of(others), ip -> Optional.ofNullable(ROUTES.get(ip)), now);
     }
 }

@@ -28,15 +28,15 @@ class BowlineYamlTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "# nothing\n", "---\n", "~"})
     void anEmptyFileMeansDefaults(String text) {
-        HostConfig described = read(text);
+        HostConfig config = read(text);
 
-        assertThat(described.deploymentMode()).isEqualTo(DeploymentMode.AGENT);
-        assertThat(described.multiNode()).isFalse();
-        assertThat(described.installationMode()).isNotEqualTo("airgap");
-        assertThat(described.ports()).isEqualTo(new HostConfig.Ports(5080, 5081, 5082, 5022));
-        assertThat(described.bind()).isEqualTo("0.0.0.0");
-        assertThat(described.quota()).isZero();
-        assertThat(described.admin()).isEmpty();
+        assertThat(config.deploymentMode()).isEqualTo(DeploymentMode.AGENT);
+        assertThat(config.multiNode()).isFalse();
+        assertThat(config.installationMode()).isNotEqualTo("airgap");
+        assertThat(config.ports()).isEqualTo(new HostConfig.Ports(5080, 5081, 5082, 5022));
+        assertThat(config.bind()).isEqualTo("0.0.0.0");
+        assertThat(config.quota()).isZero();
+        assertThat(config.admin()).isEmpty();
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class BowlineYamlTest {
                 "stylus.enableMultiNode: true\nenableMultiNode: true",
                 "stylus:\n  installationMode: airgap\n  enableMultiNode: true\n"
             })
-    void multiNodeHasTheseSpellings(String text) {
+    void acceptsAllSpellingsOfMultiNode(String text) {
         assertThat(read(text).multiNode()).isTrue();
     }
 
@@ -85,7 +85,7 @@ class BowlineYamlTest {
                 "stylus.installationMode: airgap\nmanagementMode: local",
                 "stylus:\n  installationMode: airgap\n  managementMode: local\n"
             })
-    void airgapHasTheseSpellings(String text) {
+    void acceptsAllSpellingsOfAirgap(String text) {
         assertThat(read(text).installationMode()).isEqualTo("airgap");
     }
 
@@ -97,9 +97,9 @@ class BowlineYamlTest {
     }
 
     @Test
-    void looksForWorkloadWhereTheUsualClustersLeaveItUnlessToldElse() {
+    void usesTheDefaultWorkloadMarkersUnlessOverridden() {
         assertThat(read("").workloadMarkers())
-                .isEqualTo(WorkloadDetector.USUAL_MARKERS)
+                .isEqualTo(WorkloadDetector.DEFAULT_MARKERS)
                 .isNotEmpty();
         assertThat(read("workloadMarkers:").workloadMarkers()).isEmpty();
         assertThat(read("workloadMarkers: []").workloadMarkers()).isEmpty();
@@ -108,8 +108,17 @@ class BowlineYamlTest {
     }
 
     @Test
-    void readsEverythingAnOperatorMayWrite() {
-        HostConfig described = read("""
+    void manageHostTurnsOnSystemApplyUnlessTheFileDisablesIt() {
+        byte[] disabled = "system: {apply: false}".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(read("").system().apply()).isFalse();
+        assertThat(new BowlineYaml(new byte[0], true).read().system().apply()).isTrue();
+        assertThat(new BowlineYaml(disabled, true).read().system().apply()).isFalse();
+    }
+
+    @Test
+    void readsAFullConfiguration() {
+        HostConfig config = read("""
                         name: edge-1
                         deploymentMode: appliance
                         osRelease: /opt/os-release
@@ -125,16 +134,16 @@ class BowlineYamlTest {
                         system: {apply: true, root: /mnt/image}
                         """.formatted(HASH, "AB".repeat(32)));
 
-        assertThat(described.name()).contains("edge-1");
-        assertThat(described.deploymentMode()).isEqualTo(DeploymentMode.APPLIANCE);
-        assertThat(described.osRelease()).isEqualTo("/opt/os-release");
-        assertThat(described.addresses()).containsExactly("192.0.2.10", "2001:db8:0:0:0:0:0:1");
-        assertThat(described.hostNames()).containsExactly("edge-1.example");
-        assertThat(described.ports()).isEqualTo(new HostConfig.Ports(1, 2, 3, 4));
-        assertThat(described.quota()).isEqualTo(100L << 30);
-        assertThat(described.system()).isEqualTo(new HostConfig.OperatingSystem(true, "/mnt/image"));
-        assertThat(described.tokens()).containsExactly(new HostConfig.ApiToken("demo", "pull", "ab".repeat(32)));
-        assertThat(described.toString()).doesNotContain("argon2id").doesNotContain("abab");
+        assertThat(config.name()).contains("edge-1");
+        assertThat(config.deploymentMode()).isEqualTo(DeploymentMode.APPLIANCE);
+        assertThat(config.osRelease()).isEqualTo("/opt/os-release");
+        assertThat(config.addresses()).containsExactly("192.0.2.10", "2001:db8:0:0:0:0:0:1");
+        assertThat(config.hostNames()).containsExactly("edge-1.example");
+        assertThat(config.ports()).isEqualTo(new HostConfig.Ports(1, 2, 3, 4));
+        assertThat(config.quota()).isEqualTo(100L << 30);
+        assertThat(config.system()).isEqualTo(new HostConfig.OperatingSystem(true, "/mnt/image"));
+        assertThat(config.tokens()).containsExactly(new HostConfig.ApiToken("demo", "pull", "ab".repeat(32)));
+        assertThat(config.toString()).doesNotContain("argon2id").doesNotContain("abab");
     }
 
     @ParameterizedTest
@@ -152,7 +161,7 @@ class BowlineYamlTest {
                 "stylus: {enableMultiNode: yes please} | stylus.enableMultiNode",
                 "ports: {ui: 0} | ports.ui",
                 "ports: {tls: 65536} | ports.tls",
-                "ports: {tls: 5080} | 5080 is given to two listeners",
+                "ports: {tls: 5080} | 5080 is assigned to two listeners",
                 "bind: localhost | bind",
                 "bind: cafe | bind",
                 "bind: '.:' | bind",
@@ -191,7 +200,7 @@ class BowlineYamlTest {
                 "a: {b: {c: {d: {e: {f: 1}}}}} | nested too deeply",
                 "name: \"open | invalid YAML",
             })
-    void aWrongValueIsNamedWithItsLineAndNeverShown(String text, String named) {
+    void anInvalidValueIsReportedWithoutRevealingIt(String text, String named) {
         assertThatThrownBy(() -> read(text.replace("\\n", "\n")))
                 .isInstanceOf(YamlException.class)
                 .hasMessageContaining(named)
@@ -203,7 +212,7 @@ class BowlineYamlTest {
         String admin = "admin: {name: admin, passwordHash: %s}";
         String tooLarge = '"' + HASH.replace("m=19456", "m=131072") + '"';
 
-        for (String hash : List.of(HASH, tooLarge)) { // without quotes it ends at the first comma
+        for (String hash : List.of(HASH, tooLarge)) { // an unquoted hash ends at the first comma
             assertThatThrownBy(() -> read(admin.formatted(hash)))
                     .isInstanceOf(YamlException.class)
                     .hasMessageStartingWith("line 1: admin.passwordHash")
@@ -212,7 +221,7 @@ class BowlineYamlTest {
     }
 
     @Test
-    void whatLooksLikeNoKeyIsNotShown() {
+    void aMalformedKeyIsNotShownInWarnings() {
         BowlineYaml yaml = parse("{hash: " + HASH + "}");
 
         yaml.read();
@@ -222,12 +231,12 @@ class BowlineYamlTest {
     }
 
     @Test
-    void aCircleOfAliasesIsRefused() {
+    void circularAliasesAreRefused() {
         assertThatThrownBy(() -> read("stylus: &a {b: *a}")).isInstanceOf(YamlException.class);
     }
 
     @Test
-    void unknownKeysAreToldWithTheirLine() {
+    void unknownKeysAreReportedWithTheirLineNumbers() {
         BowlineYaml yaml = parse("name: edge-1\nport: 1\nstylus:\n  enableMultinode: true\n");
 
         yaml.read();

@@ -18,24 +18,24 @@ class ConfiguredHostTest {
     @TempDir
     private Path base;
 
-    private ConfiguredHost described(String yaml) throws Exception {
+    private ConfiguredHost hostWith(String yaml) throws Exception {
         Files.writeString(base.resolve("bowline.yaml"), yaml);
         return new ConfiguredHost(new AgentFolders(base, base, base.resolve("data")), "0.1.0");
     }
 
     @Test
-    void tellsTheOperatingSystemThatTheFileNames() throws Exception {
+    void readsTheConfiguredOsReleaseFile() throws Exception {
         Path os = base.resolve("os-release");
         Files.writeString(os, "# which\nNAME=\"Some OS\"\nID=rhel\nVERSION_ID=\"9.4\"\n");
 
-        HostFacts facts = described("osRelease: " + os).facts();
+        HostFacts facts = hostWith("osRelease: " + os).facts();
 
         assertThat(facts.osId()).isEqualTo("rhel");
         assertThat(facts.osVersionId()).isEqualTo("9.4");
     }
 
     @Test
-    void aFileInAnotherEncodingIsRefusedWithTheLine() throws Exception {
+    void invalidUtf8IsRefusedWithTheLineNumber() throws Exception {
         Files.writeString(base.resolve("bowline.yaml"), "# edge\nname: Büro\n", StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> new ConfiguredHost(new AgentFolders(base, base, base.resolve("data")), "0.1.0"))
@@ -45,44 +45,43 @@ class ConfiguredHostTest {
 
     @Test
     void aMachineWithoutOsReleaseStillStarts() throws Exception {
-        HostFacts facts = described("osRelease: " + base.resolve("none")).facts();
+        HostFacts facts = hostWith("osRelease: " + base.resolve("none")).facts();
 
         assertThat(facts.osId()).isEqualTo("linux");
         assertThat(facts.osVersionId()).isEmpty();
     }
 
     @Test
-    void isDialledAtTheConfiguredAddresses() throws Exception {
-        HostFacts facts =
-                described("addresses: [192.0.2.7]\nports: {tls: 7000}").facts();
+    void advertisesTheConfiguredAddresses() throws Exception {
+        HostFacts facts = hostWith("addresses: [192.0.2.7]\nports: {tls: 7000}").facts();
 
         assertThat(facts.endpoints()).containsExactly(new Endpoint("tls", "192.0.2.7", 7000));
     }
 
     @Test
-    void isDialledWhereItListensIfThatIsOneAddress() throws Exception {
-        HostFacts facts = described("bind: 127.0.0.1").facts();
+    void advertisesASpecificBindAddress() throws Exception {
+        HostFacts facts = hostWith("bind: 127.0.0.1").facts();
 
         assertThat(facts.endpoints()).containsExactly(new Endpoint("tls", "127.0.0.1", 5082));
     }
 
     @Test
-    void isDialledAtTheMachinesAddressesElse() throws Exception {
-        assertThat(described("").facts().endpoints()).isNotEmpty();
+    void advertisesTheMachinesAddressesByDefault() throws Exception {
+        assertThat(hostWith("").facts().endpoints()).isNotEmpty();
     }
 
     @Test
-    void offersTlsAloneUnlessTheFileSaysMore() throws Exception {
-        ConfiguredHost host = described("addresses: [192.0.2.7]");
+    void offersOnlyTlsByDefault() throws Exception {
+        ConfiguredHost host = hostWith("addresses: [192.0.2.7]");
 
         assertThat(host.facts().endpoints()).containsExactly(new Endpoint("tls", "192.0.2.7", 5082));
         assertThatIllegalArgumentException().isThrownBy(() -> host.prefer("ssh"));
     }
 
     @Test
-    void whatIsPreferredNowComesFirstAndOutlivesARestart() throws Exception {
+    void thePreferredTransportComesFirstEvenAfterARestart() throws Exception {
         String file = "transport: ssh\naddresses: [192.0.2.7, 192.0.2.8]";
-        ConfiguredHost host = described(file);
+        ConfiguredHost host = hostWith(file);
         assertThat(host.transports()).containsExactly("ssh", "tls");
 
         host.prefer("tls");
@@ -90,38 +89,38 @@ class ConfiguredHostTest {
         assertThat(host.facts().endpoints())
                 .extracting(Endpoint::transport)
                 .containsExactly("tls", "ssh", "tls", "ssh");
-        assertThat(described(file).transports()).containsExactly("tls", "ssh");
+        assertThat(hostWith(file).transports()).containsExactly("tls", "ssh");
     }
 
     @Test
-    void aPreferenceThatIsOfferedNoMoreIsForgotten() throws Exception {
-        described("transports: [tls, ssh]").prefer("ssh");
+    void aPreferenceForADisabledTransportIsIgnored() throws Exception {
+        hostWith("transports: [tls, ssh]").prefer("ssh");
 
-        assertThat(described("transports: [tls]").transports()).containsExactly("tls");
+        assertThat(hostWith("transports: [tls]").transports()).containsExactly("tls");
     }
 
     @Test
-    void takesTheMachinesNameIfNoneIsGiven() throws Exception {
-        assertThat(described("").facts().name()).isNotBlank();
-        assertThat(described("name: edge-1").facts().name()).isEqualTo("edge-1");
+    void defaultsToTheMachinesHostName() throws Exception {
+        assertThat(hostWith("").facts().name()).isNotBlank();
+        assertThat(hostWith("name: edge-1").facts().name()).isEqualTo("edge-1");
     }
 
     @Test
-    void aNameThatIsChosenCountsMoreThanTheFileUntilItIsTakenBack() throws Exception {
-        ConfiguredHost host = described("name: edge-1");
+    void aRenameOverridesTheFileUntilItIsCleared() throws Exception {
+        ConfiguredHost host = hostWith("name: edge-1");
 
         host.rename("Tor Süd");
 
         assertThat(host.facts().name()).isEqualTo("Tor Süd");
-        assertThat(described("name: edge-2").facts().name()).isEqualTo("Tor Süd");
+        assertThat(hostWith("name: edge-2").facts().name()).isEqualTo("Tor Süd");
         host.rename("");
         assertThat(host.facts().name()).isEqualTo("edge-1");
-        assertThat(described("name: edge-2").facts().name()).isEqualTo("edge-2");
+        assertThat(hostWith("name: edge-2").facts().name()).isEqualTo("edge-2");
     }
 
     @Test
-    void takesNoNameThatNoHostMayHave() throws Exception {
-        ConfiguredHost host = described("name: edge-1");
+    void rejectsInvalidHostNames() throws Exception {
+        ConfiguredHost host = hostWith("name: edge-1");
 
         for (String wrong : List.of(" ", "a\nb", "x".repeat(254))) {
             assertThatIllegalArgumentException().isThrownBy(() -> host.rename(wrong));
@@ -130,9 +129,9 @@ class ConfiguredHostTest {
     }
 
     @Test
-    void seesAClusterWorkloadThatComesAndGoes() throws Exception {
+    void detectsWhenAClusterWorkloadAppearsAndDisappears() throws Exception {
         Path marker = base.resolve("node.conf");
-        ConfiguredHost host = described("workloadMarkers: [" + base + "/none, " + marker + "]");
+        ConfiguredHost host = hostWith("workloadMarkers: [" + base + "/none, " + marker + "]");
         assertThat(host.facts().workload()).isEmpty();
 
         Files.createFile(marker);
@@ -143,13 +142,13 @@ class ConfiguredHostTest {
     }
 
     @Test
-    void looksForNoWorkloadIfTheListIsEmpty() throws Exception {
-        assertThat(described("workloadMarkers: []").facts().workload()).isEmpty();
+    void anEmptyMarkerListDisablesWorkloadDetection() throws Exception {
+        assertThat(hostWith("workloadMarkers: []").facts().workload()).isEmpty();
     }
 
     @Test
-    void everyStartHasAnotherBootId() throws Exception {
-        assertThat(described("").bootId()).isNotEqualTo(described("").bootId());
+    void everyStartHasANewBootId() throws Exception {
+        assertThat(hostWith("").bootId()).isNotEqualTo(hostWith("").bootId());
     }
 
     @Test

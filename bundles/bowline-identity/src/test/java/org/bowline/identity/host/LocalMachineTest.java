@@ -19,12 +19,12 @@ class LocalMachineTest {
     private long now; // nanoseconds
 
     @Test
-    void aCardThatComesLaterStandsBehindTheCardsThatWereThere() {
+    void olderInterfacesAreListedFirst() {
         assertThat(addresses(SECOND, ETHERNET)).containsExactly("192.0.2.7", "203.0.113.1", "2001:db8:0:0:0:0:0:7");
     }
 
     @Test
-    void aBridgeWithoutAnUplinkCountsOnlyIfThereIsNoOtherCard() {
+    void aBridgeWithoutAnUplinkIsUsedOnlyAsALastResort() {
         Card bridge = new Card(1, List.of(ip("10.88.0.1")), false, () -> true);
 
         assertThat(addresses(bridge)).containsExactly("10.88.0.1");
@@ -32,16 +32,16 @@ class LocalMachineTest {
     }
 
     @Test
-    void aCardThatGoesMeanwhileTakesNoOtherAlong() {
-        Card gone = new Card(1, List.of(ip("198.51.100.1")), true, () -> {
+    void anInterfaceThatDisappearsDoesNotAffectTheOthers() {
+        Card removed = new Card(1, List.of(ip("198.51.100.1")), true, () -> {
             throw new SocketException("No such device");
         });
 
-        assertThat(addresses(gone, ETHERNET)).containsExactly("192.0.2.7", "2001:db8:0:0:0:0:0:7");
+        assertThat(addresses(removed, ETHERNET)).containsExactly("192.0.2.7", "2001:db8:0:0:0:0:0:7");
     }
 
     @Test
-    void anAddressKeepsItsPlaceWhileItsCardHasNoLink() {
+    void anAddressKeepsItsPositionWhileTheLinkIsDown() {
         Card unplugged = new Card(2, ETHERNET.addresses(), true, () -> false);
         Card neverPlugged = new Card(1, List.of(ip("198.51.100.1")), true, () -> false);
         List<String> before = addresses(SECOND, ETHERNET, neverPlugged);
@@ -52,7 +52,7 @@ class LocalMachineTest {
     }
 
     @Test
-    void anAddressThatGoesWithTheLinkMayBeBackSoon() {
+    void anAddressThatDisappearsIsKeptForAGracePeriod() {
         List<String> before = addresses(SECOND, ETHERNET);
 
         now += Duration.ofMinutes(9).toNanos();
@@ -64,19 +64,19 @@ class LocalMachineTest {
     }
 
     @Test
-    void anAddressThatGivesWayToAnotherIsGoneAtOnce() {
+    void aReplacedAddressIsDroppedImmediately() {
         addresses(SECOND, ETHERNET);
 
         assertThat(addresses(SECOND, card(2, "192.0.2.8"))).startsWith("192.0.2.8", "203.0.113.1");
     }
 
     @Test
-    void theWayToAnotherBeginsAtOneOfItsOwnAddresses() {
-        assertThat(machine.towards("127.0.0.9")).contains("127.0.0.1");
+    void findsTheSourceAddressForAPeer() {
+        assertThat(machine.sourceAddress("127.0.0.9")).contains("127.0.0.1");
     }
 
     @Test
-    void withoutAnyAddressThereIsLoopback() {
+    void fallsBackToLoopback() {
         assertThat(addresses()).containsExactly("127.0.0.1");
     }
 
@@ -84,7 +84,7 @@ class LocalMachineTest {
         return machine.addresses(List.of(cards), now);
     }
 
-    /** The oldest address first. */
+    /** Creates an interface with the given addresses, oldest first. */
     private static Card card(int index, String... addresses) {
         return new Card(index, Stream.of(addresses).map(LocalMachineTest::ip).toList(), true, () -> true);
     }

@@ -38,7 +38,7 @@ class PendingJoinTest {
     }
 
     @Test
-    void afterTheLinkOnlyTheSecretHasLeftTheFile() throws IOException {
+    void joiningRemovesOnlyTheSecretFromTheFile() throws IOException {
         String yaml = "# Büro\n" + JOIN.yaml() + "name: edge-1\n";
         ConfiguredHost host = start(yaml);
         assertThat(host.join()).contains(JOIN);
@@ -51,7 +51,7 @@ class PendingJoinTest {
     }
 
     @Test
-    void aFileThatIsPutBackDoesNotLinkAgainButANewTokenDoes() throws IOException {
+    void aUsedTokenIsIgnoredButANewOneIsAccepted() throws IOException {
         start(JOIN.yaml()).joined();
 
         assertThat(start(JOIN.yaml()).join()).isEmpty();
@@ -67,7 +67,7 @@ class PendingJoinTest {
         "aaaaaaaaaaaaaaaaaaaaaaaaaa, aaa, line 4: pin",
         "leaders:, leader:, join.leaders"
     })
-    void aMistakeIsNamedWithoutTheSecret(String right, String wrong, String message) {
+    void errorsDoNotRevealTheSecret(String right, String wrong, String message) {
         assertThatThrownBy(() -> start(JOIN.yaml().replace(right, wrong)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message)

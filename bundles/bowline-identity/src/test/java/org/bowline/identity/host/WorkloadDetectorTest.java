@@ -15,7 +15,7 @@ class WorkloadDetectorTest {
     private Path base;
 
     @Test
-    void isNamedByTheFirstFileThatIsThere() throws Exception {
+    void reportsTheFirstMarkerThatExists() throws Exception {
         Path here = Files.createFile(base.resolve("here"));
         Path too = Files.createFile(base.resolve("too"));
 
@@ -25,21 +25,21 @@ class WorkloadDetectorTest {
     }
 
     @Test
-    void everyUsualMarkerHasItsProduct() {
-        assertThat(WorkloadDetector.USUAL_MARKERS).allMatch(Path::isAbsolute);
-        assertThat(WorkloadDetector.USUAL_MARKERS.stream().map(WorkloadDetector::text))
+    void everyDefaultMarkerBelongsToAKnownDistribution() {
+        assertThat(WorkloadDetector.DEFAULT_MARKERS).allMatch(Path::isAbsolute);
+        assertThat(WorkloadDetector.DEFAULT_MARKERS.stream().map(WorkloadDetector::text))
                 .allMatch(text -> text.matches("(kubeadm|k3s|RKE2|k0s|MicroK8s) \\(/.*\\)"))
                 .anyMatch(text -> text.startsWith("k3s (/etc/rancher/k3s/k3s.yaml"));
     }
 
     @Test
-    void aClosedDirectoryCountsAsWorkload() throws Exception {
+    void anInaccessibleDirectoryCountsAsAWorkload() throws Exception {
         Path closed = Files.createDirectory(base.resolve("closed"));
         Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("---------"));
-        assumeFalse(Files.isExecutable(closed), "this user enters every directory");
+        assumeFalse(Files.isExecutable(closed), "this user can access every directory");
 
         String found = WorkloadDetector.found(List.of(closed.resolve("kubelet.conf")));
 
-        assertThat(found).endsWith("kubelet.conf, which the agent may not see");
+        assertThat(found).endsWith("kubelet.conf, which the agent cannot access");
     }
 }

@@ -38,7 +38,7 @@ class Argon2idPasswordsTest {
     }
 
     @Test
-    void theSamePasswordHasAnotherHashEachTime() {
+    void theSamePasswordGetsADifferentHashEachTime() {
         assertThat(passwords.hash("a".toCharArray())).isNotEqualTo(passwords.hash("a".toCharArray()));
     }
 
@@ -60,13 +60,13 @@ class Argon2idPasswordsTest {
                 "$argon2id$v=19$m=256,t=2,p=1$c29tZXNhbHQ$nf65EOgLrQMR/uIPnA4rEsF5h7TKyQwu9U1bMCHGi/4$",
                 "$argon2id$v=19$m=+256,t=2,p=1$c29tZXNhbHQ$nf65EOgLrQMR/uIPnA4rEsF5h7TKyQwu9U1bMCHGi/4",
             })
-    void anythingElseMatchesNothing(String hash) {
+    void anInvalidHashNeverMatches(String hash) {
         assertThat(PhcHash.parse(hash)).isEmpty();
         assertThat(passwords.matches("password".toCharArray(), hash)).isFalse();
     }
 
     @Test
-    void anUnreadableHashCostsWhatAnyOtherCosts() {
+    void anInvalidHashTakesAsLongToCheckAsAValidOne() {
         char[] password = "password".toCharArray();
         String hash = passwords.hash(password);
         IntStream.range(0, 5).forEach(round -> passwords.matches(password, hash)); // warm up
@@ -78,7 +78,7 @@ class Argon2idPasswordsTest {
     }
 
     @Test
-    void manyAtOnceAllGetTheirTurn() {
+    void concurrentChecksAllComplete() {
         String hash = passwords.hash("password".toCharArray());
 
         assertThat(IntStream.range(0, 24).parallel().allMatch(i -> passwords.matches("password".toCharArray(), hash)))
@@ -92,7 +92,7 @@ class Argon2idPasswordsTest {
         assertThat(Security.getProvider("BC")).isNull();
     }
 
-    /** The shortest of five runs, on the clock of this thread: others do not slow it down. */
+    /** Returns the shortest of five runs, measured in thread CPU time so that other load does not affect it. */
     private static long nanos(Runnable check) {
         return IntStream.range(0, 5)
                 .mapToLong(round -> {

@@ -64,6 +64,12 @@ record FakeConfig(FakeState state) {
         plan.set("refused", setting.path("cannotChange"));
         ArrayNode hosts = plan.putArray("hosts");
         setting.path("hosts").forEach(host -> hosts.add(host.path("name")));
+        ArrayNode notApplied = plan.putArray("notApplied");
+        for (JsonNode host : setting.path("hosts")) {
+            if (host.path("state").asText().equals("kept")) {
+                notApplied.add(host);
+            }
+        }
         ArrayNode fields = plan.putArray("fields");
         for (Map.Entry<String, JsonNode> value : values.properties()) {
             JsonNode before = setting.path("values").path(value.getKey());

@@ -36,7 +36,8 @@ public final class AlertsForm implements SettingsForm {
 
         @AttributeDefinition(
                 name = "Command",
-                description = "The path of a program that reads the JSON. It runs only on hosts with system.apply.",
+                description = "The path of a program that reads the JSON. It runs only on hosts that Bowline"
+                        + " manages (bowline manage-host or system.apply).",
                 max = "200")
         String command() default "";
 

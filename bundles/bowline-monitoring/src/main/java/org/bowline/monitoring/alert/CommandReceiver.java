@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.json.Json;
+import org.bowline.base.process.HostManagement;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ record CommandReceiver(String program, boolean allowed, Duration limit, Connecti
     @Override
     public void deliver(AlertMessage message) throws IOException {
         if (!allowed) {
-            throw new IOException("system.apply is off in etc/bowline.yaml of " + message.host());
+            throw new IOException("system.apply is off on " + message.host() + ". " + HostManagement.FIX);
         }
         ProcessBuilder builder =
                 new ProcessBuilder(program).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);

@@ -8,11 +8,11 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
 import org.bowline.spi.shell.RequiresRole;
 
-/** The commands that take this machine down. */
+/** The commands that reboot or shut down this machine. */
 public final class PowerCommands {
     private PowerCommands() {}
 
-    /** The base of these commands. The question names the host, because {@code --host} may have chosen it. */
+    /** The common base class. The prompt includes the host name, because {@code --host} may target another machine. */
     abstract static class PowerCommand extends ConfirmedCommand {
         final int carryOut(CommandOutput out, Power.Action action, String verb) throws Exception {
             Power power = service(Power.class);
@@ -20,7 +20,7 @@ public final class PowerCommands {
             return carryOut(
                     out, new Plan(plan, plan.warnings(), plan.refused()), verb + " " + plan.host() + "?", () -> {
                         power.schedule(action, plan.host(), out.actor());
-                        return plan.host() + " goes down in " + plan.delaySeconds() + " seconds.";
+                        return plan.host() + " will go down in " + plan.delaySeconds() + " seconds.";
                     });
         }
     }
@@ -28,7 +28,10 @@ public final class PowerCommands {
     /** {@code host:reboot}. */
     @Service
     @RequiresRole(Role.ADMIN)
-    @Command(scope = "host", name = "reboot", description = "Reboots this machine; needs system.apply.")
+    @Command(
+            scope = "host",
+            name = "reboot",
+            description = "Reboots this machine. Requires bowline manage-host or system.apply.")
     public static final class RebootCommand extends PowerCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -36,10 +39,16 @@ public final class PowerCommands {
         }
     }
 
-    /** {@code host:poweroff}. It is not called {@code shutdown}, because that word stops only the JVM in Karaf. */
+    /**
+     * {@code host:poweroff}. It is not called {@code shutdown}, because Karaf's command of that name stops only the
+     * JVM.
+     */
     @Service
     @RequiresRole(Role.ADMIN)
-    @Command(scope = "host", name = "poweroff", description = "Shuts this machine down; needs system.apply.")
+    @Command(
+            scope = "host",
+            name = "poweroff",
+            description = "Shuts down this machine. Requires bowline manage-host or system.apply.")
     public static final class PoweroffCommand extends PowerCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {

@@ -29,7 +29,7 @@ class PowerCommandsTest {
     @TempDir
     private Path root;
 
-    /** The shell of a group's only leader, whose {@code systemd-run} does nothing. */
+    /** Creates a shell on the group's only leader, with a {@code systemd-run} that does nothing. */
     private CommandRunner shell(boolean apply) throws IOException {
         Path programs = Files.createDirectories(root.resolve("usr/bin"));
         Files.createSymbolicLink(programs.resolve("systemd-run"), Path.of("/usr/bin/true"));

@@ -26,8 +26,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Keeps chosen content as files. A copy may take minutes, so it owns the thread {@code bowline-files}, and
- * {@link #apply} only tells how far that is. The thread starts when something is chosen. It checks the files after each
+ * Writes the selected content to files. Copying can take minutes, so it runs on the thread {@code bowline-files}, and
+ * {@link #apply} only reports progress. The thread starts once content is selected. It checks the files after each
  * change and also periodically, because a disk can be mounted or lost at any time.
  */
 @Component(
@@ -35,13 +35,13 @@ import org.osgi.service.component.annotations.Reference;
         configurationPid = "bowline.settings",
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class ContentFileDriver implements SystemDriver {
-    /** The part of the module's configuration that this needs. */
+    /** The part of the module's configuration that this driver uses. */
     public @interface Config {
-        /** Where the files of the operating system are. */
+        /** The root of the operating system's files. */
         String root() default "/";
     }
 
-    /** All that decides which files there are. */
+    /** The inputs that determine which files should exist. */
     private record Input(FormValues values, List<CatalogItem> items, Set<Digest> held) {}
 
     /** @param reason why these values are not applied; empty if they are */
@@ -52,7 +52,7 @@ public final class ContentFileDriver implements SystemDriver {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     /** Added to the interval for each file, so that checking a large folder takes little of the CPU. */
     private static final Duration INTERVAL_PER_FILE = Duration.ofMillis(1);
-    /** A check that takes longer hangs, as on a lost NFS server, and the state of the files is unknown. */
+    /** A check that takes longer is considered hung, for example on an unreachable NFS server. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
 
     private final Catalog catalog;
@@ -62,13 +62,13 @@ public final class ContentFileDriver implements SystemDriver {
     private final ReconcileLoop loop = new ReconcileLoop("bowline-files", this::round);
     private final ChangeListeners listeners = new ChangeListeners();
 
-    private volatile FormValues wanted = FormValues.NONE;
+    private volatile FormValues desired = FormValues.NONE;
     private volatile Status status = new Status(FormValues.NONE, false, "");
     private volatile boolean retry;
     private volatile OptionalLong checkingSince = OptionalLong.empty(); // nanoTime
 
     // Used only by the loop's thread.
-    private @Nullable Input done;
+    private @Nullable Input reconciled;
     private long nextCheck; // nanoTime
 
     // Guarded by this.
@@ -86,7 +86,7 @@ public final class ContentFileDriver implements SystemDriver {
         folder = new FolderReconciler(root, writer, host.data().resolve("settings/files.json"));
     }
 
-    /** A file that is being written is given up, and written again by the next component. */
+    /** Aborts any write in progress. The file is written again after the next activation. */
     @Deactivate
     public synchronized void stop() {
         stopped = true;
@@ -95,19 +95,19 @@ public final class ContentFileDriver implements SystemDriver {
         loop.close();
     }
 
-    /** Calls back when {@link #apply} would answer differently; the callback must not block. */
+    /** Registers a listener for changes to the result of {@link #apply}. The listener must not block. */
     public Subscription watch(Runnable changed) {
         return listeners.watch(changed);
     }
 
     @Override
-    public synchronized void apply(FormValues values, boolean again) throws IOException {
+    public synchronized void apply(FormValues values, boolean force) throws IOException {
         if (watch.isEmpty() && values.all("names").isEmpty() && folder.isEmpty()) {
             return;
         }
         Status now = status;
-        if (!values.equals(wanted) || now.failed()) {
-            wanted = values;
+        if (!values.equals(desired) || now.failed()) {
+            desired = values;
             retry = true;
             loop.wake();
         }
@@ -120,22 +120,22 @@ public final class ContentFileDriver implements SystemDriver {
         } else if (!now.reason().isEmpty()) {
             throw now.failed() ? new IOException(now.reason()) : new PendingException(now.reason());
         } else if (checkingSince.stream().anyMatch(since -> System.nanoTime() - since > CHECK_TIMEOUT.toNanos())) {
-            throw new IOException(values.one("folder") + " does not respond. Check its disk or its mount");
+            throw new IOException(values.one("folder") + " is not responding. Check the disk or mount");
         }
     }
 
     private Duration round() {
-        boolean again = retry;
+        boolean force = retry;
         retry = false;
-        Input input = new Input(wanted, catalog.items(), store.held());
-        if (again || !input.equals(done) || System.nanoTime() - nextCheck >= 0) {
-            done = null; // until it has ended
+        Input input = new Input(desired, catalog.items(), store.held());
+        if (force || !input.equals(reconciled) || System.nanoTime() - nextCheck >= 0) {
+            reconciled = null; // stays null if this round throws
             checkingSince = OptionalLong.of(System.nanoTime());
             FileSelection selection = new FileSelection(input.values(), input.items(), input.held());
             Status result = reconcile(input.values(), selection);
             checkingSince = OptionalLong.empty();
             report(result);
-            done = input;
+            reconciled = input;
             nextCheck = System.nanoTime()
                     + CHECK_INTERVAL
                             .plus(INTERVAL_PER_FILE.multipliedBy(
@@ -148,23 +148,23 @@ public final class ContentFileDriver implements SystemDriver {
     private Status reconcile(FormValues values, FileSelection selection) {
         try {
             List<String> problems = folder.reconcile(selection, () -> {
-                if (!status.failed()) { // a failure is shown until it is over
+                if (!status.failed()) { // keep showing a failure until it is resolved
                     report(new Status(values, false, WRITING));
                 }
             });
             if (!problems.isEmpty()) {
-                String more = problems.size() > 1 ? ". " + (problems.size() - 1) + " more failed" : "";
+                String more = problems.size() > 1 ? ". " + (problems.size() - 1) + " more file(s) failed" : "";
                 return new Status(values, true, problems.get(0) + more);
             }
         } catch (IOException e) {
-            return new Status(values, true, "The list of the files cannot be saved: " + e.getMessage());
+            return new Status(values, true, "Cannot save the list of written files: " + e.getMessage());
         }
         return new Status(
                 values,
                 false,
                 selection
-                        .awaited()
-                        .map(name -> name + " is not on this host yet.")
+                        .firstMissing()
+                        .map(name -> name + " has not been synced to this host yet.")
                         .orElse(""));
     }
 

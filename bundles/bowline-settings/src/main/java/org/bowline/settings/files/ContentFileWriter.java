@@ -23,32 +23,33 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.content.ContentStore;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.process.HostManagement;
 
-/** Copies content from the store into one file, as a whole or not at all. Calls wait for the disk. */
+/** Atomically copies content from the store to a file. Calls block on disk I/O. */
 final class ContentFileWriter {
     private static final int BUFFER = 64 << 10; // bytes
-    private static final int RESERVE = 5; // percent of a disk that stay free, as beside the store
+    private static final int RESERVE = 5; // percentage of the disk to keep free, as for the store
 
     private final ContentStore store;
     private final Path root;
     private volatile boolean stopped;
 
-    /** @param root the folder that stands for {@code /} */
+    /** @param root the directory that represents {@code /} */
     ContentFileWriter(ContentStore store, Path root) {
         this.store = store;
         this.root = root;
     }
 
-    /** From now on each write ends with an {@link InterruptedIOException}. For any thread. */
+    /** Makes current and future writes fail with an {@link InterruptedIOException}. May be called from any thread. */
     void stop() {
         stopped = true;
     }
 
     /**
-     * Makes the folders of a file, and checks that its place is free.
+     * Creates the parent directories of a file, and checks that its path is not taken by an unmanaged file.
      *
-     * @param before the version that it replaces
-     * @param created gets the paths of the folders that were missing
+     * @param before the version to replace
+     * @param created receives the paths of the directories that were created
      */
     void prepare(WrittenFile file, Optional<WrittenFile> before, Set<String> created) throws IOException {
         try (SecureFolder folder = SecureFolder.open(root, file.folder(), created)) {
@@ -64,7 +65,7 @@ final class ContentFileWriter {
         }
     }
 
-    /** Writes a file that was prepared. */
+    /** Writes a file after {@link #prepare} has been called for it. */
     void write(WrittenFile file, Optional<WrittenFile> before) throws IOException {
         requireSpace(file);
         try (SecureFolder folder = SecureFolder.open(root, file.folder())) {
@@ -72,7 +73,7 @@ final class ContentFileWriter {
             FileChannel channel = folder.create(temporary);
             try (channel) {
                 PosixFileAttributeView attributes = folder.attributes(temporary);
-                setOwner(attributes, file.owner()); // first, so that a wrong one costs no copy
+                setOwner(attributes, file.owner()); // fail before the copy if the owner is invalid
                 copy(file, Channels.newOutputStream(channel));
                 attributes.setTimes(file.time(), null, null);
                 attributes.setPermissions(permissions(file.mode()));
@@ -89,7 +90,7 @@ final class ContentFileWriter {
         FileStore disk =
                 Files.getFileStore(root.resolve(file.folder().toString().substring(1)));
         if (disk.getUsableSpace() - disk.getTotalSpace() / 100 * RESERVE < file.size()) {
-            throw new IOException("its %d MiB would leave less than %d %% of the disk free. Free some space"
+            throw new IOException("writing %d MiB would leave less than %d %% of the disk free. Free some space"
                     .formatted((file.size() + (1 << 20) - 1) >> 20, RESERVE));
         }
     }
@@ -106,9 +107,10 @@ final class ContentFileWriter {
             }
         } catch (UserPrincipalNotFoundException e) {
             throw new IOException(
-                    "this host has no user or group " + e.getName() + ". Add it, or choose another owner", e);
+                    "this host has no user or group " + e.getName() + ". Create it, or choose another owner", e);
         } catch (FileSystemException e) {
-            throw new IOException("the agent may not give it to " + owner + ". Run it as root", e);
+            throw new IOException(
+                    "the agent needs root to change the owner to " + owner + ". " + HostManagement.FIX, e);
         }
     }
 
@@ -122,10 +124,10 @@ final class ContentFileWriter {
             }
         }
         if (stopped) {
-            throw new InterruptedIOException("the module stops");
+            throw new InterruptedIOException("the settings module is stopping");
         }
         if (!Sha256.hex(hash).equals(file.digest().hex())) {
-            throw new IOException("the bytes on this host are not those of " + file.digest());
+            throw new IOException("the stored content does not match the digest " + file.digest());
         }
     }
 

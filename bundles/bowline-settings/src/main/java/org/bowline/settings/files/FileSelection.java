@@ -15,13 +15,13 @@ import org.bowline.api.content.Digest;
 import org.bowline.settings.form.FieldValidators;
 import org.bowline.settings.form.FormValues;
 
-/** Which files the setting asks for, with one state of the catalog and the store. */
+/** The files that the setting selects, based on a snapshot of the catalog and the store. */
 final class FileSelection {
     private static final Pattern TOKEN = Pattern.compile("\\*\\*|\\*|[^*]+");
 
     private final FormValues values;
     private final Set<Digest> held;
-    private final Set<Digest> listed;
+    private final Set<Digest> inCatalog;
     private final String prefix;
     private final List<Pattern> patterns;
     private final NavigableMap<String, CatalogItem> byPath = new TreeMap<>();
@@ -29,13 +29,13 @@ final class FileSelection {
     FileSelection(FormValues values, List<CatalogItem> items, Set<Digest> held) {
         this.values = values;
         this.held = held;
-        listed = items.stream().map(CatalogItem::digest).collect(Collectors.toSet());
+        inCatalog = items.stream().map(CatalogItem::digest).collect(Collectors.toSet());
         prefix = values.one("folder").replaceFirst("/?$", "/");
         patterns = values.all("names").stream().map(FileSelection::pattern).toList();
         BinaryOperator<CatalogItem> newer = BinaryOperator.maxBy(Comparator.comparing(CatalogItem::revision));
         items.stream()
                 .flatMap(item -> item.named().stream())
-                .filter(item -> isChosen(prefix + item.name()))
+                .filter(item -> isSelected(prefix + item.name()))
                 .forEach(item -> byPath.merge(prefix + item.name(), item, newer));
     }
 
@@ -50,8 +50,10 @@ final class FileSelection {
                 .collect(Collectors.joining()));
     }
 
-    /** No name may lead out of the folder, whatever a leader has listed. */
-    boolean isChosen(String path) {
+    /**
+     * Returns whether a path is selected. Rejects paths that escape the directory, even if the catalog has such a name.
+     */
+    boolean isSelected(String path) {
         return path.startsWith(prefix)
                 && FieldValidators.isAbsolutePath(path)
                 && !path.endsWith("/")
@@ -60,7 +62,7 @@ final class FileSelection {
                                 pattern.matcher(path.substring(prefix.length())).matches());
     }
 
-    /** The newest revision of each chosen name, by the path of its file. */
+    /** Returns the latest revision of each selected item, keyed by file path. */
     Map<String, CatalogItem> byPath() {
         return byPath;
     }
@@ -77,28 +79,31 @@ final class FileSelection {
         return held.contains(item.digest());
     }
 
-    /** A name that is chosen, and whose content has not arrived. */
-    Optional<String> awaited() {
+    /** Returns the name of a selected item that has not been synced yet. */
+    Optional<String> firstMissing() {
         return byPath.values().stream()
                 .filter(item -> !isHeld(item))
                 .map(CatalogItem::name)
                 .findFirst();
     }
 
-    /** Whether a file stays. Content that is held but not listed counts: so it is for a moment after an unlink. */
+    /**
+     * Returns whether to keep a file. Content that is stored but not in the catalog is kept, because that state occurs
+     * briefly after an unlink.
+     */
     boolean keeps(WrittenFile file) {
         return byPath.containsKey(file.path())
-                || isChosen(file.path()) && held.contains(file.digest()) && !listed.contains(file.digest());
+                || isSelected(file.path()) && held.contains(file.digest()) && !inCatalog.contains(file.digest());
     }
 
-    /** Whether a folder stays although it is empty: a container may have mounted it. */
+    /** Returns whether to keep a directory even if it is empty, because a container may have mounted it. */
     boolean keepsFolder(String path) {
         String inside = path + "/";
         String next = byPath.ceilingKey(inside);
         return !patterns.isEmpty() && inside.equals(prefix) || next != null && next.startsWith(inside);
     }
 
-    /** Whether a file has the bytes, the owner and the mode that are asked for. */
+    /** Returns whether a file has the desired content, owner and mode. */
     boolean isCurrent(WrittenFile file, CatalogItem item) {
         return file.digest().equals(item.digest())
                 && file.owner().equals(owner())

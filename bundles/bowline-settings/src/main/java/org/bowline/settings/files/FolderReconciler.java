@@ -2,7 +2,6 @@ package org.bowline.settings.files;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -24,24 +23,24 @@ import java.util.stream.Stream;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
+import org.bowline.base.process.HostManagement;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and deletes files until they are as a selection asks, and touches only files that it has written. It notes
- * each file before it writes it, so after a crash it knows the old version, the new one and the half-written one. One
- * thread.
+ * Writes and deletes files to match a selection, and never touches files that it did not write. Each file is recorded
+ * before it is written, so the old, new and partial versions can all be recognised after a crash. Not thread-safe.
  */
 final class FolderReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(FolderReconciler.class);
     private static final int MAX_MISSING = 16; // versions of one path
 
     /**
-     * What is noted on the disk.
+     * The persistent record of written files.
      *
-     * @param folders that were made for the files
-     * @param missing versions that were once not found at their path, oldest first. They may be on a disk that is not
-     *     mounted, or hidden below one that is, and must be recognised when they reappear.
+     * @param folders the directories that were created for the files
+     * @param missing versions that have disappeared from their path, oldest first. They may be on an unmounted disk or
+     *     hidden by a mount, and must be recognised when they reappear.
      */
     record Inventory(List<WrittenFile> files, Set<String> folders, List<WrittenFile> missing) {
         Inventory {
@@ -55,8 +54,8 @@ final class FolderReconciler {
     private Inventory saved;
 
     /**
-     * @param root the folder that stands for {@code /}
-     * @param inventory the file in which it notes what it writes
+     * @param root the directory that represents {@code /}
+     * @param inventory the file that records what has been written
      */
     FolderReconciler(Path root, ContentFileWriter writer, Path inventory) throws IOException {
         this.root = root;
@@ -66,16 +65,16 @@ final class FolderReconciler {
                 .orElse(new Inventory(List.of(), Set.of(), List.of()));
     }
 
-    /** Whether nothing is left that it has written. */
+    /** Returns whether no managed files or directories remain. */
     boolean isEmpty() {
         return saved.files().isEmpty() && saved.folders().isEmpty();
     }
 
     /**
-     * One file that fails does not keep the others from being written.
+     * Brings the files in line with the selection. If one file fails, the others are still written.
      *
-     * @param writing called before the first file is written, which may take long
-     * @return why files are not as asked, for people
+     * @param writing called before the first write, because writing can take a long time
+     * @return an error message for each file that failed
      * @throws IOException if the inventory cannot be written, or the writer was stopped
      */
     List<String> reconcile(FileSelection selection, Runnable writing) throws IOException {
@@ -86,20 +85,20 @@ final class FolderReconciler {
         void run() throws IOException;
     }
 
-    /** The state of one comparison. */
+    /** The state of one reconciliation pass. */
     private final class Round {
         private final FileSelection selection;
         private final Map<String, WrittenFile> present = new TreeMap<>(); // by path
-        private final Set<WrittenFile> unchecked = new LinkedHashSet<>(); // the disk did not tell
+        private final Set<WrittenFile> unchecked = new LinkedHashSet<>(); // state unknown after an I/O error
         private final Map<String, List<WrittenFile>> missing = new TreeMap<>(); // by path, oldest first
-        private final Set<String> folders = new TreeSet<>(Comparator.reverseOrder()); // inner ones first
+        private final Set<String> folders = new TreeSet<>(Comparator.reverseOrder()); // subdirectories first
         private final Set<String> problems = new LinkedHashSet<>();
         private final List<WrittenFile> planned = new ArrayList<>();
 
         Round(FileSelection selection) {
             this.selection = selection;
             folders.addAll(saved.folders());
-            saved.missing().forEach(this::noteMissing);
+            saved.missing().forEach(this::recordMissing);
         }
 
         List<String> run(Runnable writing) throws IOException {
@@ -115,8 +114,8 @@ final class FolderReconciler {
                     attempt(folder, () -> deleteIfEmpty(folder));
                 }
             }
-            for (Map.Entry<String, CatalogItem> wanted : selection.byPath().entrySet()) {
-                attempt(wanted.getKey(), () -> plan(wanted.getKey(), wanted.getValue()));
+            for (Map.Entry<String, CatalogItem> desired : selection.byPath().entrySet()) {
+                attempt(desired.getKey(), () -> plan(desired.getKey(), desired.getValue()));
             }
             save();
             if (!planned.isEmpty()) {
@@ -129,21 +128,21 @@ final class FolderReconciler {
         private void checkOrDelete(WrittenFile known) throws IOException {
             try (SecureFolder folder = SecureFolder.open(root, known.folder())) {
                 if (folder.stat(known.name()).filter(known::matches).isEmpty()) {
-                    folder.deleteFile(known.temporaryName()); // of an agent that was killed
-                    noteMissing(known);
+                    folder.deleteFile(known.temporaryName()); // left behind if the agent was killed
+                    recordMissing(known);
                 } else if (selection.keeps(known)) {
                     present.put(known.path(), known);
                 } else {
                     folder.deleteFile(known.name());
                 }
             } catch (NotDirectoryException e) {
-                LOG.debug("{} is gone with its folder", known.path(), e);
-                noteMissing(known);
+                LOG.debug("The directory of {} no longer exists", known.path(), e);
+                recordMissing(known);
             }
         }
 
-        private void noteMissing(WrittenFile file) {
-            if (selection.isChosen(file.path())) {
+        private void recordMissing(WrittenFile file) {
+            if (selection.isSelected(file.path())) {
                 List<WrittenFile> versions = missing.computeIfAbsent(file.path(), path -> new ArrayList<>());
                 if (!versions.contains(file)) {
                     versions.add(file);
@@ -156,11 +155,11 @@ final class FolderReconciler {
 
         private void deleteIfEmpty(String path) throws IOException {
             Path folder = Path.of(path);
-            try (SecureFolder above = SecureFolder.open(root, folder.resolveSibling(""))) {
-                above.deleteFolder(folder.getName(folder.getNameCount() - 1));
+            try (SecureFolder parent = SecureFolder.open(root, folder.resolveSibling(""))) {
+                parent.deleteFolder(folder.getName(folder.getNameCount() - 1));
                 folders.remove(path);
             } catch (NotDirectoryException e) {
-                folders.remove(path); // it is gone with the one above
+                folders.remove(path); // its parent no longer exists
             } catch (DirectoryNotEmptyException e) {
                 LOG.trace("{} still has files", path, e);
             }
@@ -188,7 +187,7 @@ final class FolderReconciler {
                             path, item.digest(), item.size(), time, selection.owner(), selection.mode()));
         }
 
-        /** A file that failed stays noted until the next round has looked: it may have failed after the rename. */
+        /** A failed file stays in the inventory until the next pass, because it may have failed after the rename. */
         private void writeAll() throws IOException {
             List<WrittenFile> all = List.copyOf(planned);
             planned.clear();
@@ -216,7 +215,7 @@ final class FolderReconciler {
             }
         }
 
-        /** Answers whether it worked. */
+        /** Runs a step and returns whether it succeeded. */
         private boolean attempt(String path, Step step) throws InterruptedIOException {
             try {
                 step.run();
@@ -230,17 +229,17 @@ final class FolderReconciler {
         }
     }
 
-    /** Java's own messages name the temporary file, or nothing but a path. */
+    /** Builds a readable message. Java's messages name the temporary file, or consist only of a path. */
     private static String problem(String path, Exception e) {
         if (e instanceof NotDirectoryException other) {
-            return other.getFile() + " is a link or a file. Move it away, or choose another folder";
+            return other.getFile() + " is a link or a file, not a directory. Move it, or choose another directory";
         } else if (e instanceof FileAlreadyExistsException) {
-            return path + " was not written by Bowline, or was changed since. Move it away";
-        } else if (e instanceof AccessDeniedException) {
-            return "The agent may not write " + path + ". Run it as root";
+            return path + " was not written by Bowline, or has been modified. Move or delete it";
+        } else if (HostManagement.isPermissionError(e)) {
+            return "The agent needs root to write " + path + ". " + HostManagement.FIX;
         }
-        String why =
+        String reason =
                 e instanceof FileSystemException file && file.getReason() != null ? file.getReason() : e.getMessage();
-        return path + ": " + why;
+        return path + ": " + reason;
     }
 }

@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder that was opened without following any link on the way. All is done within what was opened, so a user who
- * swaps a folder for a link cannot lead root to other files. The caller closes it.
+ * A directory that was opened without following symbolic links. All operations are relative to the open handle, so a
+ * user cannot redirect root to other files by replacing a directory with a link. The caller must close it.
  */
 public final class SecureFolder implements Closeable {
     private final SecureDirectoryStream<Path> stream;
@@ -33,22 +33,22 @@ public final class SecureFolder implements Closeable {
     }
 
     /**
-     * Opens a folder.
+     * Opens a directory.
      *
-     * @param root the folder that stands for {@code /}
-     * @param path absolute
-     * @throws NotDirectoryException if a part of the path is missing, or is a link or a file
+     * @param root the directory that represents {@code /}
+     * @param path an absolute path
+     * @throws NotDirectoryException if a path component is missing, or is a link or a file
      */
     public static SecureFolder open(Path root, Path path) throws IOException {
         return open(root, path, null);
     }
 
-    /** @param created gets the paths of the folders that were missing; null if none is to be made */
+    /** @param created receives the paths of the directories that were created; null to create none */
     static SecureFolder open(Path root, Path path, @Nullable Set<String> created) throws IOException {
         Path parent = path.getParent();
         Path name = path.getFileName();
         if (parent == null || name == null) {
-            return top(root);
+            return openRoot(root);
         }
         try (SecureFolder above = open(root, parent, created)) {
             if (created != null && above.stat(name).isEmpty()) {
@@ -63,16 +63,16 @@ public final class SecureFolder implements Closeable {
         }
     }
 
-    private static SecureFolder top(Path root) throws IOException {
+    private static SecureFolder openRoot(Path root) throws IOException {
         DirectoryStream<Path> opened = Files.newDirectoryStream(root);
         if (opened instanceof SecureDirectoryStream<Path> secure) {
             return new SecureFolder(secure);
         }
         opened.close();
-        throw new IOException("this system cannot open folders without following links");
+        throw new IOException("this system cannot open directories without following links");
     }
 
-    /** What has that name, or the link that has it; empty if nothing has. */
+    /** Returns the attributes of an entry without following links, or empty if it does not exist. */
     public Optional<BasicFileAttributes> stat(Path name) throws IOException {
         try {
             return Optional.of(attributes(name).readAttributes());
@@ -85,7 +85,7 @@ public final class SecureFolder implements Closeable {
         return stream.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
     }
 
-    /** Makes a file that only the agent can read, under a name that must be free; the caller closes it. */
+    /** Creates a new file that only the agent can read. The caller must close it. */
     public FileChannel create(Path name) throws IOException {
         return (FileChannel) stream.newByteChannel(
                 name,
@@ -93,12 +93,12 @@ public final class SecureFolder implements Closeable {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** Opens a file that is not a link; the caller closes it. */
+    /** Opens a file without following links. The caller must close it. */
     public InputStream read(Path name) throws IOException {
         return Channels.newInputStream(stream.newByteChannel(name, Set.of(StandardOpenOption.READ, NOFOLLOW_LINKS)));
     }
 
-    /** Atomic; the new name is on the disk when this returns. */
+    /** Renames a file atomically, and flushes the directory to disk. */
     public void rename(Path from, Path to) throws IOException {
         stream.move(from, stream, to);
         try (FileChannel self = (FileChannel) stream.newByteChannel(Path.of("."), Set.of(StandardOpenOption.READ))) {
@@ -106,14 +106,14 @@ public final class SecureFolder implements Closeable {
         }
     }
 
-    /** No effect if there is no such file. */
+    /** Deletes a file if it exists. */
     public void deleteFile(Path name) throws IOException {
         if (stat(name).isPresent()) {
             stream.deleteFile(name);
         }
     }
 
-    /** Deletes an empty folder; no effect if the name is not that of a folder. */
+    /** Deletes an empty directory. Has no effect if the entry is not a directory. */
     void deleteFolder(Path name) throws IOException {
         if (stat(name).filter(BasicFileAttributes::isDirectory).isPresent()) {
             stream.deleteDirectory(name);

@@ -7,14 +7,14 @@ import java.time.Instant;
 import org.bowline.api.content.Digest;
 
 /**
- * A file that Bowline has written, or is about to write. It is recognised by its size and time, so a file that somebody
- * has changed or replaced is not Bowline's any more.
+ * A file that Bowline has written or is about to write. It is identified by its size and modification time, so Bowline
+ * stops managing a file that someone else modifies or replaces.
  *
- * @param path absolute
- * @param size in bytes
- * @param modified seconds since 1970; each version of a file has a later time
- * @param owner as in the setting
- * @param mode as in the setting
+ * @param path the absolute path
+ * @param size the size in bytes
+ * @param modified the modification time in epoch seconds, which increases with each version
+ * @param owner the owner from the setting
+ * @param mode the mode from the setting
  */
 record WrittenFile(String path, Digest digest, long size, long modified, String owner, String mode) {
     Path folder() {
@@ -25,7 +25,7 @@ record WrittenFile(String path, Digest digest, long size, long modified, String 
         return Path.of(path.substring(path.lastIndexOf('/') + 1));
     }
 
-    /** Its name until it is whole: hidden, and without the suffix by which programs choose what they read. */
+    /** The name used while writing. It is hidden and has a different extension, so that other programs ignore it. */
     Path temporaryName() {
         return Path.of(".bowline-" + modified + ".tmp");
     }

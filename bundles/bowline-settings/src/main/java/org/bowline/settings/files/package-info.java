@@ -1,4 +1,4 @@
-/** Keeps the content that the group has chosen as files in a folder of this host. */
+/** Writes selected content items to a directory on this host, and keeps them up to date. */
 @NullMarked
 package org.bowline.settings.files;
 

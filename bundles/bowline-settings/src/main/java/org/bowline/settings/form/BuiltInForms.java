@@ -16,17 +16,17 @@ import org.osgi.service.metatype.annotations.Option;
 public final class BuiltInForms {
     private static final String IN_FILE = " in etc/bowline.yaml on this host and restart the agent.";
 
-    /** Where to change what {@link ThisHost} only shows. */
+    /** Explains where to change each read-only field of {@link ThisHost}. */
     static final Map<String, String> FIXED = Map.of(
             "addresses", "Unlink the host if it is linked. Then set addresses" + IN_FILE,
             "ports", "Set ports" + IN_FILE,
-            "transports", "Choose on Diagnostics, or by link:transport.",
-            "data", "Start the agent with another --base.",
-            "identity", "It lives as long as the data directory.");
+            "transports", "Change the transport on the Diagnostics page or with link:transport.",
+            "data", "Start the agent with a different --base directory.",
+            "identity", "The identity is permanent and is stored in the data directory.");
 
-    /** In the order in which they are shown. */
+    /** The built-in forms, in display order. */
     static final List<SettingsForm> ALL = List.of(
-            shared(Ntp.PID, Check.each("servers", FieldValidators::isHost, "an address or a name")),
+            shared(Ntp.PID, Check.each("servers", FieldValidators::isHost, "an IP address or a host name")),
             shared(Dns.PID, dns()),
             shared(Proxy.PID, proxy()),
             shared(Certificates.PID, Check.each("pem", FieldValidators::isCertificates, "a list of certificates")),
@@ -39,7 +39,9 @@ public final class BuiltInForms {
                     ThisHost.PID,
                     Scope.HOST,
                     Check.each(
-                            "name", BuiltInForms::isHostName, "a name for a host: not blank, and not the id of one")));
+                            "name",
+                            BuiltInForms::isHostName,
+                            "a valid host name (it must not be blank or look like a host id)")));
 
     private record BuiltIn(String pid, Scope scope, Check check) implements SettingsForm {}
 
@@ -58,23 +60,25 @@ public final class BuiltInForms {
         String expected = "a proxy such as http://proxy.example:3128";
         return Check.each("http", FieldValidators::isProxy, expected)
                 .and(Check.each("https", FieldValidators::isProxy, expected))
-                .and(Check.each("exceptions", FieldValidators::isException, "a name or an address"))
+                .and(Check.each("exceptions", FieldValidators::isException, "a host name or an IP address"))
                 .and(values -> values.containsKey("password") && !values.containsKey("user")
-                        ? Optional.of("There is a password, but no user")
+                        ? Optional.of("A password requires a user name")
                         : Optional.empty());
     }
 
     private static Check sshKeys() {
-        return Check.each("keys", FieldValidators::isSshKey, "a public key as in authorized_keys")
-                .and(Check.each("user", FieldValidators::isUser, "the name of a user"));
+        return Check.each("keys", FieldValidators::isSshKey, "a public key in authorized_keys format")
+                .and(Check.each("user", FieldValidators::isUser, "a valid user name"));
     }
 
     private static Check contentFiles() {
-        return Check.each("names", name -> FieldValidators.isAbsolutePath("/" + name), "a name of content")
-                .and(Check.each("folder", FieldValidators::isAbsolutePath, "an absolute path below /"))
+        return Check.each("names", name -> FieldValidators.isAbsolutePath("/" + name), "a valid content name")
+                .and(Check.each("folder", FieldValidators::isAbsolutePath, "an absolute path other than /"))
                 .and(Check.each("owner", FieldValidators::isOwner, "a user, or user:group"))
                 .and(Check.each(
-                        "mode", mode -> mode.matches("0?[4-7][0-7]{2}"), "an octal mode that lets the owner read"));
+                        "mode",
+                        mode -> mode.matches("0?[4-7][0-7]{2}"),
+                        "an octal mode that gives the owner read access"));
     }
 
     private static boolean isHostName(String name) {
@@ -86,201 +90,212 @@ public final class BuiltInForms {
         }
     }
 
-    /** By which servers the hosts set their clocks. */
+    /** The NTP servers of the hosts. */
     @ObjectClassDefinition(
             id = Ntp.PID,
             name = "Time servers",
-            description = "By which NTP servers the hosts set their clocks.")
+            description = "The NTP servers that hosts synchronise their clocks with.")
     public @interface Ntp {
         String PID = "bowline.ntp";
 
         @AttributeDefinition(
                 name = "NTP servers",
-                description = "IP addresses or names. None: what the host's operating system came with.")
+                description = "IP addresses or host names. Leave empty to use the operating system's defaults.")
         String[] servers() default {};
     }
 
-    /** How the hosts find addresses by names. */
+    /** The DNS configuration of the hosts. */
     @ObjectClassDefinition(
             id = Dns.PID,
-            name = "Names (DNS)",
-            description = "Which servers the hosts ask for the address that belongs to a name.")
+            name = "DNS",
+            description = "The DNS servers and search domains that hosts use to resolve names.")
     public @interface Dns {
         String PID = "bowline.dns";
 
         @AttributeDefinition(
                 name = "DNS servers",
-                description = "IP addresses, the first is asked first. None: as the host had them.")
+                description = "IP addresses in order of preference. Leave empty to keep each host's own servers.")
         String[] servers() default {};
 
-        @AttributeDefinition(name = "Search domains", description = "Appended to short names, such as site.example.")
+        @AttributeDefinition(
+                name = "Search domains",
+                description = "Domains to append to short names, such as site.example.")
         String[] searchDomains() default {};
     }
 
-    /** Over what programs of the hosts reach the web. Bowline itself uses no proxy. */
+    /** The HTTP proxy for programs on the hosts. Bowline itself does not use a proxy. */
     @ObjectClassDefinition(
             id = Proxy.PID,
             name = "Proxy",
-            description = "Over what the programs of the hosts, such as apt, reach web servers. Bowline itself"
-                    + " uses none.")
+            description = "The HTTP proxy for programs such as apt. Bowline itself does not use a proxy.")
     public @interface Proxy {
         String PID = "bowline.proxy";
 
-        @AttributeDefinition(name = "For http", description = "Such as http://proxy.example:3128.", max = "200")
+        @AttributeDefinition(name = "HTTP proxy", description = "For example, http://proxy.example:3128.", max = "200")
         String http() default "";
 
-        @AttributeDefinition(name = "For https", description = "Often the same as for http.", max = "200")
+        @AttributeDefinition(name = "HTTPS proxy", description = "Usually the same as the HTTP proxy.", max = "200")
         String https() default "";
 
-        @AttributeDefinition(name = "Not for", description = "Names, domains and addresses that are reached directly.")
+        @AttributeDefinition(
+                name = "Exceptions",
+                description = "Host names, domains and addresses that bypass the proxy.")
         String[] exceptions() default {};
 
-        @AttributeDefinition(name = "User", description = "If the proxy asks for one.", max = "100")
+        @AttributeDefinition(
+                name = "User",
+                description = "The user name, if the proxy requires authentication.",
+                max = "100")
         String user() default "";
 
         @AttributeDefinition(
                 name = "Password",
-                description = "Every user of a host can read it there, as their programs need it.",
+                description = "All local users of a host can read this password, because their programs need it.",
                 type = AttributeType.PASSWORD,
                 max = "100")
         String password() default "";
     }
 
-    /** Whose certificates programs of the hosts accept. Between hosts Bowline needs none. */
+    /** Additional CA certificates for programs on the hosts. Bowline does not need them to connect hosts. */
     @ObjectClassDefinition(
             id = Certificates.PID,
             name = "CA certificates",
-            description = "Authorities whose certificates the programs of the hosts accept, beside those of"
-                    + " the operating system. Linked hosts trust each other without any.")
+            description = "Additional certificate authorities for programs on the hosts to trust. Linked hosts do not"
+                    + " need them to trust each other.")
     public @interface Certificates {
         String PID = "bowline.certificates";
 
         @AttributeDefinition(
                 name = "Certificates",
-                description = "PEM text, one certificate below the other.",
+                description = "One or more certificates in PEM format.",
                 max = "40000")
         String pem() default "";
     }
 
-    /** Who may sign in to the hosts over SSH. */
+    /** The SSH keys that may sign in to the hosts. */
     @ObjectClassDefinition(
             id = SshKeys.PID,
             name = "SSH keys",
-            description = "Who may sign in to the hosts over SSH, beside those who may already.")
+            description = "Additional keys that may sign in to the hosts over SSH. Existing keys are kept.")
     public @interface SshKeys {
         String PID = "bowline.ssh-keys";
 
         @AttributeDefinition(
                 name = "Authorized keys",
-                description = "Public keys as in authorized_keys, such as ssh-ed25519 AAAA… ann.")
+                description = "Public keys in authorized_keys format, such as ssh-ed25519 AAAA… ann.")
         String[] keys() default {};
 
-        @AttributeDefinition(name = "User", description = "The user of the hosts as whom they sign in.", max = "32")
+        @AttributeDefinition(name = "User", description = "The account that these keys give access to.", max = "32")
         String user() default "root";
     }
 
-    /** Which content the hosts keep as files. */
+    /** The content that hosts write to files. */
     @ObjectClassDefinition(
             id = ContentFiles.PID,
             name = "Content as files",
-            description = "Content that every host keeps as files in a folder, always in its newest revision."
-                    + " Whoever may upload decides what these files contain.")
+            description = "Writes the latest revision of the selected content to a directory on every host."
+                    + " Anyone who can upload content can change these files.")
     public @interface ContentFiles {
         String PID = "bowline.files";
 
         @AttributeDefinition(
                 name = "Content",
                 description = "Names such as site.cfg, folders such as maps/, or patterns such as maps/*.png."
-                        + " ** also matches slashes. None: the files are removed.",
+                        + " ** also matches slashes. Leave empty to remove the files.",
                 max = "200")
         String[] names() default {};
 
         @AttributeDefinition(
-                name = "Folder",
-                description = "Each file lies below it under the whole name of its content.",
+                name = "Directory",
+                description = "Each content item is written to this directory under its full name.",
                 max = "200")
         String folder() default "/srv/bowline";
 
-        @AttributeDefinition(name = "Owner", description = "A user, or user:group. None: the agent's user.", max = "65")
+        @AttributeDefinition(
+                name = "Owner",
+                description = "A user, or user:group. Defaults to the agent's user.",
+                max = "65")
         String owner() default "";
 
-        @AttributeDefinition(name = "Mode", description = "In octal, such as 0640.", max = "4")
+        @AttributeDefinition(name = "Mode", description = "File permissions in octal, such as 0640.", max = "4")
         String mode() default "0644";
     }
 
-    /** What people tell groups apart by. */
+    /** Labels that identify the group. */
     @ObjectClassDefinition(
             id = Tags.PID,
             name = "Tags",
-            description = "What tells this group from others; the Overview shows them.")
+            description = "Labels that identify this group. They are shown on the Overview page.")
     public @interface Tags {
         String PID = "bowline.tags";
 
-        @AttributeDefinition(name = "Tags", description = "Words such as berlin or line=4.", max = "64")
+        @AttributeDefinition(name = "Tags", description = "Single words, such as berlin or line=4.", max = "64")
         String[] tags() default {};
     }
 
-    /** What everybody reads who signs in to Bowline. */
+    /** The sign-in banner. */
     @ObjectClassDefinition(
             id = Banner.PID,
             name = "Banner",
-            description = "What everybody reads before signing in to the Local UI, and in the shell.")
+            description = "A message shown on the Local UI's sign-in page and in the shell.")
     public @interface Banner {
         String PID = "bowline.banner";
 
-        @AttributeDefinition(name = "Text", description = "Anybody who can reach a host sees it.", max = "2000")
+        @AttributeDefinition(name = "Text", description = "Visible to anyone who can reach a host.", max = "2000")
         String text() default "";
     }
 
-    /** How much the agents write into their logs. */
-    @ObjectClassDefinition(id = Log.PID, name = "Log", description = "How much the agents write into log/bowline.log.")
+    /** The log level of the agents. */
+    @ObjectClassDefinition(
+            id = Log.PID,
+            name = "Log",
+            description = "How much detail the agents write to log/bowline.log.")
     public @interface Log {
         String PID = "bowline.log";
 
         @AttributeDefinition(
                 name = "Level",
-                description = "Debug and trace are for finding a fault: they push older lines out.",
+                description = "Use Debug and Trace only for troubleshooting, because they fill the log quickly.",
                 options = {
                     @Option(label = "Errors", value = "error"),
                     @Option(label = "Warnings", value = "warn"),
-                    @Option(label = "What happens", value = "info"),
+                    @Option(label = "Info", value = "info"),
                     @Option(label = "Debug", value = "debug"),
                     @Option(label = "Trace", value = "trace")
                 })
         String level() default "info";
     }
 
-    /** What belongs to one host alone. Only its name can be changed while the agent runs. */
+    /** Host-local settings. Only the name can be changed at runtime. */
     @ObjectClassDefinition(
             id = ThisHost.PID,
             name = "This host",
-            description = "What is this host's own; no other host takes it over.")
+            description = "Settings that apply only to this host.")
     public @interface ThisHost {
         String PID = "bowline.host";
 
         @AttributeDefinition(
                 name = "Name",
-                description = "What people call this host, here and on every linked host. The name of the"
-                        + " machine itself stays. None: what etc/bowline.yaml or the machine"
-                        + " gives.",
+                description = "The name shown for this host throughout the group. The machine's host name is not"
+                        + " changed. Leave empty to use the name from etc/bowline.yaml or the machine.",
                 max = "253")
         String name() default "";
 
-        @AttributeDefinition(name = "Addresses", description = "Where other hosts reach it.")
+        @AttributeDefinition(name = "Addresses", description = "The addresses that other hosts connect to.")
         String[] addresses() default {};
 
-        @AttributeDefinition(name = "Ports", description = "Where its Local UI and its transports listen.")
+        @AttributeDefinition(name = "Ports", description = "The ports of the Local UI and the transports.")
         String[] ports() default {};
 
         @AttributeDefinition(
                 name = "Transport",
-                description = "Over what it dials other hosts, the preferred one first.")
+                description = "The protocols used to connect to other hosts, in order of preference.")
         String[] transports() default {};
 
-        @AttributeDefinition(name = "Data directory", description = "Where all its state lies.")
+        @AttributeDefinition(name = "Data directory", description = "The directory that contains this host's state.")
         String data() default "";
 
-        @AttributeDefinition(name = "Identity", description = "Its id, derived from its key.")
+        @AttributeDefinition(name = "Identity", description = "The host id, which is derived from the host's key.")
         String identity() default "";
     }
 }

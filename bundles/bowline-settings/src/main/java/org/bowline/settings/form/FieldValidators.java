@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.bowline.api.identity.IpLiteral;
 
 /**
- * Validates names, keys and certificates that people enter. They end up in files of the operating system, so nothing
- * passes that has a special meaning there.
+ * Validates names, keys and certificates that users enter. The values are written to system files, so characters with a
+ * special meaning in those files are rejected.
  */
 public final class FieldValidators {
     private static final String LABEL = "[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?";
@@ -35,7 +35,7 @@ public final class FieldValidators {
         return IpLiteral.parse(text).isPresent();
     }
 
-    /** A name that DNS could know. */
+    /** Accepts a syntactically valid DNS name. */
     static boolean isName(String text) {
         return text.length() <= 253 && NAME.matcher(text).matches();
     }
@@ -44,7 +44,7 @@ public final class FieldValidators {
         return isAddress(text) || isName(text);
     }
 
-    /** A host, a domain, a network, or a pattern of them. */
+    /** Accepts a host, a domain, a network, or a wildcard pattern. */
     static boolean isException(String text) {
         return EXCEPTION.matcher(text).matches();
     }
@@ -53,19 +53,22 @@ public final class FieldValidators {
         return USER.matcher(text).matches();
     }
 
-    /** A user, and a group after a colon, by names or numbers. */
+    /** Accepts {@code user} or {@code user:group}, as names or numeric ids. */
     static boolean isOwner(String text) {
         return text.matches("\\w[\\w.-]{0,31}(:\\w[\\w.-]{0,31})?");
     }
 
-    /** A path below {@code /} without empty parts, {@code .} and {@code ..}; it may end with a slash. */
+    /**
+     * Accepts an absolute path other than {@code /}, without empty, {@code .} or {@code ..} components. A trailing
+     * slash is allowed.
+     */
     public static boolean isAbsolutePath(String text) {
         return text.length() > 1
                 && text.startsWith("/")
                 && !BAD_PART.matcher(text).find();
     }
 
-    /** Scheme, host and port, and nothing that could hold a password. */
+    /** Accepts only a scheme, host and port, so that the URL cannot contain a password. */
     static boolean isProxy(String text) {
         try {
             URI uri = new URI(text);
@@ -80,7 +83,7 @@ public final class FieldValidators {
         }
     }
 
-    /** A public key as {@code authorized_keys} has it, without options before it. */
+    /** Accepts a public key in {@code authorized_keys} format, without leading options. */
     static boolean isSshKey(String text) {
         Matcher key = SSH_KEY.matcher(text);
         if (!key.matches()) {
@@ -97,7 +100,7 @@ public final class FieldValidators {
         }
     }
 
-    /** PEM text that consists of certificates, and at least of one. */
+    /** Accepts PEM text that contains one or more certificates and nothing else. */
     static boolean isCertificates(String pem) {
         try {
             String rest = CERTIFICATE.matcher(pem).replaceAll("");
@@ -107,12 +110,12 @@ public final class FieldValidators {
         }
     }
 
-    /** The certificates in a PEM text, in their order. */
+    /** Parses the certificates in PEM text, preserving their order. */
     public static List<X509Certificate> certificates(String pem) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Matcher one = CERTIFICATE.matcher(pem); one.find(); ) {
-            byte[] bytes = one.group().getBytes(StandardCharsets.US_ASCII);
+        for (Matcher matcher = CERTIFICATE.matcher(pem); matcher.find(); ) {
+            byte[] bytes = matcher.group().getBytes(StandardCharsets.US_ASCII);
             certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes)));
         }
         return certificates;

@@ -19,22 +19,22 @@ import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.SettingsForm.Check;
 
 /**
- * The form of one setting.
+ * The form for one setting.
  *
- * @param pid names the setting
- * @param scope whose it is
- * @param check of its values
+ * @param pid the PID of the setting
+ * @param scope whether the setting is shared or host-local
+ * @param check validates the values
  */
 public record Form(String pid, Scope scope, String name, String help, List<Field> fields, Check check) {
-    private static final int MOST_VALUES = 100;
-    private static final long LONGEST = 4000; // characters, where the form does not say
-    private static final long LONG = 1000; // a text that may be longer has several lines
+    private static final int MAX_VALUES = 100;
+    private static final long DEFAULT_MAX_LENGTH = 4000; // characters, unless the form sets a limit
+    private static final long MULTILINE_THRESHOLD = 1000; // fields with a higher limit allow multiple lines
 
     /**
-     * Values that are to be stored.
+     * Validated values that are ready to be stored.
      *
-     * @param values with the id of each secret instead of its text
-     * @param secrets the texts of new secrets, by id
+     * @param values the values, with each secret replaced by its id
+     * @param secrets the plaintext of new secrets, by id
      */
     public record Draft(FormValues values, Map<String, String> secrets) {
         public Draft {
@@ -51,48 +51,48 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
         return fields.stream().filter(field -> field.id().equals(id)).findFirst();
     }
 
-    /** Stored values as people see them: without secrets, and with the defaults of fields that are not set. */
-    public Map<String, List<String>> shown(FormValues kept) {
+    /** Returns the values for display, with secrets masked and defaults filled in. */
+    public Map<String, List<String>> shown(FormValues stored) {
         Map<String, List<String>> shown = new LinkedHashMap<>();
         for (Field field : fields) {
-            List<String> set = masked(field.id(), kept.all(field.id()));
+            List<String> set = masked(field.id(), stored.all(field.id()));
             shown.put(field.id(), set.isEmpty() ? field.defaults() : set);
         }
         return shown;
     }
 
-    /** Stored values with the defaults of fields that are not set. */
-    public FormValues effective(FormValues kept) {
-        FormValues effective = kept;
+    /** Returns the stored values with defaults filled in. */
+    public FormValues effective(FormValues stored) {
+        FormValues effective = stored;
         for (Field field : fields) {
-            if (kept.all(field.id()).isEmpty()) {
+            if (stored.all(field.id()).isEmpty()) {
                 effective = effective.with(field.id(), field.defaults());
             }
         }
         return effective;
     }
 
-    /** The values of a field as people may see them. */
+    /** Returns the values of a field, masked if the field is a secret. */
     public List<String> masked(String id, List<String> values) {
         boolean secret = field(id).filter(field -> field.type() == Type.SECRET).isPresent();
         return secret ? values.stream().map(value -> Settings.MASK).toList() : values;
     }
 
     /**
-     * Works out the new values of a change. A value that is equal to what is shown leaves its field as it is, so that
-     * the whole form may be sent back.
+     * Computes the values that result from a change. A field that is submitted with its displayed value is left
+     * unchanged, so clients can submit the whole form.
      *
-     * @param kept the stored values
-     * @param shown the same as people see them
-     * @throws RefusedException {@code SETTING_INVALID}, {@code SETTING_IN_FILE}
+     * @param stored the stored values
+     * @param shown the stored values as they are displayed
+     * @throws RefusedException {@code SETTING_INVALID} or {@code SETTING_IN_FILE}
      */
-    public Draft draft(FormValues kept, Map<String, List<String>> shown, Map<String, List<String>> wanted)
+    public Draft draft(FormValues stored, Map<String, List<String>> shown, Map<String, List<String>> requested)
             throws RefusedException {
-        FormValues next = kept;
+        FormValues next = stored;
         Map<String, String> secrets = new HashMap<>();
-        for (Map.Entry<String, List<String>> one : wanted.entrySet()) {
-            Field field = field(one.getKey()).orElseThrow(() -> invalid("No field " + one.getKey()));
-            List<String> values = one.getValue().stream().map(String::strip).toList();
+        for (Map.Entry<String, List<String>> entry : requested.entrySet()) {
+            Field field = field(entry.getKey()).orElseThrow(() -> invalid("Unknown field " + entry.getKey()));
+            List<String> values = entry.getValue().stream().map(String::strip).toList();
             values = values.stream().filter(value -> !value.isEmpty()).toList();
             boolean masked = field.type() == Type.SECRET && values.contains(Settings.MASK);
             if (masked || values.equals(shown.getOrDefault(field.id(), List.of()))) {
@@ -106,19 +106,19 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
             }
             next = next.with(field.id(), values.equals(field.defaults()) ? List.of() : values);
         }
-        Optional<Reason> unfit = unfit(next);
-        if (unfit.isPresent()) {
-            throw invalid(unfit.get().detail());
+        Optional<Reason> validationError = validationError(next);
+        if (validationError.isPresent()) {
+            throw invalid(validationError.get().detail());
         }
         return new Draft(next, secrets);
     }
 
-    /** Why these values cannot be used together; empty if they can. */
-    public Optional<Reason> unfit(FormValues values) {
+    /** Returns why the values are invalid, or empty if they are valid. */
+    public Optional<Reason> validationError(FormValues values) {
         try {
-            return check.problem(values.byField()).map(why -> new Reason(Refusal.SETTING_INVALID, why));
+            return check.problem(values.byField()).map(problem -> new Reason(Refusal.SETTING_INVALID, problem));
         } catch (RuntimeException e) { // a plug-in's bug must not break the journal of all settings
-            return Optional.of(new Reason(Refusal.SETTING_INVALID, "The check of " + pid + " failed: " + e));
+            return Optional.of(new Reason(Refusal.SETTING_INVALID, "Validation of " + pid + " failed: " + e));
         }
     }
 
@@ -128,13 +128,13 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
                     Refusal.SETTING_IN_FILE,
                     field.name() + " cannot be set here. " + field.fixed().get());
         }
-        if (values.size() > (field.many() ? MOST_VALUES : 1)) {
-            throw invalid(field.name() + " has " + values.size() + " values, too many");
+        if (values.size() > (field.many() ? MAX_VALUES : 1)) {
+            throw invalid(field.name() + " has too many values (" + values.size() + ")");
         }
         List<String> options = field.options().stream().map(Choice::value).toList();
         for (String value : values) {
             if (!options.isEmpty() && !options.contains(value)) {
-                throw invalid(field.name() + " takes " + String.join(", ", options));
+                throw invalid(field.name() + " must be one of " + String.join(", ", options));
             }
             switch (field.type()) {
                 case NUMBER -> requireNumber(field, value);
@@ -144,25 +144,27 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
     }
 
     private void requireNumber(Field field, String value) throws RefusedException {
-        long least = field.min().orElse(Long.MIN_VALUE);
-        long most = field.max().orElse(Long.MAX_VALUE);
+        long min = field.min().orElse(Long.MIN_VALUE);
+        long max = field.max().orElse(Long.MAX_VALUE);
         boolean number = value.matches("-?\\d{1,18}");
-        if (!number || Long.parseLong(value) < least || Long.parseLong(value) > most) {
-            throw invalid(field.name() + " takes a number from " + least + " to " + most);
+        if (!number || Long.parseLong(value) < min || Long.parseLong(value) > max) {
+            throw invalid(field.name() + " must be a number from " + min + " to " + max);
         }
     }
 
     private void requireText(Field field, String value) throws RefusedException {
-        long most = field.max().orElse(LONGEST);
-        if (value.length() < field.min().orElse(0L) || value.length() > most) {
-            throw invalid(field.name() + " takes at most " + most + " characters");
+        long max = field.max().orElse(DEFAULT_MAX_LENGTH);
+        if (value.length() < field.min().orElse(0L) || value.length() > max) {
+            long min = field.min().orElse(0L);
+            throw invalid(field.name() + " must have " + (min > 0 ? min + " to " : "at most ") + max + " characters");
         }
-        boolean lines = field.max().filter(max -> max > LONG).isPresent();
-        String text = lines ? value.replaceAll("[\n\r\t]", " ") : value;
+        boolean multiline =
+                field.max().filter(limit -> limit > MULTILINE_THRESHOLD).isPresent();
+        String text = multiline ? value.replaceAll("[\n\r\t]", " ") : value;
         OptionalInt unseen = DisplayName.unseen(text);
         if (unseen.isPresent()) {
-            throw invalid("%s has a character that cannot be seen, U+%04X; leave it out"
-                    .formatted(field.name(), unseen.getAsInt()));
+            throw invalid(
+                    "%s contains the invisible character U+%04X; remove it".formatted(field.name(), unseen.getAsInt()));
         }
     }
 

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is set in the fields of one form; a field that is not set is not there.
+ * The values of a form's fields. Unset fields are omitted.
  *
- * @param byField never an empty list
+ * @param byField the values by field id; the lists are never empty
  */
 public record FormValues(@JsonValue Map<String, List<String>> byField) {
-    /** Nothing is set. */
+    /** No field is set. */
     public static final FormValues NONE = new FormValues(Map.of());
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -27,12 +27,12 @@ public record FormValues(@JsonValue Map<String, List<String>> byField) {
         byField = Collections.unmodifiableMap(set);
     }
 
-    /** All that is set in that field. */
+    /** Returns all values of a field. */
     public List<String> all(String field) {
         return byField.getOrDefault(field, List.of());
     }
 
-    /** The one value of that field; empty if none is set. */
+    /** Returns the first value of a field, or an empty string if it is not set. */
     public String one(String field) {
         return all(field).stream().findFirst().orElse("");
     }
@@ -41,7 +41,7 @@ public record FormValues(@JsonValue Map<String, List<String>> byField) {
         return byField.isEmpty();
     }
 
-    /** The same with other values in that field. */
+    /** Returns a copy with the values of one field replaced. */
     public FormValues with(String field, List<String> values) {
         Map<String, List<String>> next = new TreeMap<>(byField);
         next.put(field, values);

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** The whiteboard of {@link SettingsForm}s. Thread-safe. */
 @Component(service = Forms.class)
 public final class Forms {
-    /** How long a form may be missing because its module is being replaced: twice the installer's time limit. */
+    /** How long a form may be missing while its module is replaced. This is twice the installer's timeout. */
     private static final Duration GRACE = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Forms.class);
@@ -48,7 +48,7 @@ public final class Forms {
         BuiltInForms.ALL.forEach(this::addForm);
     }
 
-    /** Adds a form. If another one has its PID, it is used only after that one was removed. */
+    /** Adds a form. If its PID is already registered, the form is used only after the earlier one is removed. */
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     public void addForm(SettingsForm service) {
         synchronized (this) {
@@ -62,7 +62,7 @@ public final class Forms {
         listeners.wake();
     }
 
-    /** Removes a form. Its values stay stored. */
+    /** Removes a form. Its stored values are kept. */
     public void removeForm(SettingsForm service) {
         synchronized (this) {
             invalid.remove(service);
@@ -74,12 +74,15 @@ public final class Forms {
         listeners.wake();
     }
 
-    /** Calls back after a form was added or removed. */
+    /** Registers a listener that is called after a form is added or removed. */
     public Subscription watch(Runnable changed) {
         return listeners.watch(changed);
     }
 
-    /** The group's forms, then this host's; in each, the built-in ones first, and the others by name. */
+    /**
+     * Returns shared forms, then host-local forms. Within each scope, built-in forms precede the others, which are
+     * sorted by name.
+     */
     public synchronized List<Form> all() {
         Map<String, Form> byPid = new LinkedHashMap<>();
         registered.values().forEach(form -> byPid.putIfAbsent(form.pid(), form));
@@ -89,7 +92,7 @@ public final class Forms {
         return all;
     }
 
-    /** The form of a setting; empty if no module on this host has it now. */
+    /** Returns the form for a setting, or empty if no module on this host currently provides it. */
     public synchronized Optional<Form> find(String pid) {
         return registered.values().stream()
                 .filter(form -> form.pid().equals(pid))
@@ -97,24 +100,25 @@ public final class Forms {
     }
 
     /**
-     * The form of a setting.
+     * Returns the form for a setting.
      *
-     * @throws RefusedException {@code SETTING_UNKNOWN}, or {@code BEING_UPDATED} if it was removed only recently
+     * @throws RefusedException {@code SETTING_UNKNOWN}, or {@code BEING_UPDATED} if the form was removed recently
      */
     public synchronized Form get(String pid) throws RefusedException {
         return find(pid)
-                .orElseThrow(() -> removed.containsKey(pid) && !isGone(pid)
+                .orElseThrow(() -> removed.containsKey(pid) && !isExpired(pid)
                         ? new RefusedException(
-                                Refusal.BEING_UPDATED, "The module of " + pid + " is being replaced or removed")
-                        : new RefusedException(Refusal.SETTING_UNKNOWN, "No setting is called " + pid));
+                                Refusal.BEING_UPDATED,
+                                "The module that provides " + pid + " is being replaced or removed")
+                        : new RefusedException(Refusal.SETTING_UNKNOWN, "There is no setting named " + pid));
     }
 
-    /** Whether a form has been missing for longer than the start or the replacement of its module can explain. */
-    public synchronized boolean isGone(String pid) {
+    /** Returns whether a form has been missing for longer than its module could take to start or be replaced. */
+    public synchronized boolean isExpired(String pid) {
         return find(pid).isEmpty() && nanoTime.getAsLong() - removed.getOrDefault(pid, started) > GRACE.toNanos();
     }
 
-    /** Why registered forms are ignored, one sentence for each. */
+    /** Returns a message for each registered form that is ignored. */
     public synchronized List<String> problems() {
         List<String> problems = new ArrayList<>(invalid.values());
         Map<String, String> owners = new HashMap<>();

@@ -28,15 +28,15 @@ final class MetatypeReader {
 
     private MetatypeReader() {}
 
-    /** @throws IOException if the service's bundle has no such definition, or one that is not supported */
+    /** @throws IOException if the definition is missing from the service's OSGi bundle, or is not supported */
     static Form read(SettingsForm service) throws IOException {
         String pid = service.pid();
         if (!pid.matches("[\\w.-]{1,64}")) {
-            throw new IOException("a PID consists of up to 64 letters, digits, dots, hyphens and underscores");
+            throw new IOException("a PID must consist of up to 64 letters, digits, dots, hyphens and underscores");
         }
         try (InputStream in = service.getClass().getResourceAsStream("/OSGI-INF/metatype/" + pid + ".xml")) {
             if (in == null) {
-                throw new IOException("its bundle has no @ObjectClassDefinition with the id " + pid);
+                throw new IOException("its OSGi bundle has no @ObjectClassDefinition with the id " + pid);
             }
             Element form = children(document(in), "OCD").get(0);
             Map<String, String> fixed = pid.equals(BuiltInForms.ThisHost.PID) ? BuiltInForms.FIXED : Map.of();
@@ -44,8 +44,7 @@ final class MetatypeReader {
             for (Element element : children(form, "AD")) {
                 Field field = field(element, Optional.ofNullable(fixed.get(element.getAttribute("id"))));
                 if (field.type() == Type.SECRET && (field.many() || service.scope() == Scope.HOST)) {
-                    throw new IOException(
-                            "the secret " + field.id() + " must be a single value in a form of the group");
+                    throw new IOException("the secret " + field.id() + " must be a single value in a shared setting");
                 }
                 fields.add(field);
             }
@@ -65,9 +64,9 @@ final class MetatypeReader {
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             return factory.newDocumentBuilder().parse(in).getDocumentElement();
         } catch (SAXException e) {
-            throw new IOException("XML that cannot be read", e);
+            throw new IOException("invalid Metatype XML", e);
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("every Java platform reads XML", e);
+            throw new IllegalStateException("no XML parser is available", e);
         }
     }
 
@@ -75,7 +74,7 @@ final class MetatypeReader {
         String type = field.getAttribute("type");
         boolean integer = type.equals("Integer");
         List<Choice> options = children(field, "Option").stream()
-                .map(one -> new Choice(one.getAttribute("value"), one.getAttribute("label")))
+                .map(option -> new Choice(option.getAttribute("value"), option.getAttribute("label")))
                 .toList();
         return new Field(
                 field.getAttribute("id"),

@@ -1,4 +1,4 @@
-/** The forms of all settings, as Metatype describes them, and what their fields take. */
+/** Reads settings forms from Metatype definitions, and validates their values. */
 @NullMarked
 package org.bowline.settings.form;
 

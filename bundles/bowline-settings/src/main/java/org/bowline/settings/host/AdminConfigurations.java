@@ -14,7 +14,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Configuration Admin of this agent. */
+/** Publishes configurations through OSGi Configuration Admin. */
 @Component
 public final class AdminConfigurations implements Configurations {
     /** The property that marks the configurations of this module. */
@@ -34,7 +34,7 @@ public final class AdminConfigurations implements Configurations {
         admin.getConfiguration(pid, "?").updateIfDifferent(properties);
     }
 
-    /** It is not deleted: components that take changes as they run would be made anew. */
+    /** Empties the configuration instead of deleting it, which would restart components that support live updates. */
     @Override
     public void clear(String pid) throws IOException {
         if (!list("(&(service.pid=" + pid + ")(" + MARK + "=*))").isEmpty()) {
@@ -54,16 +54,16 @@ public final class AdminConfigurations implements Configurations {
     @Override
     public void amend(String pid, String key, String value) throws IOException {
         if (!list("(service.pid=" + pid + ")").isEmpty()) {
-            Configuration found = admin.getConfiguration(pid, "?"); // what others see; a listed one may be a copy
+            Configuration found = admin.getConfiguration(pid, "?"); // listConfigurations may return a copy
             Dictionary<String, Object> properties = found.getProperties();
             properties.put(key, value);
-            // Felix File Install locks what it read from a file that the agent's user may not write
+            // Felix File Install marks a configuration read-only if the agent cannot write its file
             found.removeAttributes(ConfigurationAttribute.READ_ONLY);
             found.updateIfDifferent(properties);
         }
     }
 
-    /** Asking for it by name would make it. */
+    /** Avoids {@code getConfiguration}, which would create a missing configuration. */
     private List<Configuration> list(String filter) throws IOException {
         try {
             Configuration[] found = admin.listConfigurations(filter);

@@ -7,14 +7,14 @@ import java.util.TreeSet;
 import org.bowline.settings.form.FormValues;
 
 /**
- * What this host applied last of a group's settings, in {@code data/settings/group.json}: when it has left that group,
- * it goes on with them.
+ * The shared settings that this host last applied, stored in {@code data/settings/group.json}. The host keeps using
+ * them after it leaves the group.
  *
- * @param group whose they are; empty before the first
- * @param values by PID, without the texts of secrets
- * @param failed PIDs of those that failed
- * @param begun PIDs of those that are being applied; none after a round
- * @param written PIDs of those that were written into files of the operating system
+ * @param group the id of the group that the settings came from; initially empty
+ * @param values the values by PID, without secrets
+ * @param failed the PIDs of settings that failed to apply
+ * @param begun the PIDs of settings that are being applied; empty between rounds
+ * @param written the PIDs of settings that were written to system files
  */
 record AppliedSettings(
         String group, Map<String, FormValues> values, Set<String> failed, Set<String> begun, Set<String> written) {
@@ -27,12 +27,12 @@ record AppliedSettings(
         written = new TreeSet<>(written);
     }
 
-    /** The same while these settings are being applied. */
+    /** Returns a copy that marks the given settings as being applied. */
     AppliedSettings beginning(Set<String> pids) {
         return new AppliedSettings(group, values, failed, pids, written);
     }
 
-    /** Whether only a part of it may have been applied: then all of it has to be applied again. */
+    /** Returns whether a setting may have been only partly applied, and must therefore be reapplied in full. */
     boolean isIncomplete(String pid) {
         return failed.contains(pid) || begun.contains(pid);
     }

@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Where other modules and plug-ins get settings from: Configuration Admin. */
+/** Delivers settings to other modules and plug-ins. An abstraction of Configuration Admin. */
 public interface Configurations {
-    /** Hands that out as the configuration of that PID; no effect if it is that already. */
+    /** Publishes the configuration for a PID. Has no effect if the values are unchanged. */
     void put(String pid, Map<String, Object> values) throws IOException;
 
-    /** Empties the configuration of that PID, so that defaults count; no effect unless {@link #put} has made it. */
+    /** Empties a configuration, so that defaults apply. Affects only configurations created by {@link #put}. */
     void clear(String pid) throws IOException;
 
-    /** Deletes each configuration that {@link #put} has made, if its PID matches. */
+    /** Deletes the configurations created by {@link #put} whose PID matches. */
     void deleteIf(Predicate<String> pid) throws IOException;
 
-    /** Changes one value of a configuration that somebody else owns; no effect if there is none. */
+    /** Changes one value in a configuration that another module owns. Has no effect if it does not exist. */
     void amend(String pid, String key, String value) throws IOException;
 }

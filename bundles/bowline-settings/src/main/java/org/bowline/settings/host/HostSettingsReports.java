@@ -1,5 +1,6 @@
 package org.bowline.settings.host;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,43 +15,44 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Setting.OnHost;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.Setting.State;
+import org.bowline.base.process.HostManagement;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.system.SystemDrivers.Reach;
 
 /**
- * What the hosts report about their settings at one moment.
+ * A snapshot of the settings status that each host reports.
  *
- * @param view of the group then
- * @param reachable those that can be reached
- * @param reports of those that said something about the settings of this group
+ * @param view the group at the time of the snapshot
+ * @param reachable the hosts that are reachable
+ * @param reports the reports that refer to this group, by host
  */
 public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<HostId, SettingsReport> reports) {
-    /** The reports as they are now; does not wait. */
+    /** Takes a snapshot without blocking. */
     public static HostSettingsReports now(Group group, Presence presence) {
         GroupView view = group.view();
         Set<HostId> reachable = new HashSet<>();
         Map<HostId, SettingsReport> reports = new HashMap<>();
-        presence.heard().forEach((host, said) -> {
-            if (said.reachable()) {
+        presence.heard().forEach((host, status) -> {
+            if (status.reachable()) {
                 reachable.add(host);
             }
-            SettingsReport.of(said)
+            SettingsReport.of(status)
                     .filter(report -> report.group().equals(view.id()))
                     .ifPresent(report -> reports.put(host, report));
         });
         return new HostSettingsReports(view, reachable, reports);
     }
 
-    /** What this host itself could not apply, with the reasons, by PID. */
+    /** Returns the errors of the settings that this host failed to apply, by PID. */
     public Map<String, String> faults() {
         SettingsReport own = reports.get(view.self());
         return own == null ? Map.of() : own.failed();
     }
 
     /**
-     * The state of a setting on each host that it is for, by the names of the hosts.
+     * Returns the state of a setting on each host that it applies to, sorted by host name.
      *
-     * @param revision of the setting
+     * @param revision the current revision of the setting
      */
     public List<OnHost> with(Form form, long revision) {
         return view.members().stream()
@@ -58,6 +60,19 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
                 .sorted(Comparator.comparing(member -> member.facts().name()))
                 .map(member -> state(member, form, revision))
                 .toList();
+    }
+
+    /** Returns the hosts that report that they cannot apply the given operating system setting, sorted by name. */
+    public List<OnHost> unableToApply(String pid) {
+        List<OnHost> hosts = new ArrayList<>();
+        for (Member member : view.members()) {
+            SettingsReport report = reports.get(member.id());
+            if (report != null && !report.reach().allows(pid)) {
+                hosts.add(notApplied(member, report.reach()));
+            }
+        }
+        hosts.sort(Comparator.comparing(OnHost::name));
+        return hosts;
     }
 
     private OnHost state(Member member, Form form, long revision) {
@@ -68,14 +83,19 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
         if (report != null && (form.scope() == Scope.HOST || report.revision() >= revision)) {
             return reported(member, report, form.pid());
         }
-        String why = reachable.contains(member.id()) ? "Not yet." : "It cannot be reached; it follows when it is back.";
-        return on(member, State.PENDING, why, "");
+        String reason = reachable.contains(member.id())
+                ? "The host has not applied the change yet."
+                : "The host is unreachable. It will apply the change when it reconnects.";
+        return on(member, State.PENDING, reason, "");
     }
 
     private static OnHost reported(Member member, SettingsReport report, String pid) {
         if (report.failed().containsKey(pid)) {
             return on(
-                    member, State.FAILED, report.failed().get(pid), "Mend it on that host; it tries again by itself.");
+                    member,
+                    State.FAILED,
+                    report.failed().get(pid),
+                    "Fix the cause on the host. The agent retries automatically.");
         }
         if (report.pending().containsKey(pid)) {
             return on(member, State.PENDING, report.pending().get(pid), "");
@@ -83,14 +103,19 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
         if (!report.kept().contains(pid)) {
             return on(member, State.APPLIED, "", "");
         }
-        boolean off = report.reach() == Reach.OFF;
-        String reason = off
-                ? "system.apply is off"
-                : "Bowline has no driver for " + member.facts().osId();
-        String fix = off
-                ? "Set system.apply: true in its etc/bowline.yaml and restart the agent."
-                : "Set it by hand on that host.";
-        return on(member, State.KEPT, "The system stays as it is: " + reason + ".", fix);
+        return notApplied(member, report.reach());
+    }
+
+    private static OnHost notApplied(Member member, Reach reach) {
+        if (reach == Reach.UNKNOWN) {
+            String reason =
+                    "Bowline cannot apply this setting on " + member.facts().osId() + ".";
+            return on(member, State.KEPT, reason, "Configure the host manually.");
+        }
+        String reason = reach == Reach.OFF
+                ? "Bowline is not allowed to manage the host (system.apply is off)."
+                : "The agent needs root to change the operating system.";
+        return on(member, State.KEPT, reason, HostManagement.FIX);
     }
 
     private static OnHost on(Member member, State state, String reason, String fix) {

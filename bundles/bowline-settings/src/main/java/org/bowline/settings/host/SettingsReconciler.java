@@ -1,7 +1,6 @@
 package org.bowline.settings.host;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
+import org.bowline.base.process.HostManagement;
 import org.bowline.settings.form.BuiltInForms.Log;
 import org.bowline.settings.form.BuiltInForms.ThisHost;
 import org.bowline.settings.form.Form;
@@ -38,27 +38,27 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies all settings to this host: to other modules through Configuration Admin, and to the operating system through
- * its drivers. If one setting fails, the others are applied all the same, and the group is told the reason. One thread.
+ * drivers. If one setting fails, the error is reported to the group and the others are still applied. Not thread-safe.
  */
 public final class SettingsReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsReconciler.class);
 
-    /** Everything is checked again after this time, because others write files of the system too. */
-    private static final Duration PAUSE = Duration.ofSeconds(30);
+    /** How often all settings are rechecked, because other programs can also modify system files. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
-    private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private final Group group;
     private final Presence presence;
     private final Forms forms;
     private final GroupSettingStore shared;
-    private final HostSettingStore own;
+    private final HostSettingStore local;
     private final Configurations configurations;
     private final Map<String, SystemDriver> agent;
     private final SystemDrivers system;
     private final StateFile file;
-    private AppliedSettings memory;
-    private boolean failing; // so that the log says it only once
+    private AppliedSettings applied;
+    private boolean failing; // avoids logging the same failure repeatedly
 
     /** The result of one round. */
     private static final class Outcome {
@@ -70,8 +70,8 @@ public final class SettingsReconciler {
     }
 
     /**
-     * @param folder {@code data/settings}
-     * @throws IOException if what this host remembers cannot be read
+     * @param folder the directory {@code data/settings}
+     * @throws IOException if the record of applied settings cannot be read
      */
     public SettingsReconciler(
             Host host,
@@ -79,7 +79,7 @@ public final class SettingsReconciler {
             Presence presence,
             Forms forms,
             GroupSettingStore shared,
-            HostSettingStore own,
+            HostSettingStore local,
             Configurations configurations,
             SystemDrivers system,
             Path folder)
@@ -88,61 +88,64 @@ public final class SettingsReconciler {
         this.presence = presence;
         this.forms = forms;
         this.shared = shared;
-        this.own = own;
+        this.local = local;
         this.configurations = configurations;
         this.agent = Map.of(
-                Log.PID, (values, again) -> setLogLevel(values.one("level")),
-                ThisHost.PID, (values, again) -> host.rename(values.one("name")));
+                Log.PID, (values, force) -> setLogLevel(values.one("level")),
+                ThisHost.PID, (values, force) -> host.rename(values.one("name")));
         this.system = system;
         this.file = new StateFile(folder.resolve("group.json"));
-        this.memory = file.readOrDrop(bytes -> Json.read(bytes, AppliedSettings.class))
+        this.applied = file.readOrDrop(bytes -> Json.read(bytes, AppliedSettings.class))
                 .orElse(AppliedSettings.NOTHING);
     }
 
-    /** The configuration of the log is a file of the product, read at every start, so the level is set again. */
+    /**
+     * The logging configuration is reloaded from the installation directory at each start, so the level must be
+     * reapplied.
+     */
     private void setLogLevel(String level) throws IOException {
         configurations.amend("org.ops4j.pax.logging", "log4j2.logger.bowline.name", "org.bowline"); // for a stock Karaf
         configurations.amend("org.ops4j.pax.logging", "log4j2.logger.bowline.level", level.toUpperCase(Locale.ROOT));
     }
 
-    /** One round; answers the time until the next is due. */
+    /** Runs one round and returns the delay until the next. */
     public Duration round() {
         GroupView view = group.view();
         if (!view.known()) {
-            return PAUSE; // the group wakes this thread when it is fed
+            return CHECK_INTERVAL; // the thread is woken when the group's state arrives
         }
         try {
             keepSettingsOfLastGroup(view);
-            boolean whole = applyAll(view);
+            boolean completed = applyAll(view);
             failing = false;
-            return whole ? PAUSE : Duration.ZERO;
+            return completed ? CHECK_INTERVAL : Duration.ZERO;
         } catch (IOException e) {
             if (!failing) {
-                LOG.warn("Settings are tried again every few seconds: {}", e.toString());
+                LOG.warn("Cannot apply settings; retrying every few seconds: {}", e.toString());
             }
             failing = true;
-            return RETRY_PAUSE;
+            return RETRY_DELAY;
         }
     }
 
     /**
-     * A host that has left its group is in a new group without settings. It keeps those that are in effect, except for
-     * secrets, because they belong to the old group.
+     * Carries the current settings over when this host leaves its group and becomes standalone. Secrets are dropped,
+     * because they belong to the old group.
      */
     private void keepSettingsOfLastGroup(GroupView view) throws IOException {
         boolean left = view.voter()
                 && view.alone()
-                && !memory.group().isEmpty()
-                && !memory.group().equals(view.id())
-                && !cameFrom(view, memory.group());
+                && !applied.group().isEmpty()
+                && !applied.group().equals(view.id())
+                && !cameFrom(view, applied.group());
         if (!left) {
             return;
         }
-        for (Map.Entry<String, FormValues> before : memory.values().entrySet()) {
+        for (Map.Entry<String, FormValues> before : applied.values().entrySet()) {
             String pid = before.getKey();
             if (!before.getValue().isEmpty() && shared.get(pid).revision() == 0) {
                 shared.write(pid, Stored.NEVER, new Form.Draft(before.getValue(), Map.of()), Actor.SYSTEM);
-                LOG.info("{}: as in the group that this host has left", pid);
+                LOG.info("Kept the setting {} from this host's previous group", pid);
             }
         }
     }
@@ -153,23 +156,23 @@ public final class SettingsReconciler {
                 .anyMatch(ancestor -> ancestor.group().equals(before));
     }
 
-    /** Answers false if this host came to another group while it read the settings: then nothing was applied. */
+    /** Returns false, without applying anything, if this host changed groups while the settings were being read. */
     private boolean applyAll(GroupView view) throws IOException {
         Map<String, Stored> all = shared.all();
         Outcome outcome = new Outcome();
         all.forEach((pid, stored) -> outcome.values.put(pid, shared.withoutSecrets(stored.values())));
         if (!group.view().id().equals(view.id())) {
-            return false; // the settings of the last group have to be kept first
+            return false; // the previous group's settings must be carried over first
         }
         begin(outcome.values);
         Map<String, Stored> withoutForm = new TreeMap<>(all);
         for (Form form : forms.all()) {
-            Stored stored = form.scope() == Scope.GROUP ? withoutForm.remove(form.pid()) : own.get(form.pid());
+            Stored stored = form.scope() == Scope.GROUP ? withoutForm.remove(form.pid()) : local.get(form.pid());
             apply(form, stored == null ? FormValues.NONE : stored.values(), outcome);
         }
         withoutForm.forEach((pid, stored) -> {
             if (!stored.values().isEmpty()) {
-                outcome.pending.put(pid, "Its module is not running on this host.");
+                outcome.pending.put(pid, "The module that provides this setting is not running on this host.");
             }
         });
         long revision = all.values().stream().mapToLong(Stored::revision).max().orElse(0);
@@ -179,79 +182,79 @@ public final class SettingsReconciler {
         presence.say(SettingsReport.KEY, report.bytes());
         AppliedSettings next =
                 new AppliedSettings(view.id(), outcome.values, outcome.failed.keySet(), Set.of(), outcome.written);
-        if (!next.equals(memory)) {
+        if (!next.equals(applied)) {
             file.write(Json.bytes(next));
-            memory = next;
+            applied = next;
         }
-        configurations.deleteIf(forms::isGone);
+        configurations.deleteIf(forms::isExpired);
         return true;
     }
 
-    /** Noted on the disk first: if the agent is killed on the way, it applies all of them again. */
+    /** Records the pending changes on disk first, so that they are reapplied in full if the agent is killed. */
     private void begin(Map<String, FormValues> values) throws IOException {
         Set<String> changed = new TreeSet<>(system.drivers().keySet());
-        changed.removeIf(pid ->
-                values.getOrDefault(pid, FormValues.NONE).equals(memory.values().getOrDefault(pid, FormValues.NONE)));
+        changed.removeIf(pid -> values.getOrDefault(pid, FormValues.NONE)
+                .equals(applied.values().getOrDefault(pid, FormValues.NONE)));
         if (!changed.isEmpty() && system.reach() == Reach.OPEN) {
-            memory = memory.beginning(changed);
-            file.write(Json.bytes(memory));
+            applied = applied.beginning(changed);
+            file.write(Json.bytes(applied));
         }
     }
 
     private void apply(Form form, FormValues stored, Outcome outcome) {
-        FormValues set = shared.opened(form, stored);
+        FormValues set = shared.withSecrets(form, stored);
         String pid = form.pid();
-        boolean again = memory.isIncomplete(pid);
-        boolean failed = memory.failed().contains(pid);
+        boolean force = applied.isIncomplete(pid);
+        boolean failed = applied.failed().contains(pid);
         try {
             configure(form, shared.withoutSecrets(stored));
             if (agent.containsKey(pid)) {
-                agent.get(pid).apply(form.effective(set), again);
+                agent.get(pid).apply(form.effective(set), force);
             }
             if (system.drivers().containsKey(pid)) {
-                toSystem(form, set, again, outcome);
+                applyToSystem(form, set, force, outcome);
             }
             if (failed) {
-                LOG.info("{}: applied now", form.name());
+                LOG.info("Applied the setting \"{}\" after an earlier failure", form.name());
             }
         } catch (PendingException e) {
             outcome.pending.put(pid, reason(e));
-        } catch (IOException | RuntimeException e) { // the other settings do not wait for this one
+        } catch (IOException | RuntimeException e) { // one failure must not block the other settings
             outcome.failed.put(pid, reason(e));
             if (!failed) {
-                LOG.warn("{}: not applied, and tried again every now and then", form.name(), e);
+                LOG.warn("Cannot apply the setting \"{}\"; retrying periodically", form.name(), e);
             }
         }
     }
 
-    /** For people: what Java says of a file is often its path alone. */
+    /** Builds a readable message. The message of a file system exception is often just a path. */
     private static String reason(Exception e) {
-        if (e instanceof AccessDeniedException denied) {
-            return "The agent may not write " + denied.getFile() + ": run it as root";
+        if (e instanceof FileSystemException denied && HostManagement.isPermissionError(e)) {
+            return "The agent needs root to write " + denied.getFile() + ". " + HostManagement.FIX;
         }
         boolean bare = e instanceof FileSystemException file && file.getReason() == null;
         return e instanceof IOException && !bare ? String.valueOf(e.getMessage()) : e.toString();
     }
 
-    private void toSystem(Form form, FormValues set, boolean again, Outcome outcome) throws IOException {
-        boolean there = !set.isEmpty() || memory.written().contains(form.pid());
-        if (system.reaches(form.pid())) {
-            if (there) {
-                outcome.written.add(form.pid()); // unless it is gone below
+    private void applyToSystem(Form form, FormValues set, boolean force, Outcome outcome) throws IOException {
+        boolean inUse = !set.isEmpty() || applied.written().contains(form.pid());
+        if (system.reach().allows(form.pid())) {
+            if (inUse) {
+                outcome.written.add(form.pid()); // removed below if the setting is cleared successfully
             }
-            system.drivers().get(form.pid()).apply(form.effective(set), again);
+            system.drivers().get(form.pid()).apply(form.effective(set), force);
             if (set.isEmpty()) {
                 outcome.written.remove(form.pid());
             }
-        } else if (there) {
+        } else if (inUse) {
             outcome.kept.add(form.pid());
-            if (memory.written().contains(form.pid())) {
+            if (applied.written().contains(form.pid())) {
                 outcome.written.add(form.pid());
             }
         }
     }
 
-    /** Secrets are left out, because Configuration Admin stores them on the disk and shows them to everybody. */
+    /** Omits secrets, because any module can read the values in Configuration Admin. */
     private void configure(Form form, FormValues set) throws IOException {
         if (set.isEmpty()) {
             configurations.clear(form.pid());

@@ -13,14 +13,14 @@ import org.bowline.base.json.Json;
 import org.bowline.settings.system.SystemDrivers.Reach;
 
 /**
- * What a host says of its settings in presence.
+ * The settings status that a host publishes through presence.
  *
- * @param group whose settings it means
- * @param revision up to which it has applied them
- * @param reach whether settings reach its operating system
- * @param kept PIDs of those that did not for that reason
- * @param pending PIDs of those that are still being applied, with what they wait for
- * @param failed PIDs of those that went wrong, with the reason
+ * @param group the id of the group that the report refers to
+ * @param revision the latest revision that the host has processed
+ * @param reach whether the host can apply settings to its operating system
+ * @param kept the PIDs of settings that are stored but not applied, because of {@code reach}
+ * @param pending the reason for each setting that is still being applied, by PID
+ * @param failed the error for each setting that failed, by PID
  */
 public record SettingsReport(
         String group,
@@ -32,41 +32,42 @@ public record SettingsReport(
     /** The key in presence. */
     static final String KEY = "settings";
 
-    private static final int LONGEST_REASON = 500; // characters
+    private static final int MAX_REASON_LENGTH = 500; // characters
 
     public SettingsReport {
-        Objects.requireNonNull(group, "group"); // other hosts may say anything
+        Objects.requireNonNull(group, "group"); // reports from other hosts may be malformed
         Objects.requireNonNull(reach, "reach");
-        kept = new TreeSet<>(Objects.requireNonNullElse(kept, Set.of())); // left out where empty
+        kept = new TreeSet<>(Objects.requireNonNullElse(kept, Set.of())); // omitted from the JSON if empty
         pending = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(pending, Map.of())));
         failed = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(failed, Map.of())));
     }
 
-    /** What that host said; empty if it said nothing of settings that can be read. */
-    public static Optional<SettingsReport> of(PresenceReport said) {
-        return said.text(KEY).flatMap(text -> Json.parse(text, SettingsReport.class));
+    /** Extracts the settings report from a host's status. Returns empty if it is missing or malformed. */
+    public static Optional<SettingsReport> of(PresenceReport status) {
+        return status.text(KEY).flatMap(text -> Json.parse(text, SettingsReport.class));
     }
 
     /**
-     * As presence carries it. Reasons are cut until it fits. If even the PIDs are too long, it has revision 0, so that
-     * no setting is shown as applied, and names only the first failure.
+     * Serialises the report, truncating the reasons until it fits into a presence value. If even the PIDs do not fit,
+     * the result contains only the first failure and has revision 0, so that no setting is shown as applied.
      */
     byte[] bytes() {
-        for (int length = LONGEST_REASON; length > 0; length /= 2) {
-            byte[] bytes = Json.bytes(
-                    new SettingsReport(group, revision, reach, kept, cut(pending, length), cut(failed, length)));
+        for (int length = MAX_REASON_LENGTH; length > 0; length /= 2) {
+            byte[] bytes = Json.bytes(new SettingsReport(
+                    group, revision, reach, kept, truncated(pending, length), truncated(failed, length)));
             if (bytes.length <= Presence.MAX_VALUE) {
                 return bytes;
             }
         }
         Map<String, String> first = new TreeMap<>();
-        failed.entrySet().stream().limit(1).forEach(one -> first.put(one.getKey(), one.getValue()));
+        failed.entrySet().stream().limit(1).forEach(entry -> first.put(entry.getKey(), entry.getValue()));
         return new SettingsReport(group, 0, reach, Set.of(), Map.of(), first).bytes();
     }
 
-    private static Map<String, String> cut(Map<String, String> reasons, int most) {
-        Map<String, String> cut = new TreeMap<>();
-        reasons.forEach((pid, why) -> cut.put(pid, why.length() > most ? why.substring(0, most) + "…" : why));
-        return cut;
+    private static Map<String, String> truncated(Map<String, String> reasons, int maxLength) {
+        Map<String, String> truncated = new TreeMap<>();
+        reasons.forEach((pid, reason) ->
+                truncated.put(pid, reason.length() > maxLength ? reason.substring(0, maxLength) + "…" : reason));
+        return truncated;
     }
 }

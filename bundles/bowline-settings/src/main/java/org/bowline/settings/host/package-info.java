@@ -1,4 +1,4 @@
-/** What this host does about settings, and what it tells the others of that. */
+/** Applies settings on this host, and reports the result to the group. */
 @NullMarked
 package org.bowline.settings.host;
 

@@ -25,16 +25,16 @@ import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
 
 /**
- * The settings of the group, in slices that this module alone writes: {@code settings} holds what is set, by PID;
- * {@code settings-journal} what was changed, by number; {@code settings-secrets} the texts of secrets, by id. The other
- * two contain only the ids, so that they can be shown.
+ * Stores shared settings in three slices that only this module writes: {@code settings} has the values by PID,
+ * {@code settings-journal} has the numbered changes, and {@code settings-secrets} has the secrets by id. The first two
+ * refer to secrets only by id, so they are safe to display.
  */
 public final class GroupSettingStore implements SettingStore {
     private static final String SLICE = "settings";
 
-    private static final int MOST_CHARACTERS = 1 << 20; // of all lines, as every host holds them
+    private static final int MAX_CHARACTERS = 1 << 20; // for the whole journal, which every host stores
 
-    /** A line of the journal; who, where and when is the entry's. */
+    /** A journal record. The actor, host and time come from the enclosing slice entry. */
     record Written(String pid, List<StoredFieldChange> differences) {
         long length() {
             return texts().mapToLong(String::length).sum();
@@ -42,12 +42,12 @@ public final class GroupSettingStore implements SettingStore {
 
         Stream<String> texts() {
             return differences.stream()
-                    .flatMap(one -> Stream.of(one.from(), one.to()))
+                    .flatMap(item -> Stream.of(item.from(), item.to()))
                     .flatMap(List::stream);
         }
     }
 
-    /** The text of a secret; it never shows. */
+    /** The plaintext of a secret. {@code toString} omits it. */
     record Secret(String text) {
         @Override
         public String toString() {
@@ -74,7 +74,7 @@ public final class GroupSettingStore implements SettingStore {
                 .orElse(Stored.NEVER);
     }
 
-    /** All settings that were ever changed, by PID, as of one moment. */
+    /** Returns a snapshot of all settings that have ever been changed, by PID. */
     public Map<String, Stored> all() {
         Map<String, Stored> all = new TreeMap<>();
         values.all().forEach((pid, entry) -> all.put(pid, new Stored(entry.value(), entry.revision())));
@@ -96,25 +96,25 @@ public final class GroupSettingStore implements SettingStore {
                 String.valueOf(number), line.pid(), line.differences(), entry.actor(), entry.host(), entry.time());
     }
 
-    /** The same values without the ids of secrets. Needs no form, since this host may not have it. */
-    public FormValues withoutSecrets(FormValues kept) {
-        Map<String, List<String>> rest = new TreeMap<>(kept.byField());
+    /** Returns the values without secret fields. Works without the form, which this host may not have. */
+    public FormValues withoutSecrets(FormValues stored) {
+        Map<String, List<String>> rest = new TreeMap<>(stored.byField());
         rest.values().removeIf(texts -> secrets.get(texts.get(0)).isPresent());
         return new FormValues(rest);
     }
 
-    /** The same values with the texts of their secrets, for who has to apply them. */
-    public FormValues opened(Form form, FormValues kept) {
-        FormValues opened = kept;
+    /** Returns the values with secret ids replaced by their plaintext, so that the setting can be applied. */
+    public FormValues withSecrets(Form form, FormValues stored) {
+        FormValues withSecrets = stored;
         for (Field field : form.fields()) {
             if (field.type() == Type.SECRET) {
-                Optional<Entry<Secret>> secret = secrets.get(kept.one(field.id()));
-                opened = opened.with(
+                Optional<Entry<Secret>> secret = secrets.get(stored.one(field.id()));
+                withSecrets = withSecrets.with(
                         field.id(),
                         secret.map(entry -> entry.value().text()).stream().toList());
             }
         }
-        return opened;
+        return withSecrets;
     }
 
     @Override
@@ -122,7 +122,7 @@ public final class GroupSettingStore implements SettingStore {
         return group.view().cannotChange(Instant.now());
     }
 
-    /** Each change writes the next line of the journal, so of two changes at the same time one is refused as stale. */
+    /** Every change claims the next journal number, so one of two concurrent changes is refused as stale. */
     @Override
     public void write(String pid, Stored read, Form.Draft next, Actor actor) throws IOException {
         TreeMap<String, Entry<Written>> lines = new TreeMap<>(journal.all());
@@ -136,37 +136,37 @@ public final class GroupSettingStore implements SettingStore {
         Set<String> dropped = dropped(lines, line);
         dropped.forEach(old -> changes.add(journal.remove(old)));
         lines.keySet().removeAll(dropped);
-        Set<String> named = named(pid, next.values(), lines, line);
+        Set<String> referenced = referenced(pid, next.values(), lines, line);
         secrets.all().keySet().stream()
-                .filter(id -> !named.contains(id))
+                .filter(id -> !referenced.contains(id))
                 .forEach(id -> changes.add(secrets.remove(id)));
         List<Precondition> preconditions = List.of(new Precondition(SLICE, pid, read.revision()), journal.absent(key));
         group.commit(new Commit(changes, preconditions, actor));
     }
 
-    /** The oldest lines, which have to go for the new one. */
+    /** Returns the keys of the oldest records that must be evicted to make space for the new one. */
     private static Set<String> dropped(TreeMap<String, Entry<Written>> lines, Written line) {
         Set<String> dropped = new HashSet<>();
         int count = 1;
         long characters = line.length();
         for (Map.Entry<String, Entry<Written>> old : lines.descendingMap().entrySet()) {
             characters += old.getValue().value().length();
-            if (++count > MOST_LINES || characters > MOST_CHARACTERS) {
+            if (++count > MAX_JOURNAL_ENTRIES || characters > MAX_CHARACTERS) {
                 dropped.add(old.getKey());
             }
         }
         return dropped;
     }
 
-    /** All texts in values and journal. Among them are the ids of all secrets that are still needed. */
-    private Set<String> named(String pid, FormValues next, TreeMap<String, Entry<Written>> lines, Written line) {
+    /** Returns all strings in the settings and the journal, which include the ids of all secrets still in use. */
+    private Set<String> referenced(String pid, FormValues next, TreeMap<String, Entry<Written>> lines, Written line) {
         Map<String, FormValues> set = new TreeMap<>();
         values.all().forEach((key, entry) -> set.put(key, entry.value()));
         set.put(pid, next);
-        Set<String> named = new HashSet<>();
-        set.values().forEach(one -> one.byField().values().forEach(named::addAll));
-        line.texts().forEach(named::add);
-        lines.values().forEach(entry -> entry.value().texts().forEach(named::add));
-        return named;
+        Set<String> referenced = new HashSet<>();
+        set.values().forEach(item -> item.byField().values().forEach(referenced::addAll));
+        line.texts().forEach(referenced::add);
+        lines.values().forEach(entry -> entry.value().texts().forEach(referenced::add));
+        return referenced;
     }
 }

@@ -17,32 +17,32 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.settings.form.Form;
 
-/** This host's own settings, in {@code data/settings/host.json}. They hold no secrets. */
+/** Stores host-local settings in {@code data/settings/host.json}. They cannot contain secrets. */
 public final class HostSettingStore implements SettingStore {
-    private static final String PREFIX = "host-"; // beside the numbers of the group's lines
+    private static final String PREFIX = "host-"; // distinguishes these ids from those of the shared journal
 
     /**
-     * What the file holds.
+     * The contents of the file.
      *
-     * @param changes so far: the revision of the newest
-     * @param journal the newest first
+     * @param changes the number of changes so far, which is also the latest revision
+     * @param journal the changes, newest first
      */
-    record Content(long changes, Map<String, Stored> values, List<Noted> journal) {
+    record Content(long changes, Map<String, Stored> values, List<StoredEntry> journal) {
         Content {
             values = Map.copyOf(values);
             journal = List.copyOf(journal);
         }
     }
 
-    record Noted(long number, String pid, List<StoredFieldChange> differences, Actor actor, Instant time) {}
+    record StoredEntry(long number, String pid, List<StoredFieldChange> differences, Actor actor, Instant time) {}
 
     private final StateFile file;
     private final HostId self;
     private volatile Content content;
 
     /**
-     * @param folder {@code data/settings}
-     * @throws IOException if what is there cannot be read
+     * @param folder the directory {@code data/settings}
+     * @throws IOException if the existing file cannot be read
      */
     public HostSettingStore(Path folder, HostId self) throws IOException {
         this.file = new StateFile(folder.resolve("host.json"));
@@ -58,12 +58,12 @@ public final class HostSettingStore implements SettingStore {
 
     @Override
     public List<JournalEntry> journal() {
-        return content.journal().stream().map(this::line).toList();
+        return content.journal().stream().map(this::toJournalEntry).toList();
     }
 
-    private JournalEntry line(Noted noted) {
+    private JournalEntry toJournalEntry(StoredEntry entry) {
         return new JournalEntry(
-                PREFIX + noted.number(), noted.pid(), noted.differences(), noted.actor(), self, noted.time());
+                PREFIX + entry.number(), entry.pid(), entry.differences(), entry.actor(), self, entry.time());
     }
 
     @Override
@@ -75,15 +75,15 @@ public final class HostSettingStore implements SettingStore {
     public synchronized void write(String pid, Stored read, Form.Draft next, Actor actor) throws IOException {
         Content now = content;
         if (get(pid).revision() != read.revision()) {
-            throw new RefusedException(Refusal.STALE_REVISION, "It was changed at the same time");
+            throw new RefusedException(Refusal.STALE_REVISION, "The setting was changed concurrently");
         }
         long number = now.changes() + 1;
         Map<String, Stored> values = new TreeMap<>(now.values());
         values.put(pid, new Stored(next.values(), number));
-        List<Noted> journal = new ArrayList<>();
-        journal.add(
-                new Noted(number, pid, StoredFieldChange.between(read.values(), next.values()), actor, Instant.now()));
-        now.journal().stream().limit(MOST_LINES - 1).forEach(journal::add);
+        List<StoredEntry> journal = new ArrayList<>();
+        journal.add(new StoredEntry(
+                number, pid, StoredFieldChange.between(read.values(), next.values()), actor, Instant.now()));
+        now.journal().stream().limit(MAX_JOURNAL_ENTRIES - 1).forEach(journal::add);
         Content changed = new Content(number, values, journal);
         file.write(Json.bytes(changed));
         content = changed;

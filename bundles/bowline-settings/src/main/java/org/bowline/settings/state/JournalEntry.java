@@ -7,19 +7,19 @@ import org.bowline.api.identity.HostId;
 import org.bowline.settings.form.FormValues;
 
 /**
- * One line of a journal.
+ * One change in a journal.
  *
- * @param id names it among all lines that this host shows
- * @param pid of the setting that was changed
- * @param time by the clock of {@code host}
+ * @param id the entry id, which is unique across the shared and host-local journals
+ * @param pid the PID of the changed setting
+ * @param time the time of the change, according to the clock of {@code host}
  */
 public record JournalEntry(
         String id, String pid, List<StoredFieldChange> differences, Actor actor, HostId host, Instant time) {
-    /** What a setting with those values has once this change is taken back. */
+    /** Returns the given values with this change reverted. */
     public FormValues without(FormValues values) {
         FormValues before = values;
-        for (StoredFieldChange one : differences) {
-            before = before.with(one.field(), one.from());
+        for (StoredFieldChange change : differences) {
+            before = before.with(change.field(), change.from());
         }
         return before;
     }

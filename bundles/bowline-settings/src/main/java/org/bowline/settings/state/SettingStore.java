@@ -9,37 +9,36 @@ import org.bowline.api.RefusedException;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
 
-/** Stores the settings of one scope and their journal. Safe for use by any thread. */
+/** Stores the settings of one scope and their journal. Thread-safe. */
 public interface SettingStore {
-    /** Lines that a journal keeps. */
-    int MOST_LINES = 500;
+    /** The maximum number of entries in a journal. */
+    int MAX_JOURNAL_ENTRIES = 500;
 
     /**
-     * A setting as it is stored.
+     * A stored setting.
      *
-     * @param values that are set
-     * @param revision of the last change; 0 if there was none
+     * @param values the values that are set
+     * @param revision the revision of the last change; 0 if there was none
      */
     record Stored(FormValues values, long revision) {
-        /** It was never changed. */
+        /** A setting that has never been changed. */
         public static final Stored NEVER = new Stored(FormValues.NONE, 0);
     }
 
-    /** The setting as it is stored now; does not wait. */
+    /** Returns the stored setting without blocking. */
     Stored get(String pid);
 
-    /** The journal, the newest first; does not wait. */
+    /** Returns the journal, newest first, without blocking. */
     List<JournalEntry> journal();
 
-    /** Why this host cannot change these settings now; empty if it can. */
+    /** Returns why this host cannot currently change these settings, or empty if it can. */
     Optional<Reason> cannotChange();
 
     /**
-     * Writes other values and a line of the journal, both or nothing. Waits for the disk, or for the group's commit.
+     * Atomically writes the new values and a journal entry. Blocks on disk I/O or on the group's commit.
      *
-     * @param read the setting from which the new values were worked out
-     * @throws RefusedException {@code STALE_REVISION} if anything in this store was changed meanwhile: read again, and
-     *     try again
+     * @param read the stored setting that the new values are based on
+     * @throws RefusedException {@code STALE_REVISION} if the store was changed concurrently; read it again and retry
      */
     void write(String pid, Stored read, Form.Draft next, Actor actor) throws IOException;
 }

@@ -8,7 +8,7 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.osgi.service.component.annotations.Component;
 
-/** This host's own settings in a backup, and what it has applied. */
+/** Adds host-local settings and the record of applied settings to backups. */
 @Component
 public final class SettingsBackupPart implements BackupPart {
     @Override

@@ -6,10 +6,10 @@ import java.util.TreeSet;
 import org.bowline.settings.form.FormValues;
 
 /**
- * What one change did to one field, as it is kept: the ids of secrets, not their texts.
+ * The stored form of a change to one field. Secrets are represented by their ids.
  *
- * @param from empty: nothing was set
- * @param to empty: nothing is set any more
+ * @param from the old values; empty if the field was not set
+ * @param to the new values; empty if the field was cleared
  */
 public record StoredFieldChange(String field, List<String> from, List<String> to) {
     public StoredFieldChange {
@@ -17,7 +17,7 @@ public record StoredFieldChange(String field, List<String> from, List<String> to
         to = List.copyOf(to);
     }
 
-    /** All that differs between the two. */
+    /** Returns the fields that differ between two sets of values. */
     public static List<StoredFieldChange> between(FormValues before, FormValues after) {
         TreeSet<String> fields = new TreeSet<>(before.byField().keySet());
         fields.addAll(after.byField().keySet());

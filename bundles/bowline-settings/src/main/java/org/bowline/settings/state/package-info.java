@@ -1,4 +1,4 @@
-/** What is set, and the journal of what was: in the group's slices, and in a file of this host. */
+/** Stores settings and their journal, either in the group's slices or in a local file. */
 @NullMarked
 package org.bowline.settings.state;
 

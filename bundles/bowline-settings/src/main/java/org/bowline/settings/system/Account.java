@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A user of the operating system, as {@code /etc/passwd} has it.
+ * An operating system user from {@code /etc/passwd}.
  *
- * @param owner its number
- * @param group the number of its group
+ * @param owner the numeric user id
+ * @param group the numeric id of the primary group
  */
 record Account(String name, String owner, String group, String home) {
     static List<Account> all(SystemRoot root) throws IOException {

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bowline.settings.form.FormValues;
 
-/** SSH keys, as a block of their own in the {@code authorized_keys} of one user. All other lines stay as they are. */
+/** Manages a marked block of SSH keys in one user's {@code authorized_keys}. Other lines are left unchanged. */
 record AuthorizedKeys(SystemRoot root) implements SystemDriver {
     private static final String BEGIN = "# BEGIN Bowline: the group's keys; changes here are lost";
     private static final String END = "# END Bowline";
 
     /**
-     * Who gets the keys comes first: nobody else's files may keep an old key in force there. Nor do those of one user
-     * keep it in force at another's.
+     * Updates the target user first, and handles each user independently, so that a problem with one user's files
+     * cannot keep a revoked key valid for another.
      */
     @Override
-    public void apply(FormValues values, boolean again) throws IOException {
+    public void apply(FormValues values, boolean force) throws IOException {
         List<String> keys = values.all("keys");
         String user = values.one("user");
         List<Account> accounts = Account.all(root);
@@ -30,7 +30,7 @@ record AuthorizedKeys(SystemRoot root) implements SystemDriver {
             replace(target.get(), BEGIN + "\n" + block + END + "\n", failed);
         }
         String home = target.map(Account::home).orElse("");
-        for (Account account : accounts) { // it may have been another user before
+        for (Account account : accounts) { // the target user may have changed
             if (!account.home().equals(home) && SshFolder.isPlain(root.of(account.home()))) {
                 replace(account, "", failed);
             }
@@ -49,9 +49,10 @@ record AuthorizedKeys(SystemRoot root) implements SystemDriver {
         try (SshFolder folder = SshFolder.open(root.of(account.home()), account)) {
             String before = folder.read();
             String rest = withoutBlocks(before);
-            if (rest.contains(BEGIN)) { // whose keys follow, nobody can tell
+            if (rest.contains(BEGIN)) { // without an end marker, our keys cannot be told from the user's
                 throw new IOException(
-                        "In the authorized_keys of %s the line \"%s\" is missing below the group's keys: put it back, or delete the block"
+                        ("In the authorized_keys file of %s, the line \"%s\" is missing after the group's keys."
+                                        + " Restore the line, or delete the block")
                                 .formatted(account.name(), END));
             }
             String gap = rest.isEmpty() || rest.endsWith("\n") ? "" : "\n";
@@ -64,20 +65,20 @@ record AuthorizedKeys(SystemRoot root) implements SystemDriver {
         }
     }
 
-    /** A block without its last line stays: it never reaches into another one. */
+    /** Removes the complete blocks. A block without an end marker is kept, and never extends into the next block. */
     private static String withoutBlocks(String text) {
         StringBuilder rest = new StringBuilder();
-        int begin = -1; // of the block that is open, in the rest
+        int begin = -1; // offset of the open block in the result
         for (String line : text.split("(?<=\n)")) {
-            String said = line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
-            if (begin >= 0 && said.equals(END)) {
+            String content = line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
+            if (begin >= 0 && content.equals(END)) {
                 rest.setLength(begin);
                 begin = -1;
                 continue;
             }
-            if (said.equals(BEGIN)) {
+            if (content.equals(BEGIN)) {
                 begin = rest.length();
-            } else if (said.startsWith("# BEGIN Bowline") || said.startsWith(END)) {
+            } else if (content.startsWith("# BEGIN Bowline") || content.startsWith(END)) {
                 begin = -1;
             }
             rest.append(line);

@@ -16,47 +16,47 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.settings.form.FieldValidators;
 import org.bowline.settings.form.FormValues;
 
-/** CA certificates, each in a file of its own named by its SHA-256. */
+/** Installs CA certificates, each in a separate file that is named after its SHA-256 digest. */
 record CaCertificates(SystemRoot root) implements SystemDriver {
     static final String FOLDER = "/usr/local/share/ca-certificates/";
     static final String LINKS = "/etc/ssl/certs/";
 
-    /** What the system trusts of its own, and what not. */
+    /** The system's list of enabled and disabled certificates. */
     static final String LIST = "/etc/ca-certificates.conf";
 
-    /** The same, and there what is taken away. */
-    static final String LIST_NOW = "/run/bowline-ca-certificates.conf";
+    /** A temporary copy of {@link #LIST} that also disables the certificates that were removed. */
+    static final String TEMPORARY_LIST = "/run/bowline-ca-certificates.conf";
 
     @Override
-    public void apply(FormValues values, boolean again) throws IOException {
-        Map<String, String> wanted = files(values.one("pem"));
+    public void apply(FormValues values, boolean force) throws IOException {
+        Map<String, String> desired = files(values.one("pem"));
         boolean changed = false;
         for (String old : names(FOLDER, ".crt")) {
-            if (!wanted.containsKey(old)) {
+            if (!desired.containsKey(old)) {
                 changed |= root.write(FOLDER + old, "");
             }
         }
-        for (Map.Entry<String, String> file : wanted.entrySet()) {
+        for (Map.Entry<String, String> file : desired.entrySet()) {
             changed |= root.write(FOLDER + file.getKey(), file.getValue());
         }
-        List<String> gone = names(LINKS, ".pem");
-        gone.removeAll(wanted.keySet());
-        if (changed || again || !gone.isEmpty()) {
-            tell(gone, !wanted.isEmpty());
+        List<String> removed = names(LINKS, ".pem");
+        removed.removeAll(desired.keySet());
+        if (changed || force || !removed.isEmpty()) {
+            updateTrustStore(removed, !desired.isEmpty());
         }
     }
 
     /**
-     * Has the system take note. Whoever keeps a store of its own, as Java does, goes on trusting what is gone unless
-     * the list rules it out.
+     * Updates the system's trust store. Programs with a separate store, such as Java, keep trusting a removed
+     * certificate unless the list explicitly disables it.
      */
-    private void tell(List<String> gone, boolean set) throws IOException {
-        String ruledOut = gone.stream().map(name -> "!" + name + "\n").collect(Collectors.joining());
-        root.write(LIST_NOW, root.read(LIST) + "\n" + ruledOut);
-        root.run("update-ca-certificates --certsconf " + LIST_NOW, set);
+    private void updateTrustStore(List<String> removed, boolean set) throws IOException {
+        String disabled = removed.stream().map(name -> "!" + name + "\n").collect(Collectors.joining());
+        root.write(TEMPORARY_LIST, root.read(LIST) + "\n" + disabled);
+        root.run("update-ca-certificates --certsconf " + TEMPORARY_LIST, set);
     }
 
-    /** Ours in that folder, by the names of their files in {@link #FOLDER}. */
+    /** Lists Bowline's files in a directory, using the names that they have in {@link #FOLDER}. */
     private List<String> names(String folder, String suffix) throws IOException {
         List<String> names = new ArrayList<>();
         if (root.has(folder)) {
@@ -72,8 +72,8 @@ record CaCertificates(SystemRoot root) implements SystemDriver {
         try {
 
             Base64.Encoder lines = Base64.getMimeEncoder(64, new byte[] {'\n'});
-            for (X509Certificate one : FieldValidators.certificates(pem)) {
-                byte[] der = one.getEncoded();
+            for (X509Certificate certificate : FieldValidators.certificates(pem)) {
+                byte[] der = certificate.getEncoded();
                 String name = Sha256.hex(der).substring(0, 16);
                 files.put(
                         "bowline-" + name + ".crt",

@@ -10,52 +10,52 @@ import java.util.stream.Stream;
 import org.bowline.settings.form.FormValues;
 
 /**
- * Sets DNS servers and search domains: in a file for systemd-resolved if that answers for the host, else in
- * {@code resolv.conf} itself. Programs use only the first servers of that file, so it is replaced as a whole; the file
- * before it is kept beside it, and comes back.
+ * Sets DNS servers and search domains, through a drop-in file if the host uses systemd-resolved, and otherwise in
+ * {@code resolv.conf}. Resolvers use only the first few servers in that file, so it is replaced entirely. The original
+ * is backed up, and restored when the setting is cleared.
  */
 record NameServers(SystemRoot root) implements SystemDriver {
     static final String RESOLVED = "/etc/systemd/resolved.conf.d/bowline.conf";
     static final String FILE = "/etc/resolv.conf";
     static final String BEFORE = "/etc/resolv.conf.before-bowline";
 
-    private static final String OURS = "# Written by Bowline; the file before it is resolv.conf.before-bowline.\n";
+    private static final String HEADER = "# Written by Bowline; the file before it is resolv.conf.before-bowline.\n";
 
     @Override
-    public void apply(FormValues values, boolean again) throws IOException {
+    public void apply(FormValues values, boolean force) throws IOException {
         List<String> servers = values.all("servers");
         List<String> domains = values.all("searchDomains");
         boolean set = !servers.isEmpty() || !domains.isEmpty();
         boolean resolved = isResolved();
-        if (root.write(RESOLVED, resolved && set ? section(servers, domains) : "") || again && resolved) {
+        if (root.write(RESOLVED, resolved && set ? section(servers, domains) : "") || force && resolved) {
             root.run("systemctl try-restart systemd-resolved.service", set && resolved);
         }
         if (set && !resolved) {
-            keepWhatIsThere();
-            root.write(FILE, OURS + lines(servers, domains));
-        } else if (isOurs()) {
-            giveBack();
+            backUpOriginal();
+            root.write(FILE, HEADER + lines(servers, domains));
+        } else if (isManaged()) {
+            restoreOriginal();
         }
     }
 
-    /** Whether systemd-resolved has put a link in place of the file. */
+    /** Returns whether {@code resolv.conf} is a link to a file of systemd-resolved. */
     private boolean isResolved() throws IOException {
         Path file = root.of(FILE);
         return Files.isSymbolicLink(file)
                 && Files.readSymbolicLink(file).toString().contains("systemd/resolve");
     }
 
-    private boolean isOurs() throws IOException {
-        return !Files.isSymbolicLink(root.of(FILE)) && root.read(FILE).startsWith(OURS);
+    private boolean isManaged() throws IOException {
+        return !Files.isSymbolicLink(root.of(FILE)) && root.read(FILE).startsWith(HEADER);
     }
 
-    private void keepWhatIsThere() throws IOException {
-        if (root.has(FILE) && !isOurs()) {
+    private void backUpOriginal() throws IOException {
+        if (root.has(FILE) && !isManaged()) {
             root.copy(FILE, BEFORE);
         }
     }
 
-    private void giveBack() throws IOException {
+    private void restoreOriginal() throws IOException {
         if (root.has(BEFORE)) {
             Files.move(root.of(BEFORE), root.of(FILE), StandardCopyOption.ATOMIC_MOVE);
         } else {
@@ -69,7 +69,7 @@ record NameServers(SystemRoot root) implements SystemDriver {
                 + (domains.isEmpty() ? "" : "Domains=" + String.join(" ", domains) + "\n");
     }
 
-    /** What is not set stays as it was. */
+    /** Builds the new file, keeping the original lines for anything that is not set. */
     private String lines(List<String> servers, List<String> domains) throws IOException {
         Stream<String> kept = root.read(BEFORE)
                 .lines()

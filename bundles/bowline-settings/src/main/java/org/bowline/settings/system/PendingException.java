@@ -2,11 +2,11 @@ package org.bowline.settings.system;
 
 import java.io.IOException;
 
-/** A setting is not applied yet, and will be without anybody's help. */
+/** Thrown when a setting is not applied yet, but will be applied automatically. */
 public final class PendingException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** @param reason what it waits for, a sentence for people */
+    /** @param reason a user-facing sentence that explains the delay */
     public PendingException(String reason) {
         super(reason);
     }

@@ -22,17 +22,17 @@ import java.util.Optional;
 import org.bowline.settings.files.SecureFolder;
 
 /**
- * The folder {@code .ssh} of a user, who may change it at any moment while root writes here. So it is opened once,
- * everything is done within what was opened, and no link is followed: nobody is led to files of others.
+ * A user's {@code .ssh} directory. The user can modify it while root is writing, so all operations are relative to one
+ * open handle and never follow links. This prevents redirection to other users' files.
  */
 final class SshFolder implements Closeable {
     static final String NAME = ".ssh";
 
     private static final Path FILE = Path.of("authorized_keys");
-    private static final Path NEXT = Path.of(".authorized_keys.bowline");
-    private static final int LONGEST = 1 << 20; // bytes
+    private static final Path TEMPORARY = Path.of(".authorized_keys.bowline");
+    private static final int MAX_SIZE = 1 << 20; // bytes
 
-    /** Of others' lines no byte changes, whatever they are written in. */
+    /** Preserves the bytes of existing lines, whatever their encoding. */
     private static final Charset BYTES = StandardCharsets.ISO_8859_1;
 
     private final SecureFolder folder;
@@ -43,17 +43,14 @@ final class SshFolder implements Closeable {
         this.account = account;
     }
 
-    /**
-     * Whether the folder and its {@code authorized_keys} are there, and no links: nothing is ever written where one
-     * leads.
-     */
+    /** Returns whether the directory and its {@code authorized_keys} exist and are not symbolic links. */
     static boolean isPlain(Path home) {
         Path folder = home.resolve(NAME);
         return Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
                 && Files.isRegularFile(folder.resolve(FILE), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Opens it, made if need be. */
+    /** Opens the directory, creating it if necessary. */
     static SshFolder open(Path home, Account account) throws IOException {
         boolean fresh = !Files.exists(home.resolve(NAME), LinkOption.NOFOLLOW_LINKS);
         if (fresh) {
@@ -62,60 +59,62 @@ final class SshFolder implements Closeable {
         try {
             SshFolder opened = new SshFolder(SecureFolder.open(home, Path.of("/", NAME)), account);
             if (fresh) {
-                opened.give(opened.folder.attributes(Path.of(".")), "rwx------");
+                opened.assignToUser(opened.folder.attributes(Path.of(".")), "rwx------");
             }
             return opened;
         } catch (FileSystemException e) {
-            throw new IOException("The folder " + home.resolve(NAME) + " cannot be opened", e);
+            throw new IOException("Cannot open the directory " + home.resolve(NAME), e);
         }
     }
 
-    /** The text of {@code authorized_keys}; empty if there is none. */
+    /** Returns the contents of {@code authorized_keys}, or an empty string if it does not exist. */
     String read() throws IOException {
         Optional<BasicFileAttributes> found = folder.stat(FILE);
         if (found.isEmpty()) {
             return "";
         }
-        if (!found.get().isRegularFile()) { // a pipe may never open
-            throw new IOException("The authorized_keys of " + account.name() + " are no file");
+        if (!found.get().isRegularFile()) { // opening a named pipe could block forever
+            throw new IOException("The authorized_keys of " + account.name() + " is not a regular file");
         }
         try (InputStream in = folder.read(FILE)) {
-            byte[] bytes = in.readNBytes(LONGEST + 1);
-            if (bytes.length > LONGEST) {
-                throw new IOException("The authorized_keys of " + account.name() + " are too long");
+            byte[] bytes = in.readNBytes(MAX_SIZE + 1);
+            if (bytes.length > MAX_SIZE) {
+                throw new IOException("The authorized_keys file of " + account.name() + " is too large");
             }
             return new String(bytes, BYTES);
         }
     }
 
-    /** Replaces it as a whole; takes it away if nothing is left in it. */
+    /** Replaces {@code authorized_keys} atomically, or deletes it if the text is empty. */
     void write(String text) throws IOException {
         if (text.isEmpty()) {
             folder.deleteFile(FILE);
             return;
         }
-        folder.deleteFile(NEXT); // left by an agent that was killed
-        try (FileChannel file = folder.create(NEXT)) {
+        folder.deleteFile(TEMPORARY); // left behind if the agent was killed
+        try (FileChannel file = folder.create(TEMPORARY)) {
             Channels.newOutputStream(file).write(text.getBytes(BYTES));
-            file.force(true); // else a power cut may leave an empty file
+            file.force(true); // otherwise a power failure could leave an empty file
         }
-        giveLikeBefore(folder.attributes(NEXT));
-        folder.rename(NEXT, FILE);
+        copyOwnership(folder.attributes(TEMPORARY));
+        folder.rename(TEMPORARY, FILE);
     }
 
-    /** An operator may have given the file to root, so that its user adds no keys. */
-    private void giveLikeBefore(PosixFileAttributeView next) throws IOException {
+    /**
+     * Preserves the owner and mode, because an operator may have made root the owner to stop the user from adding keys.
+     */
+    private void copyOwnership(PosixFileAttributeView next) throws IOException {
         try {
             PosixFileAttributes before = folder.attributes(FILE).readAttributes();
             next.setGroup(before.group());
             next.setPermissions(before.permissions());
-            next.setOwner(before.owner()); // last: it may be its owner's business alone then
+            next.setOwner(before.owner()); // last, because only the new owner may be able to change it afterwards
         } catch (NoSuchFileException e) {
-            give(next, "rw-------");
+            assignToUser(next, "rw-------");
         }
     }
 
-    private void give(PosixFileAttributeView file, String mode) throws IOException {
+    private void assignToUser(PosixFileAttributeView file, String mode) throws IOException {
         UserPrincipalLookupService users = FileSystems.getDefault().getUserPrincipalLookupService();
         if (!file.getOwner().equals(users.lookupPrincipalByName(account.owner()))) {
             file.setOwner(users.lookupPrincipalByName(account.owner()));

@@ -4,18 +4,18 @@ import java.io.IOException;
 import org.bowline.settings.form.FormValues;
 
 /**
- * Makes this host do as one setting says. Called by one thread, at every change and every now and then, as somebody
- * else may have changed what it wrote.
+ * Applies one setting to this host. It is called from a single thread after every change, and also periodically,
+ * because another program may have modified its files.
  */
 @FunctionalInterface
 public interface SystemDriver {
     /**
-     * Does nothing if all is as it should be.
+     * Applies the values. Has no effect if they are already applied.
      *
-     * @param values with defaults where nothing is set, and with the texts of secrets
-     * @param again whether it failed the last time, so that it takes nothing for done
-     * @throws PendingException if it goes on by itself
-     * @throws IOException with a sentence for people; it is called again
+     * @param values the values, including defaults and plaintext secrets
+     * @param force whether the previous attempt failed, in which case every step must be repeated
+     * @throws PendingException if the work continues in the background
+     * @throws IOException with a user-facing message; the call will be retried
      */
-    void apply(FormValues values, boolean again) throws IOException;
+    void apply(FormValues values, boolean force) throws IOException;
 }

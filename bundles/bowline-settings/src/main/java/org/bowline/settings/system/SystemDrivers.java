@@ -12,50 +12,53 @@ import org.bowline.settings.form.BuiltInForms.Proxy;
 import org.bowline.settings.form.BuiltInForms.SshKeys;
 
 /**
- * The drivers that apply settings to the operating system, and whether they may do so.
+ * The drivers that apply settings to the operating system.
  *
- * @param reach whether they may, and can
- * @param drivers by the PID of the setting; used only where it can be reached
+ * @param reach whether the drivers can be used on this host
+ * @param drivers the drivers, by the PID of their setting
  */
 public record SystemDrivers(Reach reach, Map<String, SystemDriver> drivers) {
     private static final Set<String> FAMILY = Set.of("debian", "ubuntu", "raspbian", "linuxmint");
 
-    /** Whether settings reach it. */
+    /** Whether settings can be applied to the operating system. */
     public enum Reach {
-        /** They do. */
+        /** Settings are applied. */
         OPEN,
-        /** The host's operator did not allow it. */
+        /** {@code system.apply} is off. */
         OFF,
-        /** There are no drivers for it. */
-        UNKNOWN
+        /** There are no drivers for this operating system. */
+        UNKNOWN,
+        /** {@code system.apply} is on, but the agent cannot write to {@code /etc}. */
+        UNPRIVILEGED;
+
+        /** Returns whether a setting's driver may run. Content files need neither Debian nor access to /etc. */
+        public boolean allows(String pid) {
+            return this == OPEN || this != OFF && pid.equals(ContentFiles.PID);
+        }
     }
 
     public SystemDrivers {
         drivers = Map.copyOf(drivers);
     }
 
-    /** The same with one more driver. */
+    /** Returns a copy with an additional driver. */
     public SystemDrivers with(String pid, SystemDriver driver) {
         Map<String, SystemDriver> all = new HashMap<>(drivers);
         all.put(pid, driver);
         return new SystemDrivers(reach, all);
     }
 
-    /** Whether the driver of that setting may be used. Plain files can be written on any Linux. */
-    public boolean reaches(String pid) {
-        return reach == Reach.OPEN || reach == Reach.UNKNOWN && pid.equals(ContentFiles.PID);
-    }
-
     /**
-     * @param apply whether the operator allows it
-     * @param folder in which its files lie
-     * @param id as os-release has it
+     * @param apply the value of {@code system.apply}
+     * @param folder the root of the operating system's files
+     * @param id the {@code ID} from os-release
      */
     public static SystemDrivers of(boolean apply, Path folder, String id) {
         SystemRoot root = new SystemRoot(folder);
         boolean debian = FAMILY.contains(id) || root.has("/etc/debian_version");
+        Reach onDebian = root.isReadOnly() ? Reach.UNPRIVILEGED : Reach.OPEN;
         return new SystemDrivers(
-                !apply ? Reach.OFF : debian ? Reach.OPEN : Reach.UNKNOWN,
+                !apply ? Reach.OFF : debian ? onDebian : Reach.UNKNOWN,
                 Map.of(
                         Ntp.PID, new TimeServers(root),
                         Dns.PID, new NameServers(root),

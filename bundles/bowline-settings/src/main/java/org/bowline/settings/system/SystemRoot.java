@@ -16,37 +16,42 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.process.SystemProgram;
 
 /**
- * The files of an operating system: the one that runs, or one that lies in another folder. The agent makes its own
- * files for itself alone, so everything here is given its mode.
+ * The files of an operating system, either the running one or one in another directory. The agent's umask makes new
+ * files private, so this class sets all modes explicitly.
  */
 record SystemRoot(Path root) {
     private static final String DIRECTORY = "rwxr-xr-x";
     private static final String FILE = "rw-r--r--";
-    private static final int NO_PROGRAM = 127; // as a shell says it
-    private static final int NO_UNIT = 5; // as systemctl says it
+    private static final int NO_PROGRAM = 127; // the shell's exit code for "command not found"
+    private static final int NO_UNIT = 5; // systemctl's exit code for an unknown unit
 
-    /** Old files may be written in anything; what stays of them stays byte for byte. */
+    /** Preserves the bytes of existing files, whatever their encoding. */
     private static final Charset BYTES = StandardCharsets.ISO_8859_1;
 
-    /** Where a path such as {@code /etc/passwd} lies. */
+    /** Resolves a path such as {@code /etc/passwd} against the root directory. */
     Path of(String path) {
         return root.resolve(path.substring(1));
+    }
+
+    /** Returns whether the agent cannot write to {@code /etc}, because it is not root or the mount is read-only. */
+    boolean isReadOnly() {
+        return has("/etc") && !Files.isWritable(of("/etc"));
     }
 
     boolean has(String path) {
         return Files.exists(of(path), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** The text of that file; empty if there is none. */
+    /** Returns the contents of a file, or an empty string if it does not exist. */
     String read(String path) throws IOException {
         return Files.exists(of(path)) ? Files.readString(of(path), BYTES) : "";
     }
 
     /**
-     * Makes the file hold that, as a whole or not at all.
+     * Writes a file atomically.
      *
-     * @param text empty: there must be no such file
-     * @return whether it was otherwise
+     * @param text the contents; empty to delete the file
+     * @return whether the file changed
      */
     boolean write(String path, String text) throws IOException {
         Path file = of(path);
@@ -57,11 +62,11 @@ record SystemRoot(Path root) {
         if (!link && Files.exists(file) && Files.readString(file, BYTES).equals(text)) {
             return false;
         }
-        directory(file.resolveSibling("."));
+        createDirectories(file.resolveSibling("."));
         Path next = next(file);
         try {
             Files.writeString(next, text, BYTES);
-        } catch (AccessDeniedException e) {
+        } catch (AccessDeniedException e) { // report the target rather than the temporary file
             throw (IOException) new AccessDeniedException(path).initCause(e);
         }
         Files.setPosixFilePermissions(next, PosixFilePermissions.fromString(FILE));
@@ -69,7 +74,7 @@ record SystemRoot(Path root) {
         return true;
     }
 
-    /** Copies a file, or the link that it is, as a whole or not at all; it is safe on the disk. */
+    /** Copies a file or symbolic link atomically, and flushes it to disk. */
     void copy(String from, String to) throws IOException {
         Path next = next(of(to));
         Files.copy(
@@ -81,7 +86,7 @@ record SystemRoot(Path root) {
         replace(of(to), next);
     }
 
-    /** Hidden, and without the suffix by which folders of parts are read. */
+    /** Returns a hidden temporary name with a different extension, so that drop-in directories ignore the file. */
     private static Path next(Path file) {
         return file.resolveSibling("." + file.getFileName() + ".bowline");
     }
@@ -93,10 +98,10 @@ record SystemRoot(Path root) {
         AtomicFiles.move(next, file);
     }
 
-    /** Makes the folder with all above it that are missing. */
-    private static void directory(Path wanted) throws IOException {
+    /** Creates a directory and any missing parents. */
+    private static void createDirectories(Path target) throws IOException {
         List<Path> missing = new ArrayList<>();
-        Path path = wanted.normalize();
+        Path path = target.normalize();
         while (path != null && !Files.exists(path)) {
             missing.add(0, path);
             path = path.getParent();
@@ -108,11 +113,11 @@ record SystemRoot(Path root) {
     }
 
     /**
-     * Tells the operating system of what was written; waits until it has taken note. Nobody is told where another one
-     * than the running one was changed.
+     * Runs a command that makes the operating system reload its configuration, and waits for it. Does nothing if the
+     * root directory is not {@code /}.
      *
-     * @param command without anything that a shell would read otherwise
-     * @param set whether there is anything to take note of; else nobody need be there to do so
+     * @param command a shell command, which must not contain untrusted input
+     * @param set whether the setting has values; if not, a missing program or unit is not an error
      */
     void run(String command, boolean set) throws IOException {
         if (root.getNameCount() > 0) {

@@ -5,40 +5,40 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.bowline.settings.form.FormValues;
 
-/** NTP servers, for chrony where it is installed, else for systemd-timesyncd. */
+/** Configures NTP servers for chrony if it is installed, and otherwise for systemd-timesyncd. */
 record TimeServers(SystemRoot root) implements SystemDriver {
     static final String CHRONY = "/etc/chrony/sources.d/bowline.sources";
     static final String CHRONYD = "/usr/sbin/chronyd";
     static final String TIMESYNCD = "/etc/systemd/timesyncd.conf.d/bowline.conf";
 
-    /** The line of chrony's configuration, as it prints that with all included files. */
-    private static final String READ = "^sourcedir (.* )?/etc/chrony/sources[.]d/?( |$)";
+    /** Matches the {@code sourcedir} directive in the output of {@code chronyd -p}. */
+    private static final String SOURCEDIR = "^sourcedir (.* )?/etc/chrony/sources[.]d/?( |$)";
 
     @Override
-    public void apply(FormValues values, boolean again) throws IOException {
+    public void apply(FormValues values, boolean force) throws IOException {
         List<String> servers = values.all("servers");
         boolean set = !servers.isEmpty();
-        boolean chrony = root.has(CHRONYD); // its folder outlives it
+        boolean chrony = root.has(CHRONYD); // chrony's directory remains after it is uninstalled
         boolean sources = root.write(CHRONY, chrony ? sources(servers) : "");
         boolean timesyncd = root.write(TIMESYNCD, chrony ? "" : section(servers));
-        if (chrony && (sources || again)) {
+        if (chrony && (sources || force)) {
             root.run("chronyc reload sources", set);
         }
         if (chrony && set) {
-            requireRead();
+            requireSourcedir();
         }
-        if (timesyncd || again && !chrony) {
+        if (timesyncd || force && !chrony) {
             root.run("systemctl try-restart systemd-timesyncd.service", set && !chrony);
         }
     }
 
-    /** An operator's own {@code chrony.conf} may name no such folder; a reload does not say so. */
-    private void requireRead() throws IOException {
+    /** A custom {@code chrony.conf} may not include the sources directory, and a reload does not report that. */
+    private void requireSourcedir() throws IOException {
         try {
-            root.run(CHRONYD + " -p | grep -Eiq '" + READ + "'", true);
+            root.run(CHRONYD + " -p | grep -Eiq '" + SOURCEDIR + "'", true);
         } catch (IOException e) {
             throw new IOException(
-                    "chrony does not read them: add \"sourcedir /etc/chrony/sources.d\" to"
+                    "chrony ignores Bowline's time servers. Add \"sourcedir /etc/chrony/sources.d\" to"
                             + " chrony.conf and restart chrony",
                     e);
         }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.bowline.settings.form.FormValues;
 
-/** The proxy, for whoever signs in to the host and for apt. */
+/** Configures the proxy for login shells and apt. */
 record WebProxy(SystemRoot root) implements SystemDriver {
     static final String PROFILE = "/etc/profile.d/bowline-proxy.sh";
     static final String APT = "/etc/apt/apt.conf.d/90bowline-proxy";
@@ -15,7 +15,7 @@ record WebProxy(SystemRoot root) implements SystemDriver {
     private static final String SELF = "localhost,127.0.0.1,::1";
 
     @Override
-    public void apply(FormValues values, boolean again) throws IOException {
+    public void apply(FormValues values, boolean force) throws IOException {
         StringBuilder profile = new StringBuilder();
         StringBuilder apt = new StringBuilder();
         for (String scheme : List.of("http", "https")) {
@@ -27,7 +27,7 @@ record WebProxy(SystemRoot root) implements SystemDriver {
         }
         if (profile.length() > 0) {
             List<String> exceptions = values.all("exceptions");
-            if (!exceptions.isEmpty()) { // else the host's own stay
+            if (!exceptions.isEmpty()) { // otherwise keep the host's own no_proxy
                 String hosts = String.join(",", exceptions) + "," + SELF;
                 profile.append(exported("no_proxy", hosts));
             }
@@ -42,7 +42,7 @@ record WebProxy(SystemRoot root) implements SystemDriver {
         root.write(APT, apt.toString());
     }
 
-    /** In both spellings: programs differ in which one they read. */
+    /** Exports the variable in lower and upper case, because programs differ in which one they read. */
     private static String exported(String name, String value) {
         return "export %s='%s' %s='%s'\n".formatted(name, value, name.toUpperCase(Locale.ROOT), value);
     }
@@ -58,7 +58,7 @@ record WebProxy(SystemRoot root) implements SystemDriver {
         return url.replaceFirst("://", "://" + account + "@");
     }
 
-    /** Leaves nothing that a shell, apt or a URL would read otherwise. */
+    /** Percent-encodes every character that is special to a shell, apt or a URL. */
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")

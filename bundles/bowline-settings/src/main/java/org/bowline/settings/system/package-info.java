@@ -1,4 +1,4 @@
-/** Settings in the files of the operating system below the agent: Debian and those that follow it. */
+/** Applies settings to the system files of Debian and its derivatives. */
 @NullMarked
 package org.bowline.settings.system;
 

@@ -66,7 +66,7 @@ class FolderReconcilerTest {
         values = values.with(field, List.of(texts));
     }
 
-    /** Each round is that of an agent that has just started. */
+    /** Runs one pass with a new reconciler, as if the agent had just restarted. */
     private List<String> reconcile() throws IOException {
         return reconcile(new ContentFileWriter(store, root));
     }
@@ -76,7 +76,7 @@ class FolderReconcilerTest {
                 .reconcile(new FileSelection(values, items, store.held()), () -> {});
     }
 
-    /** Each file as path=text. */
+    /** Lists all files as {@code path=contents}. */
     private List<String> files() throws IOException {
         List<String> found = new ArrayList<>();
         try (Stream<Path> all = Files.walk(root)) {
@@ -88,7 +88,7 @@ class FolderReconcilerTest {
     }
 
     @Test
-    void namesFoldersAndPatternsChooseContent() throws IOException {
+    void namesFoldersAndPatternsSelectContent() throws IOException {
         Stream.of("a.cfg", "aXcfg", "maps/n/1", "mapsX", "f/x.ttf", "f/deep/y.ttf", "g/deep/z.png")
                 .forEach(name -> add(name, ""));
         set("names", "a.cfg", "maps/", "f/*.ttf", "**.png");
@@ -99,7 +99,7 @@ class FolderReconcilerTest {
     }
 
     @Test
-    void aFileFollowsTheNewestRevisionThatIsHere() throws IOException {
+    void aFileHasTheLatestRevisionThatIsStoredLocally() throws IOException {
         add("a", "one");
         reconcile();
         CatalogItem two = add("a", "two");
@@ -135,7 +135,7 @@ class FolderReconcilerTest {
     }
 
     @Test
-    void contentThatIsHeldButNotListedYetKeepsItsFile() throws IOException {
+    void storedContentKeepsItsFileWhileMissingFromTheCatalog() throws IOException {
         add("a", "a");
         reconcile();
 
@@ -149,7 +149,7 @@ class FolderReconcilerTest {
     }
 
     @Test
-    void filesOfOthersAreNeitherReplacedNorDeleted() throws IOException {
+    void unmanagedFilesAreNeitherReplacedNorDeleted() throws IOException {
         Files.writeString(Files.createDirectory(root.resolve("srv")).resolve("own"), "mine");
         add("edited", "ours");
         add("own", "ours");
@@ -165,7 +165,7 @@ class FolderReconcilerTest {
     }
 
     @Test
-    void neitherANameNorALinkLeadsOutOfTheFolder() throws IOException {
+    void namesAndLinksCannotEscapeTheDirectory() throws IOException {
         add("maps/a", "a");
         reconcile();
         Path moved = Files.move(root.resolve("srv/maps"), root.resolve("etc"));
@@ -181,7 +181,7 @@ class FolderReconcilerTest {
     }
 
     @Test
-    void aFileThatFailsKeepsItsOldVersionAndHoldsUpNoOther() throws IOException {
+    void aFailedFileKeepsItsOldVersionAndDoesNotBlockOthers() throws IOException {
         add("damaged", "old");
         reconcile();
         store.spoil(add("damaged", "new").digest(), new byte[3]);
@@ -190,7 +190,7 @@ class FolderReconcilerTest {
 
         assertThat(reconcile())
                 .satisfiesExactly(
-                        damaged -> assertThat(damaged).contains("/srv/damaged", "are not those of"),
+                        damaged -> assertThat(damaged).contains("/srv/damaged", "does not match"),
                         huge -> assertThat(huge).contains("/srv/huge", "Free some space"));
 
         set("owner", "no-such-user");
@@ -199,7 +199,7 @@ class FolderReconcilerTest {
     }
 
     @Test
-    void whatAKilledAgentLeftIsRecognised() throws IOException {
+    void filesLeftByAKilledAgentAreRecognised() throws IOException {
         add("a", "old");
         reconcile();
         add("a", "new");
@@ -225,7 +225,7 @@ class FolderReconcilerTest {
         assertThat(root).isEmptyDirectory();
     }
 
-    /** Swaps what is visible at /srv with what is hidden, as mounting or losing a disk does. */
+    /** Swaps the visible and hidden contents of /srv, to simulate mounting or losing a disk. */
     private void swapDisk() throws IOException {
         Path hidden = Files.createDirectories(data.resolve("hidden"));
         Path moving = Files.move(root.resolve("srv"), data.resolve("moving"));

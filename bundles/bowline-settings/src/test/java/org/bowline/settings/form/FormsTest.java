@@ -22,7 +22,7 @@ class FormsTest {
     }
 
     @Test
-    void everyFormAndFieldIsExplained() {
+    void everyFormAndFieldHasADescription() {
         assertThat(forms.all()).hasSizeGreaterThan(8);
         for (Form form : forms.all()) {
             assertThat(form.name()).as(form.pid()).isNotBlank();
@@ -55,7 +55,7 @@ class FormsTest {
                 "bowline.tags | tags | line=4",
                 "bowline.host | name | Tor Süd"
             })
-    void takesWhatIsMeant(String pid, String field, String value) {
+    void acceptsValidValues(String pid, String field, String value) {
         assertThatCode(() -> fill(pid, field, value)).doesNotThrowAnyException();
     }
 
@@ -82,14 +82,14 @@ class FormsTest {
                 "bowline.files | mode | 4755",
                 "bowline.tags | tags | two words"
             })
-    void refusesWhatCouldMeanSomethingElseInAFileOfTheSystem(String pid, String field, String value) {
+    void refusesValuesThatAreUnsafeInSystemFiles(String pid, String field, String value) {
         assertThatThrownBy(() -> fill(pid, field, value))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageNotContaining(value);
     }
 
     @Test
-    void takesSeveralCertificatesButNothingBesideThem() throws Exception {
+    void acceptsSeveralCertificatesButNoOtherText() throws Exception {
         String both = TestCertificates.fresh() + "\n\n" + TestCertificates.fresh();
 
         assertThatCode(() -> fill("bowline.certificates", "pem", both)).doesNotThrowAnyException();

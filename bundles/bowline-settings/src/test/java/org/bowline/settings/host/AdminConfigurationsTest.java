@@ -17,7 +17,7 @@ class AdminConfigurationsTest {
     private Map<String, Object> values = new HashMap<>(Map.of("level", "INFO", "other", "x"));
 
     @Test
-    void changesWhatComesFromAFileThatTheAgentMayNotWrite() throws Exception {
+    void amendsAConfigurationThatWasLoadedFromAReadOnlyFile() throws Exception {
         AdminConfigurations configurations = new AdminConfigurations(admin());
 
         configurations.amend("some.pid", "level", "DEBUG");
@@ -49,14 +49,14 @@ class AdminConfigurationsTest {
         next.keys().asIterator().forEachRemaining(key -> values.put("" + key, next.get(key)));
     }
 
-    private interface Answer {
+    private interface Handler {
         Object to(String method, Object[] args);
     }
 
-    private static <T> T fake(Class<T> type, Answer answer) {
+    private static <T> T fake(Class<T> type, Handler handler) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (self, method, args) -> answer.to(method.getName(), args)));
+                (self, method, args) -> handler.to(method.getName(), args)));
     }
 }

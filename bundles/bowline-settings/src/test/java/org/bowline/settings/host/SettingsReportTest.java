@@ -16,24 +16,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsReportTest {
-    private static SettingsReport heard(byte[] bytes) {
-        PresenceReport said = new PresenceReport("boot", Map.of(SettingsReport.KEY, bytes), Duration.ZERO, true);
-        return SettingsReport.of(said).orElseThrow();
+    private static SettingsReport parse(byte[] bytes) {
+        PresenceReport status = new PresenceReport("boot", Map.of(SettingsReport.KEY, bytes), Duration.ZERO, true);
+        return SettingsReport.of(status).orElseThrow();
     }
 
     @Test
-    void fitsIntoPresenceAndNamesEverySettingWhateverWentWrong() {
+    void longErrorsAreTruncatedSoThatEverySettingFits() {
         Map<String, String> failed = new TreeMap<>();
         new Forms().all().stream().map(Form::pid).forEach(pid -> failed.put(pid, "ü".repeat(900)));
 
         byte[] bytes = new SettingsReport("groupaaaaaaaaaaa", 1L << 40, Reach.OPEN, Set.of(), Map.of(), failed).bytes();
 
         assertThat(bytes.length).isLessThanOrEqualTo(Presence.MAX_VALUE);
-        assertThat(heard(bytes).failed()).containsOnlyKeys(failed.keySet());
+        assertThat(parse(bytes).failed()).containsOnlyKeys(failed.keySet());
     }
 
     @Test
-    void claimsNoRevisionIfItCannotNameAllSettings() {
+    void reportsRevisionZeroIfNotAllSettingsFit() {
         Map<String, String> many = new TreeMap<>();
         for (int i = 0; i < 100; i++) {
             many.put("com.example.plugin" + i, "absent");
@@ -42,8 +42,8 @@ class SettingsReportTest {
         byte[] bytes = new SettingsReport("g", 7, Reach.OPEN, Set.of(), many, Map.of("bowline.ntp", "why")).bytes();
 
         assertThat(bytes.length).isLessThanOrEqualTo(Presence.MAX_VALUE);
-        assertThat(heard(bytes).revision()).isZero();
-        assertThat(heard(bytes).failed()).containsOnlyKeys("bowline.ntp");
+        assertThat(parse(bytes).revision()).isZero();
+        assertThat(parse(bytes).failed()).containsOnlyKeys("bowline.ntp");
     }
 
     @ParameterizedTest
@@ -55,17 +55,17 @@ class SettingsReportTest {
                 "{\"group\":\"g\",\"reach\":\"OPEN\",\"kept\":[null]}",
                 "{\"group\":\"g\",\"reach\":\"OPEN\",\"failed\":{\"bowline.ntp\":null}}"
             })
-    void whatIsNoReportCountsAsNothingSaid(String text) {
-        PresenceReport said =
+    void aMalformedReportIsIgnored(String text) {
+        PresenceReport status =
                 new PresenceReport("boot", Map.of(SettingsReport.KEY, text.getBytes()), Duration.ZERO, true);
 
-        assertThat(SettingsReport.of(said)).isEmpty();
+        assertThat(SettingsReport.of(status)).isEmpty();
     }
 
     @Test
-    void whatALaterReleaseSaysBesidesIsPassedOver() {
+    void unknownFieldsFromALaterReleaseAreIgnored() {
         String text = "{\"group\":\"g\",\"revision\":7,\"reach\":\"OPEN\",\"more\":{}}";
 
-        assertThat(heard(text.getBytes()).revision()).isEqualTo(7);
+        assertThat(parse(text.getBytes()).revision()).isEqualTo(7);
     }
 }

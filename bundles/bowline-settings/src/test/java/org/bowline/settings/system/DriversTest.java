@@ -15,7 +15,7 @@ import org.bowline.settings.system.SystemDrivers.Reach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every driver against the files of a Debian that does not run. */
+/** Tests each driver against a Debian file tree in a temporary directory. */
 class DriversTest {
     private static final String KEY =
             "ssh-ed25519" + " AAAAC3NzaC1lZDI1NTE5AAAAIBXbwhVbQzvwQ9qLRpnwpFqyJ3Dmv3pTS6DHJq0QVYCh ann";
@@ -38,7 +38,7 @@ class DriversTest {
     }
 
     @Test
-    void timeServersGoToTimesyncdAndWhereItIsInstalledToChrony() throws IOException {
+    void timeServersGoToChronyIfInstalledAndOtherwiseToTimesyncd() throws IOException {
         Map<String, List<String>> two = Map.of("servers", List.of("192.0.2.1", "ntp.example"));
 
         apply("bowline.ntp", two);
@@ -58,7 +58,7 @@ class DriversTest {
     }
 
     @Test
-    void whatIsWrittenIsForEverybodyToReadWhateverTheAgentsOwnFilesAre() throws IOException {
+    void writtenFilesAreWorldReadableRegardlessOfTheUmask() throws IOException {
         apply("bowline.ntp", Map.of("servers", List.of("192.0.2.1")));
 
         Path written = file(TimeServers.TIMESYNCD);
@@ -69,7 +69,7 @@ class DriversTest {
     }
 
     @Test
-    void resolvConfIsReplacedAndComesBack() throws IOException {
+    void resolvConfIsReplacedAndRestored() throws IOException {
         String before = "nameserver 198.51.100.1\nsearch old.example\noptions ndots:2\n";
         put(NameServers.FILE, before);
 
@@ -89,7 +89,7 @@ class DriversTest {
     }
 
     @Test
-    void whereSystemdResolvedAnswersItGetsAPartOfItsConfiguration() throws IOException {
+    void systemdResolvedIsConfiguredWithADropIn() throws IOException {
         Files.createDirectories(file("/etc"));
         Path stub = Path.of("../run/systemd/resolve/stub-resolv.conf");
         Files.createSymbolicLink(file(NameServers.FILE), stub);
@@ -103,7 +103,7 @@ class DriversTest {
     }
 
     @Test
-    void aProxyIsThereForSignInsAndAptWithWhateverPasswordItHas() throws IOException {
+    void theProxyIsConfiguredForShellsAndAptWithAnEncodedPassword() throws IOException {
         apply(
                 "bowline.proxy",
                 Map.of(
@@ -129,7 +129,7 @@ class DriversTest {
     }
 
     @Test
-    void certificatesComeAndGoBesideThoseOfOthers() throws Exception {
+    void certificatesAreAddedAndRemovedWithoutAffectingOthers() throws Exception {
         put(CaCertificates.FOLDER + "own.crt", "the operator's");
 
         apply(
@@ -147,7 +147,7 @@ class DriversTest {
     }
 
     @Test
-    void whoeverKeepsCertificatesIsToldWhichOnesAreGone() throws Exception {
+    void removedCertificatesAreExplicitlyDisabled() throws Exception {
         put(CaCertificates.LIST, "mozilla/one.crt\n!mozilla/two.crt");
         apply("bowline.certificates", Map.of("pem", List.of(TestCertificates.fresh())));
         String name;
@@ -160,11 +160,11 @@ class DriversTest {
 
         apply("bowline.certificates", Map.of());
 
-        assertThat(file(CaCertificates.LIST_NOW)).hasContent("mozilla/one.crt\n!mozilla/two.crt\n!" + name);
+        assertThat(file(CaCertificates.TEMPORARY_LIST)).hasContent("mozilla/one.crt\n!mozilla/two.crt\n!" + name);
     }
 
     @Test
-    void keysStandInABlockOfTheirOwnAndMoveWithTheUser() throws IOException {
+    void keysAreKeptInAMarkedBlockThatMovesWhenTheUserChanges() throws IOException {
         put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\nann:x:0:0::/home/ann:/bin/sh\n");
         put("/root/.ssh/authorized_keys", "ssh-rsa AAAA operator");
         Files.createDirectories(file("/home/ann"));
@@ -188,7 +188,7 @@ class DriversTest {
     }
 
     @Test
-    void filesOfOldMayBeWrittenInAnything() throws IOException {
+    void existingFilesMayUseAnyEncoding() throws IOException {
         put("/etc/passwd", "");
         Files.writeString(file("/etc/passwd"), "root:x:0:0:Jürgen:/root:/bin/bash\n", StandardCharsets.ISO_8859_1);
         Files.writeString(file(NameServers.FILE), "# Büro\nsearch old.example\n", StandardCharsets.ISO_8859_1);
@@ -203,7 +203,7 @@ class DriversTest {
     }
 
     @Test
-    void nobodyElsesFilesKeepAnOldKeyInForce() throws IOException {
+    void anotherUsersSymlinkDoesNotPreventRevokingAKey() throws IOException {
         put("/etc/passwd", "ann:x:0:0::/home/ann:/bin/sh\nroot:x:0:0:root:/root:/bin/bash\n");
         put("/dotfiles/authorized_keys", "ssh-rsa AAAA ann\n");
         Files.createDirectories(file("/home/ann"));
@@ -218,7 +218,7 @@ class DriversTest {
     }
 
     @Test
-    void keysBelowATornBlockAreNotTakenForTheGroups() throws IOException {
+    void aBlockWithoutAnEndMarkerIsLeftUnchanged() throws IOException {
         put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n");
         Files.createDirectories(file("/root"));
         Map<String, List<String>> keys = Map.of("keys", List.of(KEY), "user", List.of("root"));
@@ -236,7 +236,7 @@ class DriversTest {
     }
 
     @Test
-    void whatOneUserWritesKeepsNoOldKeyInForceAtOthers() throws Exception {
+    void oneUsersBrokenFileDoesNotPreventRevokingAnothersKey() throws Exception {
         put("/etc/passwd", "eve:x:0:0::/home/eve:/bin/sh\nann:x:0:0::/home/ann:/bin/sh\n");
         Files.createDirectories(file("/home/ann"));
         apply("bowline.ssh-keys", Map.of("keys", List.of(KEY), "user", List.of("ann")));
@@ -253,12 +253,12 @@ class DriversTest {
         Files.delete(pipe);
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
-        assertThatThrownBy(() -> apply("bowline.ssh-keys", eves)).hasMessageContaining("no file");
+        assertThatThrownBy(() -> apply("bowline.ssh-keys", eves)).hasMessageContaining("not a regular file");
         assertThat(anns).doesNotExist();
     }
 
     @Test
-    void aBlockMayBeAsLongAsTheFile() throws IOException {
+    void aVeryLargeBlockIsRemoved() throws IOException {
         put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n");
         Files.createDirectories(file("/root"));
         apply("bowline.ssh-keys", Map.of("keys", List.of(KEY), "user", List.of("root")));
@@ -271,7 +271,7 @@ class DriversTest {
     }
 
     @Test
-    void aFileThatItsUserMayNotWriteStaysSo() throws IOException {
+    void aReadOnlyFileStaysReadOnly() throws IOException {
         put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n");
         put("/root/.ssh/authorized_keys", "ssh-rsa AAAA operator\n");
         Path file = file("/root/.ssh/authorized_keys");
@@ -284,7 +284,7 @@ class DriversTest {
     }
 
     @Test
-    void aUserWhoIsNotThereOrLeadsElsewhereGetsNoKeys() throws IOException {
+    void aMissingUserOrASymlinkedDirectoryGetsNoKeys() throws IOException {
         put("/etc/passwd", "ann:x:0:0::/home/ann:/bin/sh\n");
         put("/root/.ssh/authorized_keys", "ssh-rsa AAAA operator\n");
         Files.createDirectories(file("/home/ann"));
@@ -298,7 +298,7 @@ class DriversTest {
     }
 
     @Test
-    void aCommandThatFailsIsToldByItsLastWordsAndRunsOnTheRunningSystemAlone() throws IOException {
+    void commandsRunOnlyOnTheRealRootAndReportTheirLastLineOnFailure() throws IOException {
         String command = "sh -c 'echo first; echo why >&2; exit 3'";
 
         assertThatThrownBy(() -> new SystemRoot(Path.of("/")).run(command, true))
@@ -310,7 +310,7 @@ class DriversTest {
     }
 
     @Test
-    void whoIsNotThereNeedNotHearThatNothingIsSetAnyMore() throws IOException {
+    void aMissingProgramIsIgnoredOnlyIfTheSettingIsEmpty() throws IOException {
         SystemRoot root = new SystemRoot(Path.of("/"));
 
         root.run("no-such-program", false);
@@ -320,7 +320,18 @@ class DriversTest {
     }
 
     @Test
-    void aSystemIsLeftAloneThatIsNotAllowedOrNotKnown() throws IOException {
+    void onlyContentFilesAreAppliedIfEtcIsNotWritable() throws IOException {
+        Files.createSymbolicLink(file("/etc"), Path.of("/proc/sys")); // not writable, even for root
+
+        Reach reach = SystemDrivers.of(true, folder, "debian").reach();
+
+        assertThat(reach).isEqualTo(Reach.UNPRIVILEGED);
+        assertThat(reach.allows("bowline.ntp")).isFalse();
+        assertThat(reach.allows("bowline.files")).isTrue();
+    }
+
+    @Test
+    void settingsAreAppliedOnlyIfAllowedAndTheSystemIsSupported() throws IOException {
         assertThat(SystemDrivers.of(false, folder, "debian").reach()).isEqualTo(Reach.OFF);
         assertThat(SystemDrivers.of(true, folder, "fedora").reach()).isEqualTo(Reach.UNKNOWN);
         put("/etc/debian_version", "12.5");

@@ -4,11 +4,11 @@ import java.security.cert.CertificateEncodingException;
 import java.util.Base64;
 import org.bowline.testkit.TestIdentity;
 
-/** Certificates as people paste them. */
+/** Generates PEM certificates for tests. */
 public final class TestCertificates {
     private TestCertificates() {}
 
-    /** One that nobody has seen before. */
+    /** Returns a newly generated certificate. */
     public static String fresh() throws CertificateEncodingException {
         byte[] der = new TestIdentity().certificate().getEncoded();
         return "-----BEGIN CERTIFICATE-----\n"

@@ -17,7 +17,13 @@ abstract class SettingChangeCommand extends WaitingCommand {
     /** Shows the plan, asks for confirmation, makes the change, and waits for up to {@code --wait} seconds. */
     final int change(CommandOutput out, SettingPlan plan, String question, Callable<String> action) throws Exception {
         Plan shown = new Plan(plan, SettingTexts.lines(plan), plan.refused());
-        return carryOut(out, shown, question, action, limit -> follow(out, plan.pid(), limit));
+        boolean appliedNowhere = plan.notApplied().size() == plan.hosts().size();
+        Callable<String> change = () -> {
+            String result = action.call();
+            return appliedNowhere ? "The setting was saved, but it is not applied on any host." : result;
+        };
+        int code = carryOut(out, shown, question, change, limit -> follow(out, plan.pid(), limit));
+        return code == OK && appliedNowhere && !isDry() ? PARTLY : code;
     }
 
     private int follow(CommandOutput out, String pid, Duration limit) throws Exception {
@@ -29,6 +35,7 @@ abstract class SettingChangeCommand extends WaitingCommand {
         Set<String> failed = hosts(settings, pid, Setting.State.FAILED);
         failed.forEach(out::warn);
         hosts(settings, pid, Setting.State.PENDING).forEach(out::warn);
+        hosts(settings, pid, Setting.State.KEPT).forEach(out::warn);
         return failed.isEmpty() ? settled ? OK : TIMEOUT : PARTLY;
     }
 

@@ -1,7 +1,9 @@
 package org.bowline.shell.site;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -86,6 +88,16 @@ final class SettingTexts {
         if (plan.fields().isEmpty()) {
             lines.add("  No change: the setting already has these values.");
         }
+        Map<String, List<String>> hostsByProblem = new LinkedHashMap<>();
+        for (Setting.OnHost host : plan.notApplied()) {
+            hostsByProblem
+                    .computeIfAbsent(host.reason() + " " + host.fix(), problem -> new ArrayList<>())
+                    .add(host.name());
+        }
+        hostsByProblem.forEach((problem, hosts) -> {
+            lines.add("Warning: this setting will not be applied on " + String.join(", ", hosts) + ".");
+            lines.add("  " + problem);
+        });
         return lines;
     }
 }

@@ -11,6 +11,9 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.api.settings.Setting.State;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.shell.server.TestShell;
 import org.bowline.shell.server.TestShell.Ran;
@@ -166,5 +169,26 @@ class SiteCommandsTest {
     void tabCompletesSettingsAndTheirFields() throws Exception {
         assertThat(shell.completed("site:config-get bowline.n")).contains("bowline.ntp");
         assertThat(shell.completed("site:config-set bowline.ntp ser")).contains("servers=");
+    }
+
+    @Test
+    void aSettingThatNoHostAppliesIsNotReportedAsSuccess() throws Exception {
+        HostId id = new HostId("a".repeat(HostId.LENGTH));
+        OnHost first = new OnHost(id, "edge-1", State.KEPT, "Not allowed.", "Allow it.");
+        OnHost second = new OnHost(id, "edge-2", State.KEPT, "Not allowed.", "Allow it.");
+        settings.notApplied = List.of(first, second);
+
+        Ran plan = shell.run("", "site:config-set", "bowline.ntp", "servers=a", "--dry-run");
+        assertThat(plan.code()).isZero();
+        assertThat(plan.out()).contains("not be applied on edge-1, edge-2").containsOnlyOnce("Allow it.");
+        assertThat(shell.run("", "site:config-set", "bowline.ntp", "servers=a", "-y")
+                        .code())
+                .isEqualTo(9);
+        assertThat(servers()).containsExactly("a");
+
+        settings.notApplied = List.of(second);
+        assertThat(shell.run("", "site:config-set", "bowline.ntp", "servers=b", "-y")
+                        .code())
+                .isZero();
     }
 }
