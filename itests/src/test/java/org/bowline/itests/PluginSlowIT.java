@@ -207,7 +207,7 @@ class PluginSlowIT {
         // Over REST, because the new spi restarts the shell, which ends a deploy command that is waiting.
         String release = files.resolve("motto.release").toString();
         String next = provider("1.1.0").toString();
-        run("bundle", "--name", "motto", "--version", "1.1.0", "--sequence", "2", "-o", release, next, "" + spi);
+        run("release", "--name", "motto", "--version", "1.1.0", "--sequence", "2", "-o", release, next, "" + spi);
         run("sign", "--key", files.resolve("acme.key").toString(), release);
         rollouts.all(Path.of(release));
         assertThat(seen).hasContent("1.1.0");

@@ -246,7 +246,7 @@ class RemoteShellSlowIT {
     @Order(11)
     void theTourHasValidatedEveryCommandThatPrintsJson() throws Exception {
         // Every command in the help, except that of the example plug-in, which PluginIT covers.
-        List<String> all = Pattern.compile("(?m)(?<=^  )(?!hello:)[a-z]+:[a-z-]+")
+        List<String> all = Pattern.compile("(?m)(?<=^  )[a-z]+:[a-z-]+")
                 .matcher(laptop.on(0, "alpha", "help").output())
                 .results()
                 .map(MatchResult::group)
