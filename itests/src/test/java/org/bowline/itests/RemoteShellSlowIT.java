@@ -189,7 +189,7 @@ class RemoteShellSlowIT {
         laptop.json(0, "alpha", "diag:ping beta");
         assertThat(items("beta", "diag:health --tags damaged-files")).hasSize(1);
         assertThat(laptop.json(0, "alpha", "diag:modules beta").path("bundles")).isNotEmpty();
-        assertThat(items("alpha", "diag:audit --most 500").toString())
+        assertThat(items("alpha", "diag:audit --limit 500").toString())
                 .containsPattern("The API token script from [0-9.]+ ran content:add");
         assertThat(items("alpha", "diag:audit-verify --all")).hasSize(2);
         laptop.json(0, "alpha", "site:config-set bowline.alerts webhook=http://127.0.19.1:1/ -y --wait 300");

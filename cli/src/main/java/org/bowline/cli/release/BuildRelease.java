@@ -54,7 +54,7 @@ final class BuildRelease implements OfflineCommand {
               --sequence N           A number that increases with each release of this name. Hosts
                                      refuse a lower number than they have already installed.
               --older                Allow installing this release over a newer one
-              --no-way-back          Declare that the previous version cannot read this version's data
+              --irreversible         Declare that the previous version cannot read this version's data
               -o, --output FILE      The file to write
 
             By default, each jar becomes one feature with the jar's version and symbolic name. Bowline's
@@ -63,7 +63,7 @@ final class BuildRelease implements OfflineCommand {
                                      one feature
               --feature-version V    The version of that feature (default: the version of its first jar)
               --replaces FEATURE     Replace FEATURE with the release's only feature
-              --home DIR             Include a whole agent from a freshly unpacked installation directory.
+              --agent-dir DIR        Include a whole agent from a freshly unpacked installation directory.
                                      The agents then restart one at a time.
             """;
     }
@@ -123,12 +123,12 @@ final class BuildRelease implements OfflineCommand {
             case "--version" -> version = line.value(argument);
             case "--sequence" -> sequence = number(line.value(argument), line);
             case "--older" -> older = true;
-            case "--no-way-back" -> noWayBack = true;
+            case "--irreversible" -> noWayBack = true;
             case "-o", "--output" -> file = line.output(line.value(argument));
             case "--feature" -> parts.add(new Part(line.value(argument)));
             case "--feature-version" -> named(line).version = line.value(argument);
             case "--replaces" -> replaces = line.value(argument);
-            case "--home" -> home = line.path(line.value(argument));
+            case "--agent-dir" -> home = line.path(line.value(argument));
             default -> jar(line.input(argument));
         }
     }

@@ -127,7 +127,7 @@ public final class ReleaseDraft {
 
     private ReleaseManifest manifest() throws CliException {
         if (parts.isEmpty() && product.isEmpty()) {
-            throw CliException.usage("The release would be empty", "Specify at least one jar, or --home");
+            throw CliException.usage("The release would be empty", "Specify at least one jar, or --agent-dir");
         }
         try {
             if (!parts.isEmpty()) {

@@ -93,7 +93,7 @@ class RefusalsTest {
         refused(build(old), 5, "old.jar is not an OSGi bundle: it has no Bundle-ManifestVersion");
         refused(build(broken), 5, "broken.jar is not a readable jar: invalid header");
         refused(build(fragment), 5, "is a fragment");
-        refused(build("--home", folder), 5, "is not an installation directory");
+        refused(build("--agent-dir", folder), 5, "is not an installation directory");
     }
 
     @Test
@@ -128,15 +128,15 @@ class RefusalsTest {
         Path home = Homes.agent(folder.resolve("home"), "1");
         Path link = Files.createSymbolicLink(home.resolve("bin/link"), key);
 
-        refused(build("--home", home), 5, "link is a link");
+        refused(build("--agent-dir", home), 5, "link is a link");
         Files.delete(link);
         Files.createDirectory(home.resolve("data"));
-        refused(build("--home", home), 5, "the directory data");
+        refused(build("--agent-dir", home), 5, "the directory data");
         Files.delete(home.resolve("data"));
         Files.writeString(home.resolve("etc/org.apache.karaf.features.cfg"), "featuresBoot=scr\n");
-        refused(build("--home", home), 5, "does not list any Bowline features");
+        refused(build("--agent-dir", home), 5, "does not list any Bowline features");
         Files.delete(home.resolve("bin/bowline-jvm"));
-        refused(build("--home", home), 5, "it has no bin/bowline-jvm");
+        refused(build("--agent-dir", home), 5, "it has no bin/bowline-jvm");
     }
 
     @Test

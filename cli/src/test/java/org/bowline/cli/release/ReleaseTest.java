@@ -108,7 +108,7 @@ class ReleaseTest {
 
     @Test
     void theFlagsOfAReleaseArePartOfTheManifest() throws Exception {
-        Path file = build("--older", "--no-way-back", "--replaces=bowline-content", acme);
+        Path file = build("--older", "--irreversible", "--replaces=bowline-content", acme);
 
         assertThat(manifest(file)).contains("\"older\":true,\"wayBack\":false", "\"replaces\":\"bowline-content\"");
         assertThat(Cli.run("show", file).out())
@@ -146,7 +146,7 @@ class ReleaseTest {
         Path home = Homes.agent(folder.resolve("product"), "0.2.0");
         Files.writeString(home.resolve("LICENSE"), "free");
 
-        Path file = build("--home", home);
+        Path file = build("--agent-dir", home);
 
         assertThat(manifest(file))
                 .contains(

@@ -30,7 +30,7 @@ public final class AuditCommand extends ListingCommand {
     @Option(name = "--all", description = "Includes all reachable hosts of the group.")
     boolean all;
 
-    @Option(name = "--most", description = "The maximum number of entries, from 1 to 1000.")
+    @Option(name = "--limit", description = "The maximum number of entries, from 1 to 1000.")
     String maxEntries = "50";
 
     @Option(name = "--before", description = "Shows only entries before this time, such as 2026-11-24T10:00:00Z.")
@@ -47,7 +47,7 @@ public final class AuditCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        int lines = number("--most", maxEntries, 1, AuditSearch.PAGE);
+        int lines = number("--limit", maxEntries, 1, AuditSearch.PAGE);
         Optional<Instant> limit = time(before);
         AuditSearch search = new AuditSearch(
                 all, Optional.empty(), Optional.ofNullable(action), Optional.ofNullable(actor), Optional.empty());

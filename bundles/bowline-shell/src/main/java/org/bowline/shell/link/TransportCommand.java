@@ -48,7 +48,7 @@ public final class TransportCommand extends ListingCommand {
         LinkedHosts names = hostNames();
         Table<InUse> table = new Table<InUse>()
                 .column("name", row -> names.name(row.host()))
-                .column("over", InUse::transports)
+                .column("transports", InUse::transports)
                 .wide("id", InUse::host);
         print(out, view, table, view.hosts(), "This host is not connected to any other host.");
         return OK;

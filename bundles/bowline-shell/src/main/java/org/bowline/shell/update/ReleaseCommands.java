@@ -55,7 +55,7 @@ public final class ReleaseCommands {
                         release -> release.parts().stream()
                                 .map(ReleaseLookup::change)
                                 .collect(Collectors.joining(", ")))
-                .wide("way-back", ReleaseView::wayBack)
+                .wide("reversible", ReleaseView::wayBack)
                 .wide("digest", ReleaseView::digest)
                 .wide("keys", ReleaseView::keys);
 
@@ -107,7 +107,7 @@ public final class ReleaseCommands {
                     .column("number", UpdatesView.Ordered::number)
                     .column("title", UpdatesView.Ordered::title)
                     .column("at", UpdatesView.Ordered::at)
-                    .column("ordered-by", line -> line.orderedBy().name())
+                    .column("started-by", line -> line.orderedBy().name())
                     .column(
                             "signed-by",
                             line -> line.signedBy().stream()

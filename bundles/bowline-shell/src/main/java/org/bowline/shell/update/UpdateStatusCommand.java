@@ -46,8 +46,8 @@ public final class UpdateStatusCommand extends ListingCommand {
             .column("host", Row::name)
             .column("state", row -> row.lane().map(RolloutFollower::state))
             .column("up-to-date", UpdateStatusCommand::upToDate)
-            .column("product", row -> row.installed().map(HostState::product))
-            .column("beyond", row -> row.installed().map(HostState::beyond))
+            .column("agent", row -> row.installed().map(HostState::product))
+            .column("modules", row -> row.installed().map(HostState::beyond))
             .column(
                     "problem",
                     row -> row.lane()

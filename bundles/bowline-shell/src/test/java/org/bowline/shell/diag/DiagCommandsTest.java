@@ -89,7 +89,7 @@ class DiagCommandsTest {
 
     @Test
     void auditListsTheNewestFirstAndShowsHostNames() throws Exception {
-        assertThat(shell.run("", "diag:audit", "--no-format", "--most", "2").out())
+        assertThat(shell.run("", "diag:audit", "--no-format", "--limit", "2").out())
                 .isEqualTo("""
                         2026-11-24T10:00:03Z\talpha\tada\tcontent.add\tone\tdone\tAdded.
                         2026-11-24T10:00:02Z\talpha\tada\tlink.unlink\tbeta\tdone\tbeta left.
@@ -102,7 +102,7 @@ class DiagCommandsTest {
         assertThat(actions("--action", "link.join")).containsExactly("link.join");
         assertThat(actions("--action", "lin")).isEmpty();
         assertThat(actions("--actor", "ada")).containsExactly("content.add", "link.unlink", "leader.start");
-        assertThat(actions("--actor", "ada", "--most", "1")).containsExactly("content.add");
+        assertThat(actions("--actor", "ada", "--limit", "1")).containsExactly("content.add");
         assertThat(actions("--before", "2026-11-24T11:00:01+01:00")).containsExactly("leader.start");
         assertThat(actions()).hasSize(4);
     }
@@ -124,7 +124,7 @@ class DiagCommandsTest {
 
     @Test
     void auditAsJsonIncludesTheCursorOfTheNextPage() throws Exception {
-        JsonNode page = json(shell.run("", "diag:audit", "--actor", "ada", "--most", "1", "-o", "json"));
+        JsonNode page = json(shell.run("", "diag:audit", "--actor", "ada", "--limit", "1", "-o", "json"));
 
         assertThat(page.at("/items/0/event/outcome").asText()).isEqualTo("done");
         assertThat(page.at("/items/0/number").asInt()).isEqualTo(4);
@@ -150,9 +150,9 @@ class DiagCommandsTest {
                 .contains("--before takes a time such as 2026-11-24T10:00:00Z, not noon");
         for (List<String> words : List.of(
                 List.of("--before", "noon"),
-                List.of("--most", "0"),
-                List.of("--most", "1001"),
-                List.of("--most", "many"),
+                List.of("--limit", "0"),
+                List.of("--limit", "1001"),
+                List.of("--limit", "many"),
                 List.of("-o", "xml"),
                 List.of("-o", "table", "-c", "nme"),
                 List.of("link"))) {

@@ -171,13 +171,13 @@ class UpdateCommandsTest {
                 "r1", RolloutView.State.STOPPED, HostRollout.State.RETURNED, Optional.of("it threw in activate"));
         updates.frozen = Optional.of(new UpdatesView.Freeze(new Actor("ann", "rest"), Instant.EPOCH, "Audit week"));
 
-        assertThat(shell.run("", "update:status", "-c", "wave,host,state,up-to-date,beyond")
+        assertThat(shell.run("", "update:status", "-c", "wave,host,state,up-to-date,modules")
                         .out())
                 .isEqualTo("""
                         bowline 0.1.1: stopped, started by ann at 2026-11-25T04:30:00Z (r1)
                         beta rolled back: it threw in activate
                         Frozen by ann since 1970-01-01T00:00:00Z: Audit week
-                        WAVE  HOST   STATE     UP-TO-DATE  BEYOND
+                        WAVE  HOST   STATE     UP-TO-DATE  MODULES
                         0     beta   returned  unknown     bowline-content 0.1.1, bowline-pairing 0.1.2
                         1     alpha  waiting   yes         bowline-content 0.1.1, bowline-pairing 0.1.2
                         """);
