@@ -245,7 +245,7 @@ class RemoteShellSlowIT {
     @Test
     @Order(11)
     void theTourHasValidatedEveryCommandThatPrintsJson() throws Exception {
-        // Every command in the help, except that of the example plug-in, which PluginIT covers.
+        // Every command in the help, including that of the example plug-in.
         List<String> all = Pattern.compile("(?m)(?<=^  )[a-z]+:[a-z-]+")
                 .matcher(laptop.on(0, "alpha", "help").output())
                 .results()

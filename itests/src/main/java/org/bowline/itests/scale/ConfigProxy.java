@@ -28,6 +28,9 @@ final class ConfigProxy {
         if (value instanceof Number number) {
             return method.getReturnType() == int.class ? (Object) number.intValue() : (Object) number.longValue();
         }
+        if (value == null && method.getReturnType() == int.class) {
+            return 0; // as in Declarative Services
+        }
         return Objects.requireNonNull(value, () -> "setting " + method.getName());
     }
 }
