@@ -56,6 +56,7 @@ class PluginIT {
         site.linkAll();
         alpha = site.agent("alpha");
         laptop = new Laptop(folder);
+        laptop.install("system/com/fasterxml/jackson/core");
         laptop.run(0, "", "keygen", "acme");
         laptop.run(0, alpha.token(), "login", "alpha", alpha.url());
         for (Agent agent : site.agents()) {
