@@ -146,7 +146,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
 const HELP = { doc: 'backup', commands: { 'host:backup -o FILE': 'Back up this host' } };
 
 export default {
-  cards: [{ page: '/diagnostics', order: 30, component: Backup, help: HELP }],
+  cards: [{ page: '/host', order: 30, component: Backup, help: HELP }],
   auditTitles: {
     'host.backup': 'Backup created',
     'host.restore': 'Restored from a backup',

@@ -89,7 +89,7 @@ function PowerDialog({ action: { path, verb, after }, onScheduled, onClose }: Pr
 const HELP = { doc: 'power', commands: { 'host:reboot': 'Reboot this host', 'host:poweroff': 'Shut down this host' } };
 
 export default {
-  cards: [{ page: '/diagnostics', order: 60, component: Power, help: HELP }],
+  cards: [{ page: '/host', order: 60, component: Power, help: HELP }],
   auditTitles: {
     'host.poweroff': 'Shutdown',
     'host.reboot': 'Reboot',

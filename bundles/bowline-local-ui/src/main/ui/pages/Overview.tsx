@@ -4,14 +4,18 @@ import { bytes, clock, many } from '../format';
 import { hostNow } from '../http';
 import { Button } from '../parts/Button';
 import { Chip } from '../parts/Chip';
-import { Icon } from '../parts/Icon';
+import { Icon, type IconName } from '../parts/Icon';
 import { Link } from '../parts/Link';
 import { PageHead } from '../parts/PageHead';
 import { leaderOf, self, groupRole, useNow, useStore, write, type State } from '../store';
+import { GroupAdminPrompt } from './access/Users';
 import { ClusterTile } from './ClusterTile';
+import { ResourceTable } from './hosts/Resources';
 import { nextStep, synced } from './nextStep';
 import { Tile } from './Tile';
 import { Topology } from './Topology';
+
+const TONES: Partial<Record<IconName, string>> = { warn: 'alarm', check: 'all-clear' };
 
 export function Overview() {
   useNow(5000);
@@ -20,6 +24,7 @@ export function Overview() {
     <>
       <PageHead title="Overview" />
       <NextStep state={state} />
+      <GroupAdminPrompt />
       <News lines={state.news} />
       <div class="tiles">
         <GroupTile state={state} />
@@ -29,6 +34,7 @@ export function Overview() {
         <ClockTile state={state} />
       </div>
       <Topology hosts={state.hosts} />
+      <ResourceTable />
     </>
   );
 }
@@ -51,7 +57,7 @@ function News({ lines }: { lines: string[] }) {
 function NextStep({ state }: { state: State }) {
   const step = nextStep(state);
   return (
-    <section class="card next-step" aria-label="Next step">
+    <section class={`card next-step ${TONES[step.icon] ?? 'advice'}`} aria-label="Next step">
       <span class="emblem">
         <Icon name={step.icon} />
       </span>
@@ -59,7 +65,7 @@ function NextStep({ state }: { state: State }) {
         <h2>{step.title}</h2>
         <p>{step.text}</p>
       </div>
-      <Link class="button primary" href={step.path}>
+      <Link class={step.icon === 'check' ? 'button' : 'button primary'} href={step.path}>
         {step.action} <Icon name="arrow" />
       </Link>
     </section>

@@ -73,6 +73,10 @@ export function Setup() {
           Create admin
         </Button>
       </form>
+      <p class="hint">
+        Joining a group that already has group users? Skip this form and run <code>bowline link:join</code> on this
+        host. Then reload this page and use your group account, which works on all hosts.
+      </p>
     </EntryPage>
   );
 }

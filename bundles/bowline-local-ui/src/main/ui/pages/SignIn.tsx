@@ -32,6 +32,10 @@ export function SignIn() {
           Sign in
         </Button>
       </form>
+      <p class="hint">
+        On a linked host, you can also use a group account, which works on all hosts. To create one, open the
+        leader’s Overview and click <b>Add group admin</b>.
+      </p>
     </EntryPage>
   );
 }

@@ -10,6 +10,7 @@ import { Reachability } from './diagnostics/Reachability';
 import { Transport } from './diagnostics/Transport';
 import { Hosts } from './hosts/Hosts';
 import { Overview } from './Overview';
+import { ThisHost } from './ThisHost';
 import { Updates } from './updates/Updates';
 
 const HELP = {
@@ -100,6 +101,11 @@ const HELP = {
       'op:list': 'List the operations',
     },
   },
+  host: {
+    doc: 'operating',
+    about: 'Shows this host’s CPU, memory and disk usage, and the actions that affect only this host.',
+    commands: { 'link:hosts -o wide': 'Show the CPU, memory and disk usage of every host' },
+  },
   diagnostics: {
     doc: 'operating',
     about: 'Shows whether the hosts can reach each other, and which transport they use.',
@@ -121,6 +127,7 @@ export const CORE: Extension = {
     { order: 60, path: '/config', title: 'Configuration', icon: 'sliders', component: Configuration, help: HELP.config },
     { order: 70, path: '/access', title: 'Access', icon: 'key', component: Access, help: HELP.access },
     { order: 80, path: '/activity', title: 'Activity', icon: 'activity', component: Activity, help: HELP.activity },
+    { order: 85, path: '/host', title: 'This host', icon: 'power', component: ThisHost, help: HELP.host },
     { order: 90, path: '/diagnostics', title: 'Diagnostics', icon: 'pulse', component: Diagnostics, help: HELP.diagnostics },
   ],
   cards: [

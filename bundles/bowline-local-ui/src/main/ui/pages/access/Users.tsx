@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { Items, User } from '../../api';
-import { usePolled } from '../../hooks';
+import { useGet, usePolled } from '../../hooks';
 import { call, post, remove } from '../../http';
 import { Button } from '../../parts/Button';
-import { Confirm } from '../../parts/Dialog';
+import { Confirm, DialogButton } from '../../parts/Dialog';
 import { Choice, Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
@@ -77,10 +77,41 @@ export function Users() {
   );
 }
 
-function AddUser({ follower, after, onClose }: Omit<Props, 'user'> & { follower: boolean }) {
+/** Suggests a group user to the admin of a leader, until the group has one. */
+export function GroupAdminPrompt() {
+  const state = useStore();
+  return groupRole(state) === 'leader' && state.session?.role === 'admin' ? <FirstGroupAdmin /> : null;
+}
+
+function FirstGroupAdmin() {
+  const [users, , after] = useGet<Items<User>>('/users');
+  if (!users || users.items.some((user) => user.scope === 'group' || user.hidesGroupUser)) return null;
+  return (
+    <section class="card next-step" aria-labelledby="group-admin-title">
+      <span class="emblem">
+        <Icon name="user" />
+      </span>
+      <div>
+        <h2 id="group-admin-title">Use one sign-in for all hosts</h2>
+        <p>Your account works only on this host. A group admin can sign in to every linked host.</p>
+      </div>
+      <DialogButton dialog={(close) => <AddUser groupAdmin after={after} onClose={close} />}>
+        Add group admin
+      </DialogButton>
+    </section>
+  );
+}
+
+interface AddProps extends Omit<Props, 'user'> {
+  follower?: boolean;
+  /** Whether to preselect the role and scope of a group admin. */
+  groupAdmin?: boolean;
+}
+
+function AddUser({ follower, groupAdmin, after, onClose }: AddProps) {
   const [name, setName] = useState('');
-  const [role, setRole] = useState('viewer');
-  const [scope, setScope] = useState('host');
+  const [role, setRole] = useState(groupAdmin ? 'admin' : 'viewer');
+  const [scope, setScope] = useState(groupAdmin ? 'group' : 'host');
   const [password, reason, fields] = useNewPassword();
   const action = () => post('/users', { name: name.trim(), role, scope, password }).then(after);
   return (

@@ -79,6 +79,7 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
     <>
       <VersionButtons clusters={clusters} cluster={cluster} />
       <DialogButton
+        kind="primary"
         icon="link"
         reason={missingRoleToRun(state, cluster) ?? clusters.cannotChange}
         dialog={(close) => <AddNodes hosts={clusters.hosts} onClose={close} />}
@@ -86,7 +87,6 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
         Add nodes
       </DialogButton>
       <DialogButton
-        kind="danger"
         icon="trash"
         reason={missingRoleToDelete(state, cluster) ?? clusters.cannotDelete}
         dialog={(close) => <DeleteCluster cluster={cluster} onClose={close} />}

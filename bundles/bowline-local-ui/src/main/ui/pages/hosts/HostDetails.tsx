@@ -6,6 +6,7 @@ import { Fact } from '../../parts/Fact';
 import { useStore } from '../../store';
 import { describeTransports, useTransports } from '../../transports';
 import { HoldingCell } from '../content/HoldingCell';
+import { ResourceFacts } from './Resources';
 import { LastContact, Role } from './Row';
 
 export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => void }) {
@@ -36,6 +37,7 @@ export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => v
         <Fact name="Health">
           <HealthCell cell={host.health} lastContact={host.lastContact} />
         </Fact>
+        <ResourceFacts host={host} />
         {!host.self && <Fact name="Connected over">{describeTransports(transports, host.id)}</Fact>}
         <Fact name="Agent version">{host.version}</Fact>
         <Fact name="Last contact">

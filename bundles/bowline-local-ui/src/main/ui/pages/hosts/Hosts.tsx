@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { DialogButton } from '../../parts/Dialog';
 import { PageHead } from '../../parts/PageHead';
 import { needsRole, leaderOf, groupRole, useStore } from '../../store';
+import { GroupAdminPrompt } from '../access/Users';
 import { AsideCard } from './AsideCard';
 import { Challenged } from './Challenged';
 import { UnlinkThisHost } from './HostActions';
@@ -41,6 +42,7 @@ export function Hosts() {
       {where === 'leader' && <TokenCard />}
       {where === 'leader' && <JoiningNow />}
       <HostTable title={where === 'standalone' ? 'This host' : 'Hosts'} />
+      <GroupAdminPrompt />
       <AsideCard />
       <PastLinks />
       {/* Rendered here so that the dialog stays open when the host becomes a follower. */}

@@ -64,8 +64,9 @@ export function Address({ host }: { host: HostRow }) {
   );
 }
 
+/** A reachable host sends a heartbeat every second. Heartbeats cause no events, so its `lastContact` is outdated. */
 export function LastContact({ host }: { host: HostRow }) {
-  if (host.self) return <>now</>;
+  if (host.health.state !== 'unreachable') return <>now</>;
   if (!host.lastContact) return <>none since startup</>;
   return <time title={dateTime(host.lastContact)}>{ago(host.lastContact)}</time>;
 }

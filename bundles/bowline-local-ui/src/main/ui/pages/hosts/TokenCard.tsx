@@ -5,7 +5,6 @@ import { refresh } from '../../live';
 import { Copy } from '../../parts/Copy';
 import { Chip } from '../../parts/Chip';
 import { DialogButton } from '../../parts/Dialog';
-import { Icon } from '../../parts/Icon';
 import { ProblemNotice, Loading } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
 import { Ring } from '../../parts/Ring';
@@ -57,12 +56,9 @@ export function TokenCard() {
               <Chip tone="calm" icon="key" text="works once" />
               <span class="hint">contains {token.addresses.join(', ')} and a one-time password</span>
             </div>
-            <div class="command">
-              <Icon name="terminal" />
-              <code>{JOIN}</code>
-              <span class="hint">or run this on the other host and paste the token</span>
-              <Copy text={JOIN} label="Copy the command" />
-            </div>
+            <p class="hint">
+              Or run <code>{JOIN}</code> on the other host and paste the token.
+            </p>
           </div>
           <div class="token-side">
             <Ring left={left} of={LIFETIME} />

@@ -143,6 +143,18 @@ class HostTableTest {
     }
 
     @Test
+    void theResourcesOfAnUnreachableHostAreUnknown() {
+        assertThat(row(a, "beta").resources()).isEmpty();
+        publish(b, "resources", """
+                {"cpus":4,"cpuPercent":12,"memoryBytes":9,"memoryAvailableBytes":3,"diskBytes":8,"diskFreeBytes":2}""");
+        assertThat(row(a, "beta").resources().orElseThrow().cpuPercent()).isEqualTo(12);
+
+        lan.board.reachable(b.id(), false);
+
+        assertThat(row(a, "beta").resources()).isEmpty();
+    }
+
+    @Test
     void unreadableReportsAreIgnored() {
         publish(b, "content", "[1, 2");
         publish(b, "health", "{\"state\":\"sleepy\"}");

@@ -65,7 +65,7 @@ public final class HostsRoutes implements Routes, EventSource {
 
     @Override
     public List<EventTopic> topics() {
-        return List.of(EventTopic.of("hosts", Role.VIEWER, hosts()).withVolatile("lastContact"));
+        return List.of(EventTopic.of("hosts", Role.VIEWER, hosts()).withVolatile("lastContact", "resources"));
     }
 
     @Override

@@ -135,7 +135,10 @@ class AccessIT {
     @Order(3)
     void aRebootWantsTheNameOfTheHost() throws IOException {
         FakeSystemd systemd = new FakeSystemd(system);
-        ui.menu("Diagnostics");
+        ui.menu("This host");
+        ui.see("Resources", "free of");
+        ui.look("this-host");
+        ui.lookNarrow("this-host");
         ui.press("Shut down");
         ui.lookAndLeave("power-off", "Shut down alpha?", "cannot power the machine back on");
 
@@ -159,6 +162,7 @@ class AccessIT {
     @Test
     @Order(4)
     void theOtherPagesPassTheChecksToo() {
+        ui.menu("Diagnostics");
         ui.press("Prefer SSH");
         ui.lookAndLeave("transport", "Prefer SSH?");
         ui.press("Support bundle");
@@ -201,7 +205,7 @@ class AccessIT {
     @Test
     @Order(6)
     void aBackupIsDownloadedAndRestored() throws IOException {
-        ui.go("/diagnostics").signInAgain(PASSWORD);
+        ui.go("/host").signInAgain(PASSWORD);
         ui.press("Back up");
         Path backup = Files.copy(ui.download("Download"), system.resolve("alpha.backup.tar.gz"));
         ui.lookAndLeave("backup", "Back up alpha", "private key");

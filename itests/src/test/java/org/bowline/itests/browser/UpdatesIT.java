@@ -308,6 +308,7 @@ class UpdatesIT {
     @Test
     @Order(14)
     void aRebootSaysWhatItCostsAndWhyItIsRefused() {
+        a.menu("This host");
         a.press("Reboot");
         a.lookAndLeave("reboot-off", "the only leader", "bowline manage-host");
     }

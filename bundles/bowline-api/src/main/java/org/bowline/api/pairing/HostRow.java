@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ClockDifference;
+import org.bowline.api.peers.HostResources;
 
 /**
  * One row of the Linked Edge Hosts table, which every host shows.
@@ -28,6 +29,7 @@ import org.bowline.api.peers.ClockDifference;
  * @param moved an address change that was made outside Bowline; empty if there was none
  * @param cannotUnlink why Unlink is disabled in the row's menu; empty if it is allowed
  * @param cannotForget why Forget is disabled in the row's menu; empty if it is allowed
+ * @param resources the CPU, memory and disk usage; empty if the host is unreachable or has not reported it
  */
 public record HostRow(
         HostId id,
@@ -45,9 +47,48 @@ public record HostRow(
         Optional<ClockDifference> clock,
         Optional<Moved> moved,
         Optional<Reason> cannotUnlink,
-        Optional<Reason> cannotForget) {
+        Optional<Reason> cannotForget,
+        Optional<HostResources> resources) {
     public HostRow {
         addresses = List.copyOf(addresses);
+    }
+
+    /** Creates a row for a host whose resources are unknown. */
+    public HostRow(
+            HostId id,
+            String name,
+            List<String> addresses,
+            int uiPort,
+            boolean leader,
+            Optional<String> role,
+            Status status,
+            Cell content,
+            Cell health,
+            String version,
+            Optional<Instant> lastContact,
+            boolean self,
+            Optional<ClockDifference> clock,
+            Optional<Moved> moved,
+            Optional<Reason> cannotUnlink,
+            Optional<Reason> cannotForget) {
+        this(
+                id,
+                name,
+                addresses,
+                uiPort,
+                leader,
+                role,
+                status,
+                content,
+                health,
+                version,
+                lastContact,
+                self,
+                clock,
+                moved,
+                cannotUnlink,
+                cannotForget,
+                Optional.empty());
     }
 
     /**

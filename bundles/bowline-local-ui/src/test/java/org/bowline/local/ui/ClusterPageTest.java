@@ -154,9 +154,9 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void deleteIsRedAndExplainsWhatIsKept() throws Exception {
+    void deleteIsNotProminentAndExplainsWhatIsKept() throws Exception {
         open("cluster");
-        assertThat(browser.button("Delete").getAttribute("class")).contains("danger");
+        assertThat(browser.button("Delete").getAttribute("class")).contains("plain");
 
         browser.press("Delete");
         browser.see("Delete the cluster plant?", "All hosts will return to Ready");

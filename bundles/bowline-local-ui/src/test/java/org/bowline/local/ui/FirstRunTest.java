@@ -107,4 +107,14 @@ class FirstRunTest extends PageTest {
 
         browser.see("Sign in", "Password");
     }
+
+    @Test
+    void setupAndSignInMentionGroupAccounts() throws Exception {
+        agent.state.set("first-run");
+        browser.open("/").see("bowline link:join", "group account");
+
+        agent.state.set("set-up");
+        agent.state.set("signed-out");
+        browser.open("/").see("Add group admin");
+    }
 }

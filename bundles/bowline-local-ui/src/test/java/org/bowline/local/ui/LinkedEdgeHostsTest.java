@@ -154,4 +154,16 @@ class LinkedEdgeHostsTest extends PageTest {
 
         assertThat(browser.why("Unlink")).contains("The leader is edge-1 at 192.0.2.10.");
     }
+
+    @Test
+    void aReachableHostNeverShowsAnOldLastContact() throws Exception {
+        agent.state.set("leader");
+        browser.open("/hosts");
+
+        browser.seeRows(
+                "Hosts",
+                rows -> rows.anySatisfy(row -> assertThat(row).contains("edge-2", "Healthy", "| now"))
+                        .anySatisfy(
+                                row -> assertThat(row).contains("Unreachable").doesNotContain("| now")));
+    }
 }

@@ -67,4 +67,57 @@ class OverviewTest extends PageTest {
 
         browser.see("Differs on 4 hosts");
     }
+
+    @Test
+    void anAlarmLooksDifferentFromTheAllClear() throws Exception {
+        agent.state.set("leader");
+        browser.open("/").see("needs attention");
+        assertThat(browser.attribute("[aria-label='Next step']", "class")).contains("alarm");
+
+        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        hosts.path("items").forEach(host -> ((ObjectNode) host.path("health")).put("state", "healthy"));
+        agent.state.put("hosts", hosts);
+
+        browser.seeNo("needs attention");
+        assertThat(browser.attribute("[aria-label='Next step']", "class")).doesNotContain("alarm");
+    }
+
+    @Test
+    void resourcesAreShownUnlessTheyAreMissingOrStale() throws Exception {
+        agent.state.set("leader");
+        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        for (int index : new int[] {0, 3}) {
+            ((ObjectNode) hosts.path("items").get(index))
+                    .putObject("resources")
+                    .put("cpus", 4)
+                    .put("cpuPercent", 12)
+                    .put("memoryBytes", 900)
+                    .put("memoryAvailableBytes", 300)
+                    .put("diskBytes", 800)
+                    .put("diskFreeBytes", 200);
+        }
+        agent.state.put("hosts", hosts);
+        browser.open("/");
+
+        browser.seeRows(
+                "Resources",
+                rows -> rows.contains(
+                        "edge-1 | 12 % of 4 cores | 300 B free of 900 B | 200 B free of 800 B",
+                        "edge-2 | Unknown | Unknown | Unknown", "edge-4-warehouse | Unknown | Unknown | Unknown"));
+        browser.press("This host");
+        browser.see("applies only to edge-1", "12 % of 4 cores");
+    }
+
+    @Test
+    void aLeaderWithoutGroupUsersOffersToAddAGroupAdmin() throws Exception {
+        agent.state.set("leader");
+        ObjectNode users = agent.state.get("hosts").deepCopy();
+        users.putArray("items").addObject().put("name", "admin").put("scope", "host");
+        agent.state.put("users", users);
+        browser.open("/");
+
+        browser.press("Add group admin");
+
+        browser.see("Add a user", "The first group user must be an admin.");
+    }
 }

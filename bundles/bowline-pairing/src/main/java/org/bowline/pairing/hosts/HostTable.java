@@ -21,6 +21,7 @@ import org.bowline.api.pairing.HostRow.Cell;
 import org.bowline.api.pairing.HostRow.Moved;
 import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.HealthReport;
+import org.bowline.api.peers.HostResources;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceParser;
 import org.bowline.api.peers.PresenceReport;
@@ -45,6 +46,8 @@ public final class HostTable {
             new PresenceParser<>(ContentReport.KEY, text -> Json.parse(text, ContentReport.class));
     private final PresenceParser<HealthReport> healths =
             new PresenceParser<>(HealthReport.KEY, text -> Json.parse(text, HealthReport.class));
+    private final PresenceParser<HostResources> resources =
+            new PresenceParser<>(HostResources.KEY, text -> Json.parse(text, HostResources.class));
 
     public HostTable(PairingServices services, LinkEligibility eligibility) {
         this.services = services;
@@ -90,7 +93,8 @@ public final class HostTable {
                 reported.flatMap(ClockDifference::of),
                 moved(member),
                 eligibility.cannotUnlink(member),
-                eligibility.cannotForget(member, groups));
+                eligibility.cannotForget(member, groups),
+                reported.filter(report -> self || report.reachable()).flatMap(resources::of));
     }
 
     private Cell content(Optional<PresenceReport> reported, long newest) {

@@ -4,10 +4,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.peers.ClockDifference;
+import org.bowline.api.peers.HostResources;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
@@ -41,6 +43,9 @@ public final class HostsCommand extends ListingCommand {
                 .wide("forget", row -> CommandOutput.allowed(row.cannotForget()))
                 .wide("moved", row -> row.moved().map(HostRow.Moved::at))
                 .wide("clock", row -> row.clock().map(ClockDifference::text))
+                .wide("cpu", row -> resource(row, usage -> usage.cpuPercent() + " % of " + usage.cpus()))
+                .wide("free-memory", row -> resource(row, usage -> CommandOutput.size(usage.memoryAvailableBytes())))
+                .wide("free-disk", row -> resource(row, usage -> CommandOutput.size(usage.diskFreeBytes())))
                 .wide("contact", HostRow::lastContact)
                 .wide("id", HostRow::id);
         print(out, table, rows, "No hosts are linked.");
@@ -53,6 +58,10 @@ public final class HostsCommand extends ListingCommand {
         return row.moved()
                 .map(moved -> String.join(" ", moved.from()) + " -> " + current)
                 .orElse(current);
+    }
+
+    private static String resource(HostRow row, Function<HostResources, String> format) {
+        return row.resources().map(format).orElse("unknown");
     }
 
     private static String role(HostRow row, boolean standalone) {

@@ -49,6 +49,7 @@ final class SingleCommandSession implements ClientSession {
     private final ModuleCommands commands;
     private final FrameWriter writer;
     private final FrameOutput binary;
+    private volatile List<String> unaudited = List.of(); // the name of a command that has only read so far
     private volatile boolean sendsFile;
     private volatile int code; // the exit code of the last finished job in the line
 
@@ -98,7 +99,7 @@ final class SingleCommandSession implements ClientSession {
             return executeRemote(words.get(0), new ArrayList<>(words.subList(1, words.size())));
         }
         List<String> names = hello.commandNames(session.getRegistry());
-        client.recordRun(names);
+        audit(words.get(0), names);
         return names.stream()
                 .filter(NEED_TERMINAL.asMatchPredicate())
                 .findFirst()
@@ -126,12 +127,31 @@ final class SingleCommandSession implements ClientSession {
                     Refusal.FORBIDDEN, "Karaf's commands, pipes and scripts are not available with --host"));
             return CommandOutcome.LOCAL_ONLY;
         }
-        // A viewer's reads are not audited, as in the REST API, so that they cannot push other entries out of the log.
         Role needed = ModuleCommands.requiredRole(command.get()).orElseThrow();
-        if (role() != Role.VIEWER && role().covers(needed)) {
-            client.recordRun(List.of(name));
+        if (role().covers(needed)) {
+            audit(name, List.of(name));
         }
         return invoke((same, none) -> command.get().execute(session, arguments));
+    }
+
+    /**
+     * Audits the command line, unless it is a single command that viewers may run. Such a command only reads, so it is
+     * audited only if one of its options needs a higher role. Pipes and scripts are always audited.
+     */
+    private void audit(String firstWord, List<String> names) {
+        if (commands.findRemote(firstWord).flatMap(ModuleCommands::requiredRole).equals(Optional.of(Role.VIEWER))) {
+            unaudited = names;
+        } else {
+            client.recordRun(names);
+        }
+    }
+
+    @Override
+    public void onAuthorised(Role needed) {
+        if (needed != Role.VIEWER && !unaudited.isEmpty()) {
+            client.recordRun(unaudited);
+            unaudited = List.of();
+        }
     }
 
     /** Runs a function as a gogo job, which provides the standard streams, the exit code and interruption. */

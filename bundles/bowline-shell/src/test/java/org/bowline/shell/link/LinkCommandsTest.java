@@ -261,7 +261,7 @@ class LinkCommandsTest {
                 .contains("198.51.100.9 -> 192.0.2.2")
                 .doesNotContain("HEALTH-FIX");
         assertThat(shell.run("", "link:hosts", "-o", "wide").out())
-                .contains("HEALTH-FIX")
+                .contains("HEALTH-FIX", "FREE-DISK", "unknown")
                 .contains("Look at its network.")
                 .contains("2026-11-24T09:00:00Z")
                 .contains("no: beta answers.");

@@ -16,6 +16,7 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.shell.FakePairing;
 import org.bowline.shell.link.HostsCommand;
 import org.bowline.shell.link.TokenCommand;
+import org.bowline.shell.site.CertificateCommand;
 import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -250,6 +251,19 @@ class ShellServerTest {
         client.close();
 
         await().untilAsserted(() -> assertThat(auditedActions()).containsExactly("shell.open", "shell.close"));
+    }
+
+    @Test
+    void readOnlyCommandsAreAuditedOnlyInAScriptOrWithAPrivilegedOption() throws Exception {
+        assertThat(exitOf("link:hosts", "-o", "json")).isZero();
+        assertThat(auditedActions()).isEmpty();
+
+        exitOf("link:hosts ; echo done");
+        shell.install(CertificateCommand.class);
+        exitOf("site:certificate", "--remove");
+        assertThat(shell.audit.acts())
+                .extracting(AuditEvent::subject)
+                .containsExactly("link:hosts echo", "site:certificate");
     }
 
     @Test

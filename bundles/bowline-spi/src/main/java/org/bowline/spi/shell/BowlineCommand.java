@@ -106,6 +106,7 @@ public abstract class BowlineCommand implements Action {
                     "This use of %s:%s requires the role %s, but you have the role %s"
                             .formatted(command.scope(), command.name(), needed.word(), role().word()));
         }
+        client().onAuthorised(needed);
     }
 
     /** Lets a base class reject invalid options before the command changes anything. */

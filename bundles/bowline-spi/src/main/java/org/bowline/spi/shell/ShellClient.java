@@ -45,6 +45,9 @@ public interface ShellClient {
     /** Called when the client's role does not allow a command, so that the refusal can be audited. Never blocks. */
     default void onForbidden(RefusedException refusal) {}
 
+    /** Called when a command or one of its options has passed the check for a role, so that it can be audited. */
+    default void onAuthorised(Role needed) {}
+
     /** Returns standard output as an unfiltered byte stream. */
     default Optional<OutputStream> binary() {
         return Optional.empty();

@@ -1,0 +1,134 @@
+package org.bowline.peers.health;
+
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.bowline.api.identity.Host;
+import org.bowline.api.peers.HostResources;
+import org.bowline.api.peers.Presence;
+import org.bowline.base.json.Json;
+import org.bowline.base.thread.ThreadPools;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures this host's CPU, memory and disk usage every 30 seconds. Only noticeable changes are published in presence,
+ * so an idle host causes no traffic. Owns the thread {@code bowline-resources}.
+ */
+@Component(service = {})
+public final class ResourceMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceMonitor.class);
+    private static final int INTERVAL_SECONDS = 30;
+    private static final int MIN_CPU_CHANGE = 5; // percentage points
+    private static final double MIN_SPACE_CHANGE = 0.02; // as a fraction of the published value
+
+    private final Presence presence;
+    private final Path data;
+    private final Path proc;
+    private final ScheduledThreadPoolExecutor timer = ThreadPools.timer("bowline-resources");
+
+    // Only the timer's thread uses these fields. The first measurement of the CPU covers the time since boot.
+    private Optional<HostResources> published = Optional.empty();
+    private long totalTicks;
+    private long idleTicks;
+    private boolean failing;
+
+    @Activate // wiring only; no thread runs before start
+    public ResourceMonitor(@Reference Presence presence, @Reference Host host) {
+        this(presence, host.data(), Path.of("/proc"));
+    }
+
+    ResourceMonitor(Presence presence, Path data, Path proc) {
+        this.presence = presence;
+        this.data = data;
+        this.proc = proc;
+    }
+
+    @Activate
+    void start() {
+        timer.scheduleWithFixedDelay(this::round, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Deactivate
+    void stop() {
+        timer.shutdownNow();
+        presence.say(HostResources.KEY, new byte[0]);
+    }
+
+    /** Measures once. If that fails, the published values are removed, so that they are shown as unknown. */
+    void round() {
+        try {
+            HostResources current = measure();
+            if (published.map(previous -> differs(previous, current)).orElse(true)) {
+                presence.sayProgress(HostResources.KEY, Json.bytes(current));
+                published = Optional.of(current);
+            }
+            failing = false;
+        } catch (IOException | RuntimeException e) {
+            if (!failing) {
+                LOG.warn("Cannot measure this host's CPU, memory and disk usage: {}", e.toString());
+                presence.say(HostResources.KEY, new byte[0]);
+            }
+            published = Optional.empty();
+            failing = true;
+        }
+    }
+
+    private HostResources measure() throws IOException {
+        List<String> memory = Files.readAllLines(proc.resolve("meminfo"));
+        FileStore disk = Files.getFileStore(data);
+        return new HostResources(
+                Runtime.getRuntime().availableProcessors(),
+                cpuPercent(),
+                numbers(memory, "MemTotal:", 1).get(0) * 1024,
+                numbers(memory, "MemAvailable:", 1).get(0) * 1024,
+                disk.getTotalSpace(),
+                disk.getUsableSpace());
+    }
+
+    private int cpuPercent() throws IOException {
+        // The columns are user, nice, system, idle, iowait, irq, softirq and steal.
+        List<Long> ticks = numbers(Files.readAllLines(proc.resolve("stat")), "cpu ", 8);
+        long total = ticks.stream().mapToLong(Long::longValue).sum();
+        long idle = ticks.get(3) + ticks.get(4);
+        long elapsed = total - totalTicks;
+        long busy = elapsed - (idle - idleTicks);
+        totalTicks = total;
+        idleTicks = idle;
+        return (int) Math.max(0, Math.min(100, 100 * busy / Math.max(1, elapsed)));
+    }
+
+    /** Returns the first numbers of the line that starts with the label. */
+    private static List<Long> numbers(List<String> lines, String label, int count) throws IOException {
+        String line = lines.stream()
+                .filter(candidate -> candidate.startsWith(label))
+                .findFirst()
+                .orElseThrow(() -> new IOException("the kernel does not report " + label));
+        return Stream.of(line.split("\\s+"))
+                .skip(1)
+                .limit(count)
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    private static boolean differs(HostResources previous, HostResources current) {
+        return previous.cpus() != current.cpus()
+                || Math.abs(previous.cpuPercent() - current.cpuPercent()) >= MIN_CPU_CHANGE
+                || differs(previous.memoryAvailableBytes(), current.memoryAvailableBytes())
+                || differs(previous.diskFreeBytes(), current.diskFreeBytes());
+    }
+
+    private static boolean differs(long previous, long current) {
+        return Math.abs(previous - current) > previous * MIN_SPACE_CHANGE;
+    }
+}
