@@ -169,7 +169,9 @@ class AccessIT {
         ui.see("The zip archive contains these files");
         ui.key("Escape");
         ui.press("Help");
-        ui.see("diag:ping HOST", "diag:logs HOST", "host:backup", "host:reboot"); // from four bundles
+        ui.see("diag:ping HOST", "diag:logs HOST"); // from two modules
+        ui.go("/host").press("Help");
+        ui.see("host:backup", "host:reboot");
         ui.go("/docs/backup").see("Restore a group");
         ui.go("/docs/configuration").see("The file of a host");
         ui.look("docs");
