@@ -4,14 +4,14 @@
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- The one home of every version and every build rule. A bundle's pom holds its dependencies, no more.
+  <!-- Defines all versions and build rules. A module's pom lists only its dependencies.
     Only examples/hello, which others copy, repeats versions; ArchitectureTest compares them. -->
   <groupId>org.bowline</groupId>
   <artifactId>bowline</artifactId>
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Bowline</name>
-  <description>Links hosts on an airgapped site, and keeps what they share the same on all of them.</description>
+  <description>Links hosts on an airgapped site, and keeps their shared content and settings in sync.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -38,14 +38,14 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The console shows only results. Logs are in target/surefire-reports and target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- JVMs of tests are short-lived, so threads for garbage and the second compiler cost more CPU than they save.
+    <!-- Test JVMs are short-lived, so parallel GC and the C2 compiler cost more CPU than they save.
       Packaged agents still verify all bytecode. -->
     <tests.jvm.options>-XX:+UseSerialGC -Xmn128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm.options>
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
-    <!-- For tests that hash or encrypt much: as in the agent, the second compiler works on that code alone. -->
+    <!-- For tests that hash or encrypt a lot: as in the agent, C2 compiles only that code. -->
     <tests.compilers.crypto>-XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches -XX:-C1ProfileCheckcasts "-XX:CompilerDirectivesFile=${agent.etc}/jvm-compiler.json" "-XX:CompileCommandFile=${agent.etc}/jvm-compiler.txt" -XX:-DisplayVMOutput</tests.compilers.crypto>
     <agent.etc>${maven.multiModuleProjectDirectory}/karaf-assembly/src/main/resources/etc</agent.etc>
-    <!-- The Bundle-Version. To release one module alone, build it with a higher one. -->
+    <!-- The Bundle-Version. To release a single module, build it with a higher version. -->
     <module.version>${project.version}</module.version>
 
     <version.bnd>7.3.0</version.bnd>
@@ -56,7 +56,7 @@
     <version.bouncycastle>1.87</version.bouncycastle>
     <version.ratis>3.3.0</version.ratis>
     <version.ratis.thirdparty>1.1.0</version.ratis.thirdparty>
-    <!-- What ratis-thirdparty contains, for the SBOM: shaded.protobuf.version in its parent pom. -->
+    <!-- The version shaded into ratis-thirdparty, for the SBOM: shaded.protobuf.version in its parent pom. -->
     <version.ratis.protobuf>3.25.9</version.ratis.protobuf>
     <version.jetty>12.0.40</version.jetty>
     <version.felix.healthcheck>2.0.4</version.felix.healthcheck>
@@ -65,14 +65,14 @@
     <version.commons.fileupload>1.6.0</version.commons.fileupload>
     <version.commons.io>2.22.0</version.commons.io>
     <version.sshd>2.20.1</version.sshd>
-    <!-- What we compile and test against: the parent pom of the product's SSHD is not on Maven Central. -->
+    <!-- For compiling and testing: the parent pom of the agent's SSHD is not on Maven Central. -->
     <version.sshd.build>2.20.0</version.sshd.build>
     <version.zstd>1.5.7-28</version.zstd>
     <version.preact>10.28.0</version.preact>
     <version.esbuild>0.28.2</version.esbuild>
     <version.typescript>5.9.3</version.typescript>
     <version.typescript.generator>4.1.1</version.typescript.generator>
-    <!-- The newest of which both the classes and the library for Linux were published. -->
+    <!-- The latest version for which both the classes and the Linux library were published. -->
     <version.javet>5.0.6</version.javet>
     <version.commonmark>0.33.0</version.commonmark>
     <version.slf4j>1.7.36</version.slf4j>
@@ -281,7 +281,7 @@
         <artifactId>htmlunit</artifactId>
         <version>${version.htmlunit}</version>
       </dependency>
-      <!-- For tests alone: the parent poms of the product's Jetty are not on Maven Central. -->
+      <!-- For tests only: the parent poms of the agent's Jetty are not on Maven Central. -->
       <dependency>
         <groupId>org.eclipse.jetty.ee10</groupId>
         <artifactId>jetty-ee10-servlet</artifactId>
@@ -402,7 +402,7 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${tests.jvm.options} ${tests.compilers}</argLine>
-            <!-- The default is the folder's own order, which differs between machines. -->
+            <!-- The default is the file system's order, which differs between machines. -->
             <runOrder>alphabetical</runOrder>
           </configuration>
         </plugin>
@@ -415,7 +415,7 @@
             </archive>
           </configuration>
         </plugin>
-        <!-- The one rule by which every bundle is made: exported if and only if it is the api. -->
+        <!-- The bnd rule for all modules: a package is exported if and only if it is API. -->
         <plugin>
           <groupId>biz.aQute.bnd</groupId>
           <artifactId>bnd-maven-plugin</artifactId>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-benchmarks</artifactId>
   <name>Bowline :: benchmarks</name>
-  <description>Measures the steps that every byte of content takes, with JMH.</description>
+  <description>JMH benchmarks for each step of content processing.</description>
 
   <properties>
     <!-- Options of JMH, such as "-f 3" or "-prof stack". -->

@@ -9,7 +9,7 @@
     <version>0.1.0</version>
   </parent>
 
-  <!-- What every bundle shares: the bnd rule at work, the annotations, the test libraries. -->
+  <!-- Shared by all modules: the bnd configuration, annotations and test libraries. -->
   <artifactId>bowline-bundles</artifactId>
   <packaging>pom</packaging>
   <name>Bowline :: bundles</name>
@@ -43,13 +43,13 @@
     <module>bowline-join-tokens</module>
   </modules>
 
-  <!-- For a bundle with src/main/ui or docs; see docs/ui-extensions.md. -->
+  <!-- For a module with src/main/ui or docs; see docs/ui-extensions.md. -->
   <properties>
     <ui.folder>bowline-ui</ui.folder>
     <ui.imports>--external:bowline --alias:preact/jsx-runtime=bowline</ui.imports>
     <ui.docs>docs</ui.docs>
     <ui.tools>${maven.multiModuleProjectDirectory}/bundles/target/ui-tools</ui.tools>
-    <!-- Where esbuild has no artifact for this system, name an installed one: -Desbuild.executable=... -->
+    <!-- If esbuild has no artifact for this platform, specify an installed binary: -Desbuild.executable=... -->
     <esbuild.system>linux-x64</esbuild.system>
     <esbuild.executable>${ui.tools}/esbuild/bin/esbuild</esbuild.executable>
   </properties>
@@ -117,7 +117,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- All bundles share the markers, so the tools are unpacked once: by this project, unless it is left out.
+      <!-- All modules share the markers, so the tools are unpacked once: by this project, unless it is left out.
         Each item needs its own includes, or the plugin looks for a marker other than the one it writes. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -260,7 +260,7 @@
         </os>
       </activation>
       <properties>
-        <!-- The newest that was published for Windows. -->
+        <!-- The latest version published for Windows. -->
         <version.esbuild>0.25.9</version.esbuild>
         <esbuild.system>win32-x64</esbuild.system>
         <esbuild.executable>${ui.tools}/esbuild/esbuild.exe</esbuild.executable>

@@ -11,9 +11,9 @@
   <artifactId>bowline-features</artifactId>
   <packaging>pom</packaging>
   <name>Bowline :: features</name>
-  <description>The feature repository: one feature for each bundle that can be swapped.</description>
+  <description>The feature repository: one feature for each replaceable module.</description>
 
-  <!-- What the features name: so that a build of several modules at once packs the agent when all are there. -->
+  <!-- The modules that the features refer to, so that a parallel build packages the agent after them. -->
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>

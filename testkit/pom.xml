@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-testkit</artifactId>
   <name>Bowline :: testkit</name>
-  <description>Fakes of what a module needs in its tests, contracts that several implementations have to meet, and checks of what hosts did; never part of the product.</description>
+  <description>Fakes, contract tests and history checkers for the modules' tests. Not shipped with the agent.</description>
 
   <dependencies>
     <dependency>
@@ -36,7 +36,7 @@
       <artifactId>org.osgi.annotation.versioning</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Whoever uses CommandRunner has these. -->
+    <!-- Provided by the modules that use CommandRunner. -->
     <dependency>
       <groupId>org.bowline</groupId>
       <artifactId>bowline-spi</artifactId>
@@ -57,7 +57,7 @@
       <artifactId>osgi.core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Whoever tests has these. -->
+    <!-- Provided by every module with tests. -->
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-backup</artifactId>
   <name>Bowline :: backup</name>
-  <description>The backup of a host, and its restore on another machine.</description>
+  <description>Backs up a host and restores it on another machine.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-transport-ssh</artifactId>
   <name>Bowline :: transport ssh</name>
-  <description>Carries a byte stream to one proven peer over SSH.</description>
+  <description>Carries byte streams to authenticated peers over SSH.</description>
 
   <properties>
     <tests.compilers>${tests.compilers.crypto}</tests.compilers>
@@ -29,7 +29,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- MINA asks it for ML-KEM; no code of ours does. -->
+    <!-- Used only by MINA, for ML-KEM. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>

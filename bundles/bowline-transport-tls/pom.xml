@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-transport-tls</artifactId>
   <name>Bowline :: transport tls</name>
-  <description>Carries a byte stream to one proven peer over TLS 1.3.</description>
+  <description>Carries byte streams to authenticated peers over TLS 1.3.</description>
 
   <properties>
     <tests.compilers>${tests.compilers.crypto}</tests.compilers>

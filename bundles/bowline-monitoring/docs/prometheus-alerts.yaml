@@ -11,17 +11,17 @@ groups:
         expr: bowline_module_up == 0
         for: 5m
         labels: {severity: critical}
-        annotations: {summary: "The module {{ $labels.module }} does not run on {{ $labels.instance }}."}
+        annotations: {summary: "The module {{ $labels.module }} is not running on {{ $labels.instance }}."}
       - alert: BowlineHostUnreachable
         expr: max by (host, id) (bowline_host_reachable) == 0
         for: 2m
         labels: {severity: critical}
-        annotations: {summary: "No leader hears {{ $labels.host }}."}
+        annotations: {summary: "No leader can reach {{ $labels.host }}."}
       - alert: BowlineHostUnhealthy
         expr: bowline_health_check_ok == 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "The check {{ $labels.check }} fails on {{ $labels.instance }}."}
+        annotations: {summary: "The check {{ $labels.check }} is failing on {{ $labels.instance }}."}
       - alert: BowlineLeaderLost
         expr: bowline_raft_leader_lost_seconds > 60
         for: 0m
@@ -31,12 +31,12 @@ groups:
         expr: bowline_raft_silent_voters > 0 and on (instance) bowline_raft_is_leader == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $value }} voters do not answer {{ $labels.instance }}."}
+        annotations: {summary: "{{ $value }} voters are unreachable from {{ $labels.instance }}."}
       - alert: BowlineSyncStalled
         expr: bowline_content_held_bytes < bowline_content_wanted_bytes and rate(bowline_content_received_bytes_total[5m]) == 0
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} misses content and receives none."}
+        annotations: {summary: "{{ $labels.instance }} is missing content and is not receiving any."}
       - alert: BowlineStoreAlmostFull
         expr: bowline_store_free_bytes < 0.1 * (bowline_store_free_bytes + bowline_store_used_bytes)
         for: 15m
@@ -56,4 +56,4 @@ groups:
         expr: min_over_time(jvm_memory_used_bytes{job="bowline", area="heap"}[10m]) > 0.9 * jvm_memory_max_bytes
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "The heap of {{ $labels.instance }} stays more than 90 % full."}
+        annotations: {summary: "The heap of {{ $labels.instance }} is persistently more than 90 % full."}

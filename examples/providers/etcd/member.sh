@@ -1,4 +1,4 @@
-# What a member of etcd has to do and to be told when members come and go: member.sh ACTION CLIENT-URLS ...
+# Manages etcd membership as nodes are added and removed: member.sh ACTION CLIENT-URLS ...
 set -eu
 action=$1 clients=$2
 shift 2
@@ -10,18 +10,18 @@ ask() {
     etcdctl "$@"
 }
 
-# A line of each member: id, state, name, URL for members, URL for clients, whether it is a learner.
+# Prints one line per member: id, state, name, peer URL, client URL, and whether it is a learner.
 id_of() {
     awk -F ', ' -v url="$1" '$4 == url { print $1 }'
 }
 
-# Nothing if nobody is there; fails if nobody answers.
+# Prints nothing if there is no such member; fails if no member responds.
 member_at() {
     members=$(ask "$clients" member list) && printf '%s\n' "$members" | id_of "http://$1:2380"
 }
 
-# Etcd lets members come and go only while all others have been there for five seconds. Where an answer was lost, the
-# next look tells that it is done.
+# Etcd allows membership changes only after all other members have been connected for five seconds. If a response is
+# lost, the next check shows that the change was made.
 retry() {
     for _ in 1 2 3 4 5 6 7 8 9 10; do
         "$@" && return
@@ -34,7 +34,7 @@ remove() {
     id=$(member_at "$1") && { [ -z "$id" ] || ask "$clients" member remove "$id"; }
 }
 
-# Without a vote at first: a second member that does not come up would bring the first one to a halt.
+# Joins as a learner: a second voting member that fails to start would halt the first one.
 add() {
     id=$(member_at "$2") && { [ -n "$id" ] || ask "$clients" member add "$1" --learner --peer-urls="http://$2:2380"; }
 }
@@ -43,8 +43,8 @@ initial() {
     printf 'export ETCD_INITIAL_CLUSTER_STATE=%s ETCD_INITIAL_CLUSTER=%s\n' "$1" "$2" >initial
 }
 
-# Under another id than before it was admitted anew, and what it has belongs to a member that is gone. That is only
-# put aside: who was asked may know less than others, and is asked again before the next start.
+# A new id means that the node was admitted again, and its data belongs to a removed member. The data is only moved
+# aside, because the member that responded may be out of date. The check is repeated before the next start.
 become() {
     if [ -s id ] && [ "$1" != "$(cat id)" ]; then
         [ ! -e db ] || mv db "db.$(cat id)"
@@ -71,13 +71,13 @@ case $action in
             [ -s id ] || ask "$clients" member list | id_of "$ETCD_INITIAL_ADVERTISE_PEER_URLS" >id
             exit
         fi
-        # A learner cannot say so. It gets its vote as soon as it knows what the others know.
+        # A learner cannot report this. It is promoted as soon as it has caught up.
         ask "$clients" member promote "$(cat id)"
         ;;
     admit)
         id=$(member_at "$2")
         if [ -n "$id" ]; then
-            # Not for the first time. If it runs it has come; else it begins anew.
+            # Not the first attempt. If the member is running it has joined; otherwise start over.
             ! ask "http://$2:2379" endpoint status || exit 0
             retry remove "$2"
         fi

@@ -31,7 +31,7 @@ public final class Page {
                 escaped(System.getenv("NODE")),
                 role.replace('-', ' ') + " node",
                 escaped(System.getenv("CLUSTER")),
-                role.equals("worker") ? "It works." : "It decides with its like.",
+                role.equals("worker") ? "This node runs the workload." : "This node manages the cluster.",
                 escaped(Files.readString(Path.of("nodes.txt")).replace(',', '\n')));
     }
 

@@ -1,6 +1,6 @@
 name: web
 version: 1.0.0
-description: A page on every node that says what the node is. Needs the JDK that the agent runs on.
+description: Serves a page on every node that describes the node. Needs the JDK that the agent runs on.
 
 lists:
   nodes:
@@ -11,7 +11,7 @@ every-node:
   needs:
     programs: [bash]
     ports: [8080]
-  # Read again for each page, so that it need not start again when nodes come and go.
+  # Read for each request, so that no restart is needed when nodes are added or removed.
   files:
     nodes.txt: ${nodes}
   start:

@@ -1,9 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- One feature for each bundle that can be swapped; libraries stand in features of their own. -->
+<!-- One feature for each replaceable module; libraries have separate features. -->
 <features name="bowline" xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
 
-  <!-- For a Karaf of your own. It lacks the installer and bowline-update, since releases need Bowline's launcher. -->
-  <feature name="bowline" version="${project.version}" description="The Bowline agent, without releases of its own code">
+  <!-- For a custom Karaf. It lacks the installer and bowline-update, since releases need Bowline's launcher. -->
+  <feature name="bowline" version="${project.version}" description="The Bowline agent, without self-update">
     <feature>scr</feature>
     <feature>shell</feature>
     <feature version="${project.version}">bowline-api</feature>
@@ -54,7 +54,7 @@
     <bundle>mvn:org.eclipse.jetty.http2/jetty-http2-server/${version.jetty}</bundle>
     <bundle>mvn:org.eclipse.jetty.http2/jetty-http2-hpack/${version.jetty}</bundle>
     <bundle>mvn:org.eclipse.jetty.ee10/jetty-ee10-servlet/${version.jetty}</bundle>
-    <!-- After bowline-rest: a configuration that outlived a kill would open the port before there is anything to answer. -->
+    <!-- After bowline-rest: a configuration that outlived a kill would open the port before there is anything to serve. -->
     <bundle start-level="85">mvn:org.apache.felix/org.apache.felix.http.jetty12/${version.felix.http.jetty12}/jar/light</bundle>
   </feature>
 
@@ -68,7 +68,7 @@
     <bundle>mvn:org.bowline/bowline-api/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-spi" version="${project.version}" description="What modules implement to add routes, events, metrics and commands">
+  <feature name="bowline-spi" version="${project.version}" description="Interfaces that modules implement to add routes, events, metrics and commands">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle>mvn:org.bowline/bowline-spi/${project.version}</bundle>
   </feature>
@@ -82,12 +82,12 @@
     <bundle>mvn:org.bowline/bowline-identity/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-transport-tls" version="${project.version}" description="Streams to proven peers over TLS 1.3">
+  <feature name="bowline-transport-tls" version="${project.version}" description="Streams to authenticated peers over TLS 1.3">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle>mvn:org.bowline/bowline-transport-tls/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-transport-ssh" version="${project.version}" description="Streams to proven peers over SSH">
+  <feature name="bowline-transport-ssh" version="${project.version}" description="Streams to authenticated peers over SSH">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle dependency="true">mvn:org.bouncycastle/bcprov-jdk18on/${version.bouncycastle}</bundle>
     <bundle dependency="true">mvn:org.apache.sshd/sshd-osgi/${version.sshd}</bundle>
@@ -104,7 +104,7 @@
     <bundle>mvn:org.bowline/bowline-group/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-audit" version="${project.version}" description="What was done and refused, in a chain of hashes">
+  <feature name="bowline-audit" version="${project.version}" description="The hash-chained audit log">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle>mvn:org.bowline/bowline-audit/${project.version}</bundle>
   </feature>
@@ -120,12 +120,12 @@
     <bundle>mvn:org.bowline/bowline-content/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-settings" version="${project.version}" description="The group's settings and this host's own">
+  <feature name="bowline-settings" version="${project.version}" description="Group and host settings">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle>mvn:org.bowline/bowline-settings/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-cluster" version="${project.version}" description="Roles in a cluster, and what they run">
+  <feature name="bowline-cluster" version="${project.version}" description="Cluster roles and their workloads">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle>mvn:org.bowline/bowline-cluster/${project.version}</bundle>
   </feature>
@@ -155,7 +155,7 @@
     <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-backup" version="${project.version}" description="The backup of a host, and its restore">
+  <feature name="bowline-backup" version="${project.version}" description="Host backup and restore">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-backup/${project.version}</bundle>
   </feature>
@@ -165,7 +165,7 @@
     <bundle>mvn:org.bowline/bowline-power/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-join-tokens" version="${project.version}" description="Links new hosts by a token in their configuration file">
+  <feature name="bowline-join-tokens" version="${project.version}" description="Links new hosts using a token in their configuration file">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-join-tokens/${project.version}</bundle>
   </feature>

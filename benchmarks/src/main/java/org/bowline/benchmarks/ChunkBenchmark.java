@@ -7,7 +7,7 @@ import org.bowline.content.chunk.Digests;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** What is done with content in memory. */
+/** Benchmarks the in-memory processing of content. */
 public class ChunkBenchmark extends Step {
     /** Hashes chunk by chunk. */
     @Benchmark
@@ -17,7 +17,7 @@ public class ChunkBenchmark extends Step {
         }
     }
 
-    /** Cuts a stream with FastCDC, as an upload does. */
+    /** Splits a stream into chunks with FastCDC, as an upload does. */
     @Benchmark
     public void cut(Blackhole result) throws IOException {
         Chunker.Sink sink = new Chunker.Sink() {

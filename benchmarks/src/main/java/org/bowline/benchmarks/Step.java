@@ -8,7 +8,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What all benchmarks share: a call handles the same random bytes, and an operation is one MiB of them. */
+/** The base of all benchmarks. Each call processes the same random bytes, and one operation is one MiB. */
 @State(Scope.Thread)
 @Fork(value = 1, jvmArgsAppend = "-XX:+UseSerialGC")
 @Warmup(iterations = 3, time = 2)
@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public abstract class Step {
     static final int MIB = 64;
 
-    /** Bytes of an average chunk. */
+    /** The average chunk size in bytes. */
     protected static final int CHUNK = 256 << 10;
 
     protected final byte[] bytes = new byte[MIB << 20];

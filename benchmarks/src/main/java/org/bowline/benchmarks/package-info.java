@@ -1,2 +1,2 @@
-/** Measures the steps that every byte of content takes, each beside SHA-256 in the same run. */
+/** Benchmarks each step of content processing, relative to SHA-256 in the same run. */
 package org.bowline.benchmarks;

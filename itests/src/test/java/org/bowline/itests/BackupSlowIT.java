@@ -101,7 +101,7 @@ class BackupSlowIT {
         Shell.Outcome beside = Shell.run(newB, "", "host:restore", ofBeta.toString(), "-y");
 
         assertThat(beside.exitCode()).isEqualTo(5);
-        assertThat(beside.errors()).contains("still runs", "beta answers at");
+        assertThat(beside.errors()).contains("still running", "beta is reachable at");
         assertThat(restore(c, ofBeta).refusal()).isEqualTo("has-followers");
         assertThat(id(newB)).isEqualTo(before);
     }

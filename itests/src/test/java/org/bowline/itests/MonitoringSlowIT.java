@@ -223,7 +223,7 @@ class MonitoringSlowIT {
     @Test
     @Order(4)
     void aTestReachesTheWebhookAndRunsTheCommandOnlyUnderSystemApply() throws Exception {
-        assertThat(Shell.run(leader, "", "diag:test-alert").errors()).contains("Alerts have no receiver");
+        assertThat(Shell.run(leader, "", "diag:test-alert").errors()).contains("No alert receiver is configured");
         Path program = Files.writeString(files.resolve("page"), "#!/bin/sh\ncat >" + files.resolve("paged"));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         String url = "https://127.0.0.1:" + webhook.getAddress().getPort() + "/hook";

@@ -285,10 +285,10 @@ class RegistrySlowIT {
                 StandardOpenOption.APPEND);
         assertThat(Shell.run(follower, "", "content:registry", "--write", "podman")
                         .errors())
-                .contains("of your own");
+                .contains("custom settings");
         assertThat(Shell.run(follower, "", "content:registry", "--write", "docker")
                         .errors())
-                .contains("of your own");
+                .contains("custom settings");
         assertThat(own).hasContent("{\"debug\": true}");
         assertThat(Shell.run(leader, "", "content:registry", "--write", "k3s").errors())
                 .contains("system.apply is off");

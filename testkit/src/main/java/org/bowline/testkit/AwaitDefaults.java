@@ -6,12 +6,12 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Gives every {@code await()} a minute and a half. What a test waits for comes at once on a machine that has time; on
- * one that has none, a shorter limit would say more of the machine than of us. For the same reason it looks at once,
- * and then ever less often, down to ten times a second. JUnit finds it in {@code META-INF/services}.
+ * Sets the default {@code await()} timeout to 90 s. Conditions are met quickly on an idle machine, and a shorter
+ * timeout would only cause false failures on a busy one. Polling starts immediately and backs off to ten times a
+ * second. JUnit loads this class through {@code META-INF/services}.
  */
 public final class AwaitDefaults implements TestExecutionListener {
-    /** How long a test waits for what must come. */
+    /** How long a test waits for an expected event. */
     public static final Duration LIMIT = Duration.ofSeconds(90);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);

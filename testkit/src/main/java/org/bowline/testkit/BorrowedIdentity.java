@@ -5,7 +5,7 @@ import java.security.cert.X509Certificate;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 
-/** A host that shows one certificate and signs with the key of another host. */
+/** An identity that presents one host's certificate but signs with another host's key. */
 public record BorrowedIdentity(X509Certificate certificate, Identity signer) implements Identity {
     @Override
     public HostId id() {

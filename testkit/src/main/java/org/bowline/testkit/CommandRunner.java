@@ -38,7 +38,7 @@ public final class CommandRunner {
     /** The exit code, standard output and standard error of a command. */
     public record Ran(int code, String out, String error) {}
 
-    /** @param services all that the commands can find */
+    /** @param services the services available to the commands */
     public CommandRunner(List<Class<?>> commands, Object... services) {
         factory.register(TestServices.context(List.of(services)));
         commands.forEach(new ManagerImpl(factory, factory)::register);

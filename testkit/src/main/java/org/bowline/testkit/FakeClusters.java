@@ -27,9 +27,8 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.ActionPlan;
 
 /**
- * A module of clusters that a test sets up and looks into. This host is alpha; beta and gamma are linked, and gamma
- * does not hold all content yet. A change shows in the view at once, and goes no further than a test lets it. Safe for
- * use by any thread.
+ * A fake cluster module. This host is alpha; beta and gamma are linked, and gamma is not fully synced. A change appears
+ * in the view immediately, and progresses only when the test advances it. Thread-safe.
  */
 public final class FakeClusters implements Clusters {
     /** This host. */
@@ -44,9 +43,9 @@ public final class FakeClusters implements Clusters {
     private static final Digest BROKEN = new Digest("sha256:" + "0e".repeat(32));
 
     /**
-     * A change as it was asked for.
+     * A requested change.
      *
-     * @param by who asked for it
+     * @param by the actor who requested it
      */
     public record Given(ClusterChange change, Actor by) {}
 
@@ -56,21 +55,21 @@ public final class FakeClusters implements Clusters {
     public final List<Given> orders = new CopyOnWriteArrayList<>();
     public final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
-    /** What the programs of every node have written. */
+    /** The log lines returned for every node. */
     public final List<String> log = new CopyOnWriteArrayList<>(List.of("one", "two", "three"));
 
-    /** What stands in the way of every change. */
+    /** The unmet prerequisites that block every change. */
     public volatile List<ClusterPlan.Missing> missing = List.of();
 
     private volatile Optional<Running> cluster = Optional.empty();
 
-    /** The cluster stands so now, and so do all its nodes but alpha, which runs. */
+    /** Sets the state of the cluster and of all nodes except alpha, which keeps running. */
     public void stands(State state, NodeState others, String reason) {
         cluster = cluster.map(was -> with(was, state, others, reason));
         watchers.forEach(Runnable::run);
     }
 
-    /** All its hosts went back to Ready. */
+    /** Deletes the cluster, returning all its hosts to Ready. */
     public void ends() {
         cluster = Optional.empty();
         watchers.forEach(Runnable::run);
@@ -111,7 +110,7 @@ public final class FakeClusters implements Clusters {
                 host.equals(GAMMA) ? Optional.of(unsynced) : Optional.empty());
     }
 
-    /** What that host is called; hosts that are none of the three are strangers. */
+    /** Returns the host's name, or a placeholder for an unknown host. */
     private static String nameOf(HostId host) {
         return NAMES.getOrDefault(host, "stranger");
     }
@@ -233,7 +232,7 @@ public final class FakeClusters implements Clusters {
                 was.cannotRemove());
     }
 
-    /** The cursor is the number of lines that were there. */
+    /** The cursor is the number of lines already returned. */
     @Override
     public LogPage logs(HostId node, int lines, String after) {
         List<String> all = List.copyOf(log);

@@ -14,20 +14,20 @@ import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.operation.Operations;
 
-/** Operations that a test begins and ends. Safe for use by any thread. */
+/** Fake operations that a test starts and finishes. Thread-safe. */
 public final class FakeOperations implements Operations {
     private static final Instant THEN = Instant.parse("2026-11-25T04:30:00Z");
 
-    /** What was cancelled, and by whom. */
+    /** The cancelled operations, and who cancelled them. */
     public final List<String> cancelled = new CopyOnWriteArrayList<>();
 
     public final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private final List<Operation> all = new CopyOnWriteArrayList<>();
 
     /**
-     * The operation of that id stands so now; one that is new began a second after the last.
+     * Sets an operation's status. A new operation starts one second after the previous one.
      *
-     * @param reason what went wrong; empty if nothing did
+     * @param reason the failure reason; empty if there is none
      */
     public void stands(String id, Status status, String reason) {
         Optional<Operation> before = find(id);
@@ -46,7 +46,7 @@ public final class FakeOperations implements Operations {
         watchers.forEach(Runnable::run);
     }
 
-    /** That operation has another step, of a host of that name. */
+    /** Adds a step for the given host to an operation. */
     public void step(String id, HostId host, String name, Status status) {
         Operation old = find(id).orElseThrow();
         List<Operation.Step> steps = new ArrayList<>(old.steps());
@@ -65,7 +65,7 @@ public final class FakeOperations implements Operations {
                         old.cancelling()));
     }
 
-    /** Nobody knows that operation any more. */
+    /** Removes an operation. */
     public void forget(String id) {
         all.removeIf(one -> one.id().equals(id));
     }
@@ -82,10 +82,10 @@ public final class FakeOperations implements Operations {
     @Override
     public void cancel(String id, Actor actor) throws RefusedException {
         if (find(id).flatMap(Operation::cancelling).isEmpty()) {
-            throw new RefusedException(Refusal.NOT_FOUND, "It has ended.");
+            throw new RefusedException(Refusal.NOT_FOUND, "The operation has already finished.");
         }
         cancelled.add(id + " by " + actor.name());
-        stands(id, Status.FAILED, "It was cancelled.");
+        stands(id, Status.FAILED, "The operation was cancelled.");
     }
 
     @Override

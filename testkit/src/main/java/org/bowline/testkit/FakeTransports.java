@@ -10,15 +10,12 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Transports;
 
-/**
- * A host that offers two transports and is connected with nobody, unless a test says otherwise. One thread at a time
- * uses it.
- */
+/** A fake host that offers two transports and initially has no connections. Not thread-safe. */
 public final class FakeTransports implements Transports {
-    /** What it offers, the preferred one first. */
+    /** The offered transports, preferred first. */
     public final List<String> offered = new ArrayList<>(List.of("tls", "ssh"));
 
-    /** Over what it is connected with each host. */
+    /** The transports in use for each connected host. */
     public final Map<HostId, Set<String>> inUse = new TreeMap<>();
 
     @Override
@@ -34,7 +31,7 @@ public final class FakeTransports implements Transports {
     @Override
     public void prefer(String transport) throws RefusedException {
         if (!offered.remove(transport)) {
-            throw new RefusedException(Refusal.SETTING_IN_FILE, "It offers " + offered);
+            throw new RefusedException(Refusal.SETTING_IN_FILE, "This host offers " + offered);
         }
         offered.add(0, transport);
     }

@@ -18,25 +18,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a reader of what other hosts send with random messages: valid ones, the same with other values, and ones that
- * no honest host sends. A reader answers what it understood or throws an {@link IOException}. Anything else fails the
- * test, and so do memory that does not follow the bytes that came, long work, and text that cannot be passed on.
+ * Feeds a message parser with random input: valid messages, valid messages with altered values, and malformed ones. The
+ * parser must return a result or throw an {@link IOException}. The test fails on any other exception, on memory use out
+ * of proportion to the input, on excessive CPU time, and on text that cannot be encoded.
  *
- * <p>Each reader gets the same 1000 messages in each run. {@code -Dfuzz.seed=5} takes others,
- * {@code -Dfuzz.rounds=10000000} takes more; a failure names the two that bring its message alone.
+ * <p>Each run uses the same 1000 messages. {@code -Dfuzz.seed=5} selects different ones and {@code
+ * -Dfuzz.rounds=10000000} more of them. A failure prints the values that reproduce it.
  */
 public final class Fuzz {
     private static final long SEED = Long.getLong("fuzz.seed", 1);
     private static final long ROUNDS = Long.getLong("fuzz.rounds", 1000);
 
-    private static final long MOST_MEMORY = 768 << 10; // bytes, whatever came
-    private static final long MEMORY_PER_BYTE = 300; // a tree of JSON takes the most
-    private static final long LONGEST = TimeUnit.SECONDS.toNanos(2); // of the processor
+    private static final long BASE_MEMORY = 768 << 10; // bytes allowed for any input
+    private static final long MEMORY_PER_BYTE = 300; // a JSON tree needs the most
+    private static final long MAX_CPU_TIME = TimeUnit.SECONDS.toNanos(2); // CPU time
     private static final int SHOWN = 300; // bytes of a message in a failure
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /** What stands in JSON between the punctuation, and what opens a value. */
+    /** Matches a JSON value, or the token that opens one. */
     private static final Pattern TOKEN = Pattern.compile("\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|[-+.\\w]++|[\\[{]");
 
     private static final List<String> ODD = List.of(
@@ -55,10 +55,10 @@ public final class Fuzz {
             "{\"\":null}",
             "\"\"",
             "\" \"",
-            "\"\\ud83d\"", // half a character
+            "\"\\ud83d\"", // an unpaired surrogate
             "\"\\udc00\\ud800\"",
             "\"\\u0000\\n\\u001b[2J\"",
-            "\"\\u202e\\u200b\\ufeff\"", // turns the line around, and cannot be seen
+            "\"\\u202e\\u200b\\ufeff\"", // a right-to-left override and invisible characters
             "\"../../etc/passwd\"",
             "\"+1000000000-12-31T23:59:59.999999999Z\"");
 
@@ -69,31 +69,31 @@ public final class Fuzz {
     private final Random random;
 
     private Fuzz(long seed) {
-        random = new Random(seed * 0x9e3779b97f4a7c15L); // neighbours would begin alike
+        random = new Random(seed * 0x9e3779b97f4a7c15L); // consecutive seeds would start alike
     }
 
-    /** Reads one message, as the product does. */
+    /** Parses one message, as the agent does. */
     public interface Reader {
         /**
-         * Answers what the message says, for its text; null if there is nothing to tell.
+         * Returns the parsed message, whose text is then checked, or null if there is no result.
          *
-         * @throws IOException if it is refused
+         * @throws IOException if the message is rejected
          */
         @Nullable
         Object read(byte[] message) throws IOException;
     }
 
     /**
-     * Feeds that reader.
+     * Fuzzes a reader.
      *
-     * @param valid some messages that it takes
+     * @param valid sample messages that the reader accepts
      */
     public static void feed(Reader reader, byte[]... valid) {
         for (byte[] message : valid) {
             try {
                 reader.read(message);
             } catch (IOException e) {
-                throw new AssertionError("refuses what is valid: " + shown(message), e);
+                throw new AssertionError("rejects a valid message: " + shown(message), e);
             }
         }
         for (long round = 0; round < ROUNDS; round++) {
@@ -123,12 +123,12 @@ public final class Fuzz {
         }
     }
 
-    /** One of those messages as it is, or changed: the same for the same seed. */
+    /** Returns one of the messages, possibly mutated. The same seed gives the same result. */
     public static byte[] message(long seed, byte[]... valid) {
         return new Fuzz(seed).message(valid);
     }
 
-    /** A message behind its length in four bytes, as most protocols have it. */
+    /** Prefixes a message with its four-byte length, as most protocols do. */
     public static byte[] framed(byte... message) {
         return ByteBuffer.allocate(Integer.BYTES + message.length)
                 .putInt(message.length)
@@ -137,20 +137,20 @@ public final class Fuzz {
     }
 
     private static void read(Reader reader, byte[] message) {
-        requireWithin(MOST_MEMORY + MEMORY_PER_BYTE * message.length, reader, message);
+        requireWithin(BASE_MEMORY + MEMORY_PER_BYTE * message.length, reader, message);
     }
 
     private static void requireWithin(long most, Reader reader, byte[] message) {
-        if (costs(reader, message) > most) {
-            long again = costs(reader, message); // the first time, classes may have been loaded
+        if (allocatedBytes(reader, message) > most) {
+            long again = allocatedBytes(reader, message); // the first run may have included class loading
             if (again > most) {
                 throw new AssertionError("takes " + again + " bytes of memory");
             }
         }
     }
 
-    /** Bytes of memory that it took, freed or not. */
-    private static long costs(Reader reader, byte[] message) {
+    /** Returns the number of bytes allocated, including garbage. */
+    private static long allocatedBytes(Reader reader, byte[] message) {
         long thread = Thread.currentThread().getId();
         long memory = THREADS.getThreadAllocatedBytes(thread);
         long time = THREADS.getCurrentThreadCpuTime();
@@ -161,11 +161,11 @@ public final class Fuzz {
             said = "refused";
         }
         long took = THREADS.getThreadAllocatedBytes(thread) - memory;
-        if (THREADS.getCurrentThreadCpuTime() - time > LONGEST) {
-            throw new AssertionError("takes seconds");
+        if (THREADS.getCurrentThreadCpuTime() - time > MAX_CPU_TIME) {
+            throw new AssertionError("uses too much CPU time");
         }
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(said)) {
-            throw new AssertionError("lets half a character in: no JSON can carry it");
+            throw new AssertionError("accepts an unpaired surrogate, which JSON cannot encode");
         }
         return took;
     }
@@ -178,9 +178,9 @@ public final class Fuzz {
         return message;
     }
 
-    /** Another value in place of one, or a part twice: a field, or an element of a list. */
+    /** Replaces one value, or duplicates a field or list element. */
     private byte[] withOtherValue(byte[] message) {
-        String text = new String(message, StandardCharsets.ISO_8859_1); // each byte as it is
+        String text = new String(message, StandardCharsets.ISO_8859_1); // maps each byte to one character
         List<int[]> tokens = new ArrayList<>();
         for (Matcher found = TOKEN.matcher(text); found.find(); ) {
             tokens.add(new int[] {found.start(), found.end()});
@@ -224,7 +224,7 @@ public final class Fuzz {
             }
             case 2 -> {
                 int length = LENGTHS[random.nextInt(LENGTHS.length)];
-                int place = random.nextBoolean() ? 0 : at; // where most lengths stand
+                int place = random.nextBoolean() ? 0 : at; // most length fields are at the start
                 if (place + Integer.BYTES <= changed.length) {
                     ByteBuffer.wrap(changed).putInt(place, length);
                 }

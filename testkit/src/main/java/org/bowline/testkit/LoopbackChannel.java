@@ -64,7 +64,7 @@ final class LoopbackChannel implements Channel {
 
     @Override
     public void close() {
-        in.breakOff(); // first: the other side may answer the end with its own
+        in.breakOff(); // do this first, because the peer may react by closing its own end
         out.end();
         closed.run();
     }

@@ -19,9 +19,9 @@ import org.bowline.api.transport.Transport;
 import org.bowline.api.transport.WrongKeyException;
 
 /**
- * A network in memory that carries channels between hosts of one test, and can be cut. Behaves as TLS does: the
- * dialler's {@code open} returns even if the other side does not trust it; its first read fails then. Live channels
- * over a line that is cut break at once.
+ * An in-memory network between the hosts of one test, which can be partitioned. As with TLS, {@code open} succeeds even
+ * if the peer does not trust the caller, and the first read then fails. Cutting a link breaks its open channels
+ * immediately.
  */
 public final class LoopbackNetwork {
     /** The transport's name in endpoints. */
@@ -42,39 +42,39 @@ public final class LoopbackNetwork {
     private final Set<Live> live = ConcurrentHashMap.newKeySet();
     private volatile Consumer<String> beforeSending = protocol -> {};
 
-    /** Where the next host to {@link #join} can be dialled: lets a test write endpoints first. */
+    /** Reserves an endpoint for a later {@link #join}, so that a test can refer to it first. */
     public Endpoint reserve() {
         return new Endpoint(NAME, "127.0.0.1", nextPort.getAndIncrement());
     }
 
-    /** A host's way into this network, at a place that was reserved. */
+    /** Connects a host to this network at a reserved endpoint, and returns its transport. */
     public Transport join(Endpoint at, Identity self, Trust trust) {
         LoopbackTransport transport = new LoopbackTransport(at, self, trust);
         ports.put(at.port(), transport);
         return transport;
     }
 
-    /** From now on these two cannot reach each other. */
+    /** Cuts the link between two hosts. */
     public void cut(HostId a, HostId b) {
         cuts.add(Line.of(a, b));
         breakCutLines();
     }
 
-    /** From now on nobody reaches that host. */
+    /** Makes a host unreachable from all others. */
     public void isolate(HostId host) {
         isolated.add(host);
         breakCutLines();
     }
 
     /**
-     * Tells that one the protocol of whatever is about to be sent, on the thread that sends it: what is cut then does
-     * not arrive.
+     * Calls the listener with the protocol name before each write, on the writing thread. If the listener cuts the
+     * link, the data does not arrive.
      */
-    public void beforeSending(Consumer<String> told) {
-        beforeSending = told;
+    public void beforeSending(Consumer<String> listener) {
+        beforeSending = listener;
     }
 
-    /** Mends every line. Broken channels stay broken. */
+    /** Restores all links. Broken channels stay broken. */
     public void heal() {
         cuts.clear();
         isolated.clear();
@@ -124,7 +124,7 @@ public final class LoopbackNetwork {
             LoopbackTransport there = ports.get(endpoint.port());
             Acceptor taker = there == null ? null : there.acceptor.get();
             if (there == null || taker == null) {
-                throw new ConnectException("nobody listens at " + endpoint);
+                throw new ConnectException("nothing is listening at " + endpoint);
             }
             Line line = Line.of(self.id(), there.self.id());
             if (isCut(line)) {

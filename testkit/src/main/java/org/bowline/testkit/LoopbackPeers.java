@@ -18,8 +18,8 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Transport;
 
 /**
- * Peers for tests of the modules above: one transport, a thread per channel, the same first byte and the same end of
- * untrusted channels as the real one.
+ * Fake peers for testing higher-level modules, with one transport and a thread per channel. Like the real
+ * implementation, it sends an initial status byte and closes channels that are no longer trusted.
  */
 public final class LoopbackPeers implements Peers, Closeable {
     private static final int ACCEPTED = 0;
@@ -44,7 +44,7 @@ public final class LoopbackPeers implements Peers, Closeable {
         trust.watch(this::closeUntrusted);
     }
 
-    /** Serves that protocol from now on; channels of a handler before it end, as with the real one. */
+    /** Registers a protocol handler. As in the real implementation, the previous handler's channels are closed. */
     public void host(ProtocolHandler handler) {
         if (handlers.put(handler.protocol(), handler) == null) {
             return;
@@ -58,8 +58,8 @@ public final class LoopbackPeers implements Peers, Closeable {
 
     @Override
     public Channel open(HostId member, String protocol) throws IOException {
-        TrustedHost host = trust.find(member).orElseThrow(() -> new IOException("no member " + member));
-        IOException failed = new IOException("no endpoint of " + member + " answers");
+        TrustedHost host = trust.find(member).orElseThrow(() -> new IOException(member + " is not a member"));
+        IOException failed = new IOException("cannot connect to " + member);
         for (Endpoint endpoint : host.endpoints()) {
             try {
                 return open(endpoint, member, protocol, AwaitDefaults.LIMIT);
@@ -74,7 +74,7 @@ public final class LoopbackPeers implements Peers, Closeable {
     public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException {
         Channel channel = transport.open(endpoint, expected, protocol, timeout);
         try {
-            channel.readTimeout(AwaitDefaults.LIMIT); // it comes, or the channel ends
+            channel.readTimeout(AwaitDefaults.LIMIT); // the byte arrives or the channel closes
             int greeting = channel.input().read();
             if (greeting != ACCEPTED) {
                 throw new IOException(expected + " does not serve " + protocol + " now");
@@ -92,7 +92,7 @@ public final class LoopbackPeers implements Peers, Closeable {
         open.add(channel);
         if (closed) {
             open.remove(channel);
-            throw new IOException("this host closes all channels now");
+            throw new IOException("this host is closing all channels");
         }
     }
 
@@ -105,7 +105,7 @@ public final class LoopbackPeers implements Peers, Closeable {
                 handler.handle(channel);
             }
         } catch (IOException e) {
-            // The other side sees the channel close; that is all a handler's end means.
+            // When a handler fails, the peer just sees the channel close.
         } finally {
             open.remove(channel);
         }
@@ -120,7 +120,7 @@ public final class LoopbackPeers implements Peers, Closeable {
         }
     }
 
-    /** Ends every channel; from then on nothing leaves this host. */
+    /** Closes all channels and refuses new outgoing ones. */
     @Override
     public void close() throws IOException {
         closed = true;

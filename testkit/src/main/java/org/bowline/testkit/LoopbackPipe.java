@@ -45,18 +45,18 @@ final class LoopbackPipe {
         }
     };
 
-    /** @param beforeWriting called by who writes, without any lock */
+    /** @param beforeWriting called on the writing thread, with no lock held */
     LoopbackPipe(Runnable beforeWriting) {
         this.beforeWriting = beforeWriting;
     }
 
-    /** The writer is done: what is held may still be read. */
+    /** Marks the end of the output. Buffered bytes can still be read. */
     synchronized void end() {
         ended = true;
         notifyAll();
     }
 
-    /** The line is cut: both ends fail. */
+    /** Breaks the pipe, so that both ends fail. */
     synchronized void breakOff() {
         broken = true;
         notifyAll();
@@ -110,10 +110,10 @@ final class LoopbackPipe {
         }
     }
 
-    /** Waits for a change; zero nanoseconds wait for ever. */
+    /** Waits for a change. A timeout of zero waits indefinitely. */
     private void await(long nanos) throws IOException {
         if (nanos < 0) {
-            throw new SocketTimeoutException("nothing to read in time");
+            throw new SocketTimeoutException("read timed out");
         }
         try {
             wait(nanos == 0 ? 0 : nanos / 1_000_000 + 1);

@@ -12,7 +12,7 @@ import org.bowline.api.audit.AuditPage;
 import org.bowline.api.audit.AuditVerdict;
 import org.bowline.api.identity.HostId;
 
-/** An audit log of one host without disk or others. */
+/** An in-memory audit log of a single host. */
 public final class MemoryAudit implements Audit {
     private final HostId self;
     private final List<AuditEvent> acts = new CopyOnWriteArrayList<>();
@@ -21,7 +21,7 @@ public final class MemoryAudit implements Audit {
         this.self = self;
     }
 
-    /** What was recorded, the oldest first. */
+    /** Returns the recorded events, oldest first. */
     public List<AuditEvent> acts() {
         return List.copyOf(acts);
     }
@@ -31,23 +31,23 @@ public final class MemoryAudit implements Audit {
         acts.add(event);
     }
 
-    /** All lines have one time, so {@code before} leaves out all or none. */
+    /** All entries have the same timestamp, so {@code before} excludes either all or none. */
     @Override
-    public AuditPage own(int most, Optional<Instant> before) {
+    public AuditPage own(int limit, Optional<Instant> before) {
         List<AuditEvent> all = acts();
         List<AuditLine> lines = all.stream()
                 .map(event -> new AuditLine(self, all.indexOf(event) + 1L, time(), event, hash()))
                 .sorted((one, other) -> Long.compare(other.number(), one.number()))
                 .filter(line ->
                         before.filter(limit -> !line.time().isBefore(limit)).isEmpty())
-                .limit(most)
+                .limit(limit)
                 .toList();
         return new AuditPage(lines, Optional.empty(), Map.of());
     }
 
     @Override
-    public AuditPage merged(int most, Optional<Instant> before) {
-        return own(most, before);
+    public AuditPage merged(int limit, Optional<Instant> before) {
+        return own(limit, before);
     }
 
     @Override

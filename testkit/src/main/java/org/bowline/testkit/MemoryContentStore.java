@@ -17,14 +17,14 @@ import org.bowline.base.hash.Sha256;
 public final class MemoryContentStore implements ContentStore {
     private final Map<Digest, byte[]> contents = new ConcurrentHashMap<>();
 
-    /** Is held from now on, under its digest. */
+    /** Stores the bytes and returns their digest. */
     public Digest put(byte[] bytes) {
         Digest digest = new Digest(Digest.PREFIX + Sha256.hex(bytes));
         contents.put(digest, bytes);
         return digest;
     }
 
-    /** Has other bytes under that name from now on. */
+    /** Corrupts an item by replacing its bytes. */
     public void spoil(Digest digest, byte[] bytes) {
         contents.put(digest, bytes);
     }

@@ -36,8 +36,8 @@ import org.bowline.api.identity.TrustedHost;
 import org.bowline.base.json.Json;
 
 /**
- * A group without disk or network: hosts of one {@link World} that follow one another see each entry at once. Its
- * founder is the only voter until others are wanted. Callbacks run on the thread that commits.
+ * An in-memory group. Linked hosts in the same {@link World} see each entry immediately. The founder is the only voter
+ * until others are requested. Callbacks run on the committing thread.
  */
 public final class MemoryGroup implements Group {
     /** The groups that the hosts of one test can reach. */
@@ -55,7 +55,7 @@ public final class MemoryGroup implements Group {
             return "group" + letters(states.size() + 1);
         }
 
-        /** The number in eleven letters, so that the id looks like a real one. */
+        /** Encodes the number as eleven letters, so that the id looks like a real one. */
         private static String letters(int number) {
             return String.format("%011d", number)
                     .chars()
@@ -80,17 +80,17 @@ public final class MemoryGroup implements Group {
     private volatile List<SetAsideChanges> aside = List.of();
     private volatile OptionalLong fedUpTo = OptionalLong.empty();
 
-    /** A host in a group of one. */
+    /** Creates a standalone host. */
     public MemoryGroup(World world, Member self) {
         this(world, self, new MemoryTrust());
     }
 
-    /** A host in a group of one, which keeps that trust in step with its members. */
+    /** Creates a standalone host that keeps {@code trust} in sync with the members. */
     public MemoryGroup(World world, Member self, Trust trust) {
         this(world, self, trust, message -> new byte[0]);
     }
 
-    /** The same, with signed takeovers. */
+    /** Creates a standalone host that also signs its takeovers. */
     public MemoryGroup(World world, Member self, Trust trust, UnaryOperator<byte[]> signer) {
         this.self = self;
         this.signer = signer;
@@ -111,12 +111,12 @@ public final class MemoryGroup implements Group {
                             .toList(),
                     now.revision());
         } catch (IOException e) {
-            throw new UncheckedIOException("trust did not take the members", e);
+            throw new UncheckedIOException("cannot update the trusted hosts", e);
         }
         watchers.forEach(Runnable::run);
     }
 
-    /** A follower that was taken out sees a feed that is refused. */
+    /** A removed follower sees its feed as refused. */
     @Override
     public GroupView view() {
         MemoryReplicatedState now = state;
@@ -143,7 +143,7 @@ public final class MemoryGroup implements Group {
         return heedsClaims ? view : view.unchallenged();
     }
 
-    /** Whether a takeover of this group stops it from changing anything. */
+    /** Sets whether a takeover of this group blocks further changes. */
     public void heedClaims(boolean heeds) {
         heedsClaims = heeds;
         changed();
@@ -157,26 +157,20 @@ public final class MemoryGroup implements Group {
         return now.voters().equals(Set.of(self.id()));
     }
 
-    /**
-     * From now on this host has lost its leader for so long, or as one of several voters the majority; empty: it is
-     * back.
-     */
+    /** Simulates losing the leader (or, for a voter, the quorum) for that long; empty ends this. */
     public void loseLeader(Optional<Duration> since) {
         leaderLost = since;
         changed();
     }
 
-    /** From now on this host is off, so that another voter orders changes; or it is there again. */
+    /** Simulates this host going down, so that another voter leads, or coming back. */
     public void away(boolean off) {
         MemoryReplicatedState now = state;
         now.away(self.id(), off);
         now.watchers.forEach(Runnable::run);
     }
 
-    /**
-     * From now on this host's slices are empty, as if it had not been fed yet, and it says that it knows this revision;
-     * empty: it is fed.
-     */
+    /** Simulates a host that reports this revision but has empty slices; empty ends this. */
     public void starve(OptionalLong revision) {
         fedUpTo = revision;
         changed();
@@ -253,7 +247,7 @@ public final class MemoryGroup implements Group {
     @Override
     public void leave() throws IOException {
         if (view().voter()) {
-            throw new RefusedException(Refusal.NOT_FOLLOWER, "This host follows nobody");
+            throw new RefusedException(Refusal.NOT_FOLLOWER, "This host is not a follower");
         }
         moveTo(world.found(self));
     }
@@ -263,10 +257,10 @@ public final class MemoryGroup implements Group {
         MemoryReplicatedState old = state;
         boolean challenged = old.leader().equals(self.id()) && challenge.isPresent();
         if (!challenged && decidesAlone(old)) {
-            throw new RefusedException(Refusal.NOT_FOLLOWER, "This host leads");
+            throw new RefusedException(Refusal.NOT_FOLLOWER, "This host is a leader");
         }
         if (!challenged && leaderLost.filter(lost -> lost.compareTo(LOST) >= 0).isEmpty()) {
-            throw new RefusedException(Refusal.LEADER_REACHABLE, "The leader is not lost");
+            throw new RefusedException(Refusal.LEADER_REACHABLE, "The leader is still reachable");
         }
         List<Takeover.Ancestor> ancestors =
                 new ArrayList<>(old.origin.map(Takeover::ancestors).orElse(List.of()));
@@ -287,7 +281,7 @@ public final class MemoryGroup implements Group {
             return;
         }
         if (takeover.generation() <= now.generation()) {
-            throw new RefusedException(Refusal.TAKEOVER_REFUSED, "It does not outrank this group");
+            throw new RefusedException(Refusal.TAKEOVER_REFUSED, "The takeover does not outrank this group");
         }
         if (now.leader().equals(self.id())) {
             challenge = Optional.of(takeover);
@@ -296,7 +290,7 @@ public final class MemoryGroup implements Group {
         }
         boolean lost = leaderLost.filter(since -> since.compareTo(LOST) >= 0).isPresent();
         if (!lost && !from.equals(now.leader())) {
-            throw new RefusedException(Refusal.LEADER_REACHABLE, "It follows " + now.leader());
+            throw new RefusedException(Refusal.LEADER_REACHABLE, "This host follows " + now.leader());
         }
         moveTo(world.states.get(takeover.group()));
     }
@@ -304,7 +298,7 @@ public final class MemoryGroup implements Group {
     @Override
     public void yieldTo(Takeover wanted) throws IOException {
         if (challenge.filter(wanted::equals).isEmpty()) {
-            throw new RefusedException(Refusal.NOT_CHALLENGED, "Nobody took over");
+            throw new RefusedException(Refusal.NOT_CHALLENGED, "No host has taken over");
         }
         moveTo(world.states.get(wanted.group()));
     }
@@ -314,18 +308,18 @@ public final class MemoryGroup implements Group {
         return stranded.contains(member);
     }
 
-    /** From now on this host reports that these members lost it because it was down. */
+    /** Makes this host report that these members lost contact because it was down. */
     public void returnFromOutage(HostId... members) {
         stranded = Set.of(members);
     }
 
-    /** What {@link #setAside} was told last: a group in memory sets nothing aside by itself. */
+    /** Returns the value last passed to {@link #setAside}. */
     @Override
     public List<SetAsideChanges> aside() {
         return aside;
     }
 
-    /** From now on so much has been set aside on this host, the newest first. */
+    /** Sets the set-aside changes that this host reports, newest first. */
     public void setAside(List<SetAsideChanges> now) {
         aside = List.copyOf(now);
         changed();
@@ -345,7 +339,7 @@ public final class MemoryGroup implements Group {
         changed();
     }
 
-    /** They vote at once. */
+    /** The new voters take effect immediately. */
     @Override
     public void wantVoters(Set<HostId> voters) throws IOException {
         MemoryReplicatedState now = state;
@@ -368,7 +362,7 @@ public final class MemoryGroup implements Group {
         return restoring;
     }
 
-    /** From now on this host says that it was restored from a backup, and is not back in its group yet. */
+    /** Makes this host report that it was restored from a backup and has not rejoined yet. */
     public void restoring() {
         restoring = true;
     }

@@ -14,9 +14,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 
-/** Presence without a network: hosts of one {@link Board} hear each other at once. */
+/** In-memory presence. Hosts on the same {@link Board} see each other's status immediately. */
 public final class MemoryPresence implements Presence {
-    /** Where the hosts of one test say what they say. */
+    /** The status shared by the hosts of one test. */
     public static final class Board {
         private final Map<HostId, PresenceReport> said = new ConcurrentHashMap<>();
         private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
@@ -91,12 +91,12 @@ public final class MemoryPresence implements Presence {
         withdrawn = true;
     }
 
-    /** Whom the group last asked to dial. */
+    /** Returns the hosts that the group last asked to connect to. */
     public Set<HostId> dial() {
         return dial;
     }
 
-    /** Whose word about others the group last said to believe. */
+    /** Returns the hosts whose reports about others the group last declared trustworthy. */
     public Set<HostId> leaders() {
         return leaders;
     }

@@ -19,7 +19,7 @@ import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostId;
 
-/** What one group in memory agreed on, shared by the {@link MemoryGroup}s of its members. */
+/** The state of one in-memory group, shared by the {@link MemoryGroup}s of its members. */
 final class MemoryReplicatedState {
     /** One value as it was committed. */
     record Stored(byte[] value, long revision, Actor actor, HostId host, Instant time) {}
@@ -42,7 +42,7 @@ final class MemoryReplicatedState {
         members.put(founder.id(), linked(founder, revision));
     }
 
-    /** A group with all that another one agreed on, led by who took it over. */
+    /** Copies another group's state after a takeover, with the new leader. */
     MemoryReplicatedState(Takeover takeover, MemoryReplicatedState old) {
         this.id = takeover.group();
         this.founder = takeover.by();
@@ -60,14 +60,14 @@ final class MemoryReplicatedState {
         return voters;
     }
 
-    /** From now on these decide, if that host still did. */
+    /** Replaces the voters, provided that {@code by} is still one of them. */
     synchronized void vote(HostId by, Set<HostId> next) {
         if (voters.contains(by)) {
             voters = Set.copyOf(next);
         }
     }
 
-    /** Whether that host is off, and orders no changes. */
+    /** Marks a host as down, so that it cannot lead, or as up again. */
     void away(HostId host, boolean off) {
         if (off) {
             away.add(host);
@@ -76,7 +76,7 @@ final class MemoryReplicatedState {
         }
     }
 
-    /** Who orders changes: of those who vote one that is there, the founder before others. */
+    /** Returns the Raft leader: a voter that is up, preferably the founder. */
     HostId leader() {
         return voters.stream()
                 .min(Comparator.comparing((HostId host) -> away.contains(host))
@@ -89,7 +89,7 @@ final class MemoryReplicatedState {
         return origin.map(Takeover::generation).orElse(1L);
     }
 
-    /** Whether that group is one of those that this one came from. */
+    /** Whether the given group is an ancestor of this one. */
     boolean cameFrom(String group) {
         return origin.stream()
                 .flatMap(takeover -> takeover.ancestors().stream())
@@ -118,7 +118,7 @@ final class MemoryReplicatedState {
         return Optional.ofNullable(slices.get(slice)).map(values -> values.get(key));
     }
 
-    /** Applies all changes, or none if a precondition does not hold; answers the revision, or 0. */
+    /** Applies all changes and returns the revision, or applies none and returns 0 if a precondition fails. */
     synchronized long commit(Commit commit, HostId host) {
         if (!commit.preconditions().stream().allMatch(this::holds)) {
             return 0;

@@ -26,7 +26,7 @@ import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 
-/** Two settings of a group and one of a host, for REST and the shell to show; what is set is not applied. */
+/** Two group settings and one host setting, for REST and shell tests. Values are stored but not applied. */
 public final class MemorySettings implements Settings {
     /** The group's time servers. */
     public static final String NTP = "bowline.ntp";

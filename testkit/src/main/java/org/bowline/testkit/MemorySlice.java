@@ -12,7 +12,7 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Slice;
 import org.bowline.base.json.Json;
 
-/** A slice of the group that its host is in now. As in the real one, values are stored as JSON and decoded once. */
+/** A slice of the host's current group. As in the real one, values are stored as JSON and decoded once. */
 final class MemorySlice<T> implements Slice<T> {
     private final String name;
     private final Class<T> type;

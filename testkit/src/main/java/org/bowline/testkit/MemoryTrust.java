@@ -11,7 +11,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.identity.TrustedHost;
 
-/** Trust without a disk. At first it trusts whom the test names. */
+/** In-memory trust, initialised with the hosts that the test specifies. */
 public final class MemoryTrust implements Trust {
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private volatile Map<HostId, TrustedHost> members = Map.of();
@@ -45,7 +45,7 @@ public final class MemoryTrust implements Trust {
         watchers.forEach(Runnable::run);
     }
 
-    /** The revision that was handed in last. */
+    /** Returns the most recently supplied revision. */
     public long revision() {
         return revision;
     }

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The threads of a module that a test starts and stops: a stopped one may still write, into a folder that the test
- * deletes, until they have ended. For one thread.
+ * Tracks a module's threads, so that a test can wait for them before deleting a directory that they may still write to.
+ * Not thread-safe.
  */
 public final class ModuleThreads {
     private final String name;
     private List<Thread> started = List.of();
 
-    /** @param name with which the names of the module's threads begin */
+    /** @param name the name prefix of the module's threads */
     public ModuleThreads(String name) {
         this.name = name;
     }
 
-    /** Starts the module, and notes what runs since. */
+    /** Starts the module and records the threads that it starts. */
     public void during(Runnable start) {
         Set<Thread> others = Thread.getAllStackTraces().keySet();
         start.run();
@@ -28,7 +28,7 @@ public final class ModuleThreads {
                 .toList();
     }
 
-    /** Waits until they have ended. */
+    /** Waits until the recorded threads have terminated. */
     public void awaitEnd() {
         await().until(() -> started.stream().noneMatch(Thread::isAlive));
     }

@@ -9,36 +9,36 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What several hosts did at the same time, and whether that could have been one after the other: the check of Wing and
- * Gong (1993), with Lowe's memory of what was tried (2017). Any thread records.
+ * Records concurrent operations and checks that they are linearizable, using the algorithm of Wing and Gong (1993) with
+ * Lowe's memoisation (2017). Recording is thread-safe.
  *
- * @param <S> what they change and read, as its {@code equals} says
+ * @param <S> the state that the operations read and change, compared with {@code equals}
  */
 public final class OperationHistory<S> {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final List<Operation<S>> operations = new ArrayList<>(); // guarded by this
 
-    /** What an operation makes of what there is. */
+    /** The effect of an operation on the state. */
     public interface Effect<S> {
-        /** What there is after it; empty if it cannot have come then. */
+        /** Returns the resulting state, or empty if the operation is impossible in this state. */
         Optional<S> on(S now);
     }
 
     /**
-     * One operation, which took effect at some moment between its begin and its end.
+     * An operation that took effect at some point between its start and its end.
      *
-     * @param name for people
-     * @param end nanoTime; never, if nobody knows whether it took effect at all
+     * @param name a human-readable name
+     * @param end nano time; infinitely late if the outcome is unknown
      */
     public record Operation<S>(String name, Effect<S> effect, long begin, long end) {}
 
-    /** Records what began then and has taken effect by now. */
+    /** Records an operation that started at {@code begin} and has completed. */
     public void done(String name, long begin, Effect<S> effect) {
         add(new Operation<>(name, effect, begin, System.nanoTime()));
     }
 
-    /** Records what began then and takes effect some time, or never. */
+    /** Records an operation with an unknown outcome: it may take effect later, or never. */
     public void perhaps(String name, long begin, Effect<S> effect) {
         add(new Operation<>(name, effect, begin, NEVER));
     }
@@ -47,12 +47,12 @@ public final class OperationHistory<S> {
         operations.add(operation);
     }
 
-    /** All of it so far, as it was recorded. */
+    /** Returns the operations in the order in which they were recorded. */
     public synchronized List<Operation<S>> operations() {
         return List.copyOf(operations);
     }
 
-    /** A line for each operation, in the order of their begins: when, in milliseconds, and what. */
+    /** Lists the operations by start time, one per line, with times in milliseconds. */
     @Override
     public String toString() {
         List<Operation<S>> all = Search.sorted(operations());
@@ -68,9 +68,9 @@ public final class OperationHistory<S> {
     }
 
     /**
-     * Whether there is an order that explains all of it.
+     * Whether some sequential order explains all operations.
      *
-     * @param first what there was before
+     * @param first the initial state
      */
     public boolean isLinearizable(S first) {
         return new Search<>(operations()).fits(new BitSet(), 0, first);

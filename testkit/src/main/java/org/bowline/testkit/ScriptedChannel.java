@@ -9,7 +9,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
 
-/** A channel whose peer says what the test gives it, whatever it is told. */
+/** A channel that returns scripted input, regardless of what is written to it. */
 public final class ScriptedChannel implements Channel {
     private static final HostId SOMEBODY = new TestIdentity().id();
 
@@ -22,29 +22,29 @@ public final class ScriptedChannel implements Channel {
         this(SOMEBODY, input);
     }
 
-    /** @param output takes what the peer is told */
+    /** @param output receives the bytes written to the channel */
     public ScriptedChannel(InputStream input, OutputStream output) {
         this(SOMEBODY, input, output);
     }
 
-    /** @param input what the peer says */
+    /** @param input the bytes that the peer sends */
     public ScriptedChannel(HostId peer, InputStream input) {
         this(peer, input, OutputStream.nullOutputStream());
     }
 
-    /** Says the one and takes the other. */
+    /** Creates a channel that reads from {@code input} and writes to {@code output}. */
     public ScriptedChannel(HostId peer, InputStream input, OutputStream output) {
         this.peer = peer;
         this.input = input;
         this.output = output;
     }
 
-    /** Peers that all say those bytes to whoever dials them. */
-    public static Peers peers(byte[] said) {
+    /** Returns peers that send the given bytes on every channel. */
+    public static Peers peers(byte[] response) {
         return new Peers() {
             @Override
             public Channel open(HostId member, String protocol) {
-                return new ScriptedChannel(member, new ByteArrayInputStream(said));
+                return new ScriptedChannel(member, new ByteArrayInputStream(response));
             }
 
             @Override

@@ -5,7 +5,7 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Objects;
 
-/** Makes the configuration of a component: the values that a test names, and for all others the defaults. */
+/** Creates a component's configuration from the given values, with defaults for the rest. */
 public final class TestConfig {
     private TestConfig() {}
 

@@ -11,7 +11,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.JoinConfig;
 
-/** A host with the facts and the directory that a test chooses. Facts may change on the way. */
+/** A host whose facts and directory are chosen by the test. The facts can be changed later. */
 public final class TestHost implements Host {
     private final Path data;
     private final String given;
@@ -30,7 +30,7 @@ public final class TestHost implements Host {
         return new TestHost(data, linkableFacts(name, endpoints));
     }
 
-    /** What {@link #linkable} says of itself. */
+    /** Returns the facts of a {@link #linkable} host. */
     public static HostFacts linkableFacts(String name, Endpoint... endpoints) {
         return new HostFacts(
                 name,
@@ -45,12 +45,12 @@ public final class TestHost implements Host {
                 "");
     }
 
-    /** Changes what the host says of itself from now on. */
+    /** Replaces the host's facts. */
     public void describe(HostFacts next) {
         facts = next;
     }
 
-    /** Puts that join token into its file. */
+    /** Configures a join token. */
     public void joinBy(JoinConfig config) {
         join = Optional.of(config);
     }
@@ -80,7 +80,7 @@ public final class TestHost implements Host {
                 .toList());
     }
 
-    /** An empty name brings back the one that the host was made with. */
+    /** An empty name restores the host's original name. */
     @Override
     public void rename(String name) {
         HostFacts now = facts;

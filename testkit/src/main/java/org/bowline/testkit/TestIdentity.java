@@ -72,7 +72,7 @@ public final class TestIdentity implements Identity {
         return Base64.getEncoder().encodeToString(keys.getPublic().getEncoded());
     }
 
-    /** This host as a member of a group, dialled at these endpoints. */
+    /** Returns this host as a group member with the given endpoints. */
     public TrustedHost trusted(Endpoint... endpoints) {
         return new TrustedHost(id, key(), List.of(endpoints));
     }

@@ -18,7 +18,7 @@ import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 
-/** Writes archives of container images, file by file, so that a test can break them. One thread. */
+/** Builds container image archives file by file, so that a test can corrupt them. Not thread-safe. */
 public final class TestImages {
 
     public static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
@@ -39,17 +39,17 @@ public final class TestImages {
         return "sha256:" + Sha256.hex(bytes);
     }
 
-    /** Where an OCI layout has that blob. */
+    /** Returns a blob's path in an OCI layout. */
     public static String path(String digest) {
         return "blobs/" + digest.replace(':', '/');
     }
 
-    /** The files so far, to be changed. */
+    /** Returns the modifiable map of the files added so far. */
     public Map<String, byte[]> files() {
         return files;
     }
 
-    /** Adds a blob; answers its descriptor. */
+    /** Adds a blob and returns its descriptor. */
     public ObjectNode blob(String mediaType, byte[] bytes) {
         files.put(path(digest(bytes)), bytes);
         return Json.MAPPER
@@ -59,7 +59,7 @@ public final class TestImages {
                 .put("size", bytes.length);
     }
 
-    /** Adds an image for Linux that is not listed yet; answers the descriptor of its manifest. */
+    /** Adds a Linux image without listing it in the index, and returns its manifest's descriptor. */
     public ObjectNode image(String architecture, byte[]... layers) {
         List<ObjectNode> descriptors = Stream.of(layers)
                 .map(layer -> blob("application/vnd.oci.image.layer.v1.tar", layer))
@@ -89,7 +89,7 @@ public final class TestImages {
         return blob(type, json(all));
     }
 
-    /** Lists a manifest in {@code index.json}; the name may be empty. Answers the manifest's digest. */
+    /** Lists a manifest in {@code index.json} and returns its digest. The name may be empty. */
     public String list(String name, ObjectNode descriptor) {
         return list(Map.of("org.opencontainers.image.ref.name", name), descriptor);
     }
@@ -124,12 +124,12 @@ public final class TestImages {
         return json(config);
     }
 
-    /** The archive, with its lists last. */
+    /** Returns the archive, with its index files last. */
     public byte[] tar() {
         return tar(layout(""));
     }
 
-    /** All files of the archive, with its lists last, and with a prefix before each path. */
+    /** Returns all files of the archive, index files last, with a prefix before each path. */
     public Map<String, byte[]> layout(String prefix) {
         Map<String, byte[]> all = new LinkedHashMap<>(files);
         if (!listed.isEmpty()) {

@@ -7,11 +7,11 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 
-/** Finds the services that a test made as OSGi would. */
+/** Looks up a test's services as OSGi would. */
 public final class TestServices {
     private TestServices() {}
 
-    /** A context in which these are all services; the list may change later. */
+    /** Returns a context that provides the given services. The list may change later. */
     public static BundleContext context(List<Object> services) {
         return proxy(BundleContext.class, (self, method, arguments) -> switch (method.getName()) {
             case "getServiceReferences" ->

@@ -1,4 +1,4 @@
-/** Fakes of the interfaces that a module uses, for its unit tests, and checks of what hosts did. */
+/** Fakes of the module interfaces for unit tests, and checkers for the behaviour of hosts. */
 @NullMarked
 package org.bowline.testkit;
 

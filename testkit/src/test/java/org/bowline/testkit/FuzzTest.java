@@ -24,7 +24,7 @@ class FuzzTest {
     }
 
     @Test
-    void findsAnAnnouncedLengthThatIsBelieved() {
+    void detectsAnUncheckedLengthField() {
         assertThatThrownBy(() -> Fuzz.feed(
                         message -> {
                             DataInputStream in = in(message);
@@ -42,7 +42,7 @@ class FuzzTest {
     }
 
     @Test
-    void findsAFieldThatIsMissingAndATextThatNoJsonCarries() {
+    void detectsMissingFieldsAndUnencodableText() {
         assertThatThrownBy(() -> Fuzz.feed(
                         message -> {
                             Person one = (Person) person(message);
@@ -52,6 +52,6 @@ class FuzzTest {
                 .hasMessageContaining("-Dfuzz.rounds=1 brings");
         assertThatThrownBy(() -> Fuzz.feed(FuzzTest::person, JSON))
                 .hasMessageContaining("-Dfuzz.rounds=1 brings")
-                .hasRootCauseMessage("lets half a character in: no JSON can carry it");
+                .hasRootCauseMessage("accepts an unpaired surrogate, which JSON cannot encode");
     }
 }

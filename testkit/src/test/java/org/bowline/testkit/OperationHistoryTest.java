@@ -22,7 +22,7 @@ class OperationHistoryTest {
     }
 
     @Test
-    void actsAtTheSameTimeMayComeInAnyOrder() {
+    void concurrentOperationsMayApplyInAnyOrder() {
         assertThat(fits(List.of(write("a", 1, 9), read("a", 2, 3)))).isTrue();
         assertThat(fits(List.of(write("a", 1, 9), read("", 2, 3)))).isTrue();
     }
@@ -53,7 +53,7 @@ class OperationHistoryTest {
     }
 
     @Test
-    void whatNobodyKnowsMayHaveHappenedLaterOrNever() {
+    void anOperationWithAnUnknownOutcomeMayApplyLaterOrNever() {
         Operation<String> first = write("a", 1, 2);
         Operation<String> unknown = write("b", 3, Long.MAX_VALUE);
 

@@ -9,14 +9,14 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 
 /**
- * The first file of a backup, {@code backup.json}: of what it is.
+ * The first file of a backup, {@code backup.json}, which describes the backed-up host.
  *
- * @param format 1
- * @param version of the agent that made it
- * @param endpoints where the host could be reached
- * @param others how many other hosts its group had
- * @param onlyLeader whether no other host of its group could lead
- * @param role whether it had a role in a cluster
+ * @param format always 1
+ * @param version the version of the agent that created the backup
+ * @param endpoints the host's endpoints
+ * @param others the number of other hosts in its group
+ * @param onlyLeader whether the host was its group's only leader
+ * @param role whether the host had a role in a cluster
  * @param content whether content is included
  * @param parts the directories of {@code data} that are included, even if they are empty
  */
@@ -35,13 +35,13 @@ record BackupManifest(
     static final String FILE = "backup.json";
     static final int FORMAT = 1;
 
-    /** What is copied of {@code etc}, where a home has its own files too. */
+    /** The entries of {@code etc} that are backed up. The others come from the installation directory. */
     static final List<String> ETC = List.of("bowline.yaml", "publishers", "tls");
 
     private static final String NAME = "/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+";
     private static final Pattern ALLOWED = Pattern.compile(
             "backup\\.json|etc/bowline\\.yaml|etc/(publishers|tls)%1$s|data(%1$s){2,30}".formatted(NAME));
-    private static final int MAX_ENDPOINTS = 32; // a restore dials each
+    private static final int MAX_ENDPOINTS = 32; // a restore tries to connect to each one
 
     BackupManifest {
         Objects.requireNonNull(host, "host");
@@ -55,12 +55,12 @@ record BackupManifest(
         }
     }
 
-    /** Whether a part may have that directory. A restore itself uses {@code staged}. */
+    /** Whether the name is valid for a part's directory. {@code staged} is reserved for restores. */
     static boolean isDirectory(String name) {
         return name.matches("[a-z][a-z0-9.-]{0,63}") && !name.equals("staged");
     }
 
-    /** Whether a backup may have a file of that path, which is relative to the base folder. */
+    /** Whether a backup may contain this path, which is relative to the base directory. */
     static boolean isAllowed(String path) {
         return ALLOWED.matcher(path).matches();
     }

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The registered {@link BackupPart}s, and in {@code data/backup/parts.json} all that this host has ever had, so that a
- * backup lacks none while its module is being replaced. Thread-safe.
+ * Tracks the registered {@link BackupPart}s. Every part that was ever registered is recorded in {@code
+ * data/backup/parts.json}, so that backups stay complete while a module is being replaced. Thread-safe.
  */
 final class BackupParts {
     /** The rules for the operator's files. */
@@ -35,7 +35,7 @@ final class BackupParts {
     private final List<BackupPart> registered = new ArrayList<>();
     private final Map<String, Kind> known = new TreeMap<>(); // by directory
 
-    /** A directory without a running module: all its files, up to a limit in bytes for each. */
+    /** A part whose module is not running. Includes all its files, with a size limit in bytes for each. */
     record Absent(String directory, long limit) implements BackupPart {
         @Override
         public boolean includes(String path) {
@@ -78,7 +78,7 @@ final class BackupParts {
             try {
                 file.write(Json.bytes(new Stored(known)));
             } catch (IOException e) {
-                LOG.warn("{} cannot be written; it is written again at the next start", file.path(), e);
+                LOG.warn("Cannot write {}; retrying at the next start", file.path(), e);
             }
         }
     }
@@ -124,7 +124,7 @@ final class BackupParts {
                 .toList();
     }
 
-    /** The parts of a backup, as this machine knows them. */
+    /** Returns the parts that the manifest lists, using this host's rules for each. */
     synchronized List<BackupPart> toRestore(BackupManifest manifest) {
         return manifest.parts().stream()
                 .map(directory -> find(directory).orElse(new Absent(directory, BackupPart.LARGE_FILE)))

@@ -24,12 +24,12 @@ import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One backup while it is read. Whatever is wrong with it is refused as {@code BACKUP_INVALID}. One thread. */
+/** Reads one backup. Invalid input is refused with {@code BACKUP_INVALID}. Not thread-safe. */
 final class BackupReader implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupReader.class);
     private static final int MAX_STATE_FILES = 10_000; // outside the store; a host has a few dozen
     private static final long RESERVE = 64 << 20; // bytes that stay free for the running agent
-    private static final int LONGEST_MANIFEST = 64 << 10; // bytes
+    private static final int MAX_MANIFEST_SIZE = 64 << 10; // bytes
 
     private final GZIPInputStream gzip;
     private final TarReader tar;
@@ -38,7 +38,7 @@ final class BackupReader implements Closeable {
         T run() throws IOException;
     }
 
-    /** @param in stays open */
+    /** @param in the backup, which the caller must close */
     BackupReader(InputStream in) throws IOException {
         gzip = reading(() -> new BoundedGzipInputStream(in));
         tar = new TarReader(gzip, wrong -> invalid("It " + wrong), BackupManifest::isAllowed).ofAnyLength();
@@ -52,33 +52,33 @@ final class BackupReader implements Closeable {
         try {
             return step.run();
         } catch (EOFException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "It ends too early", e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "The backup is truncated", e);
         } catch (BoundedGzipInputStream.LimitException e) {
             throw new RefusedException(Backups.BACKUP_INVALID, "The backup contains " + e.getMessage(), e);
         } catch (ZipException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "It is damaged, or no .tar.gz", e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "The backup is damaged or not a .tar.gz file", e);
         }
     }
 
     /** Reads the first file. */
     BackupManifest manifest() throws IOException {
         reading(tar::next)
-                .filter(first -> first.path().equals(BackupManifest.FILE) && first.size() <= LONGEST_MANIFEST)
-                .orElseThrow(() -> invalid("It does not begin with " + BackupManifest.FILE));
+                .filter(first -> first.path().equals(BackupManifest.FILE) && first.size() <= MAX_MANIFEST_SIZE)
+                .orElseThrow(() -> invalid("The backup does not begin with " + BackupManifest.FILE));
         byte[] json = reading(() -> tar.content().readAllBytes());
         BackupManifest manifest = Json.parse(new String(json, StandardCharsets.UTF_8), BackupManifest.class)
-                .orElseThrow(() -> invalid("Its " + BackupManifest.FILE + " cannot be read"));
+                .orElseThrow(() -> invalid("The backup's " + BackupManifest.FILE + " cannot be read"));
         if (manifest.format() != BackupManifest.FORMAT) {
-            throw invalid("It was made by Bowline " + manifest.version() + "; install that version first");
+            throw invalid("The backup was made by Bowline " + manifest.version() + "; install that version first");
         }
         return manifest;
     }
 
     /**
-     * Unpacks the other files into an empty folder. They are not validated, and not forced to the disk yet.
+     * Unpacks the remaining files into an empty directory, without validating them or syncing them to disk.
      *
-     * @return how many chunks and chunk lists were left out because they are damaged. The store fetches what it lacks,
-     *     so a bit that flipped on the old disk need not make the whole backup useless.
+     * @return the number of damaged chunks and manifests that were skipped. The store fetches missing ones again, so a
+     *     flipped bit on the old disk does not invalidate the whole backup.
      */
     int unpack(Path folder, List<BackupPart> parts) throws IOException {
         FileStore disk = Files.getFileStore(Files.createDirectories(folder));
@@ -101,7 +101,7 @@ final class BackupReader implements Closeable {
                 LOG.info("{} is not restored, because its module excludes it", path);
                 reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
             } else if (disk.getUsableSpace() - RESERVE < size) {
-                throw new IOException("less than " + (RESERVE >> 20) + " MiB would stay free");
+                throw new IOException("less than " + (RESERVE >> 20) + " MiB of disk space would remain");
             } else if (!unpack(path, size, folder, part.isNamedByDigest(name))) {
                 damaged++;
             }
@@ -113,10 +113,10 @@ final class BackupReader implements Closeable {
         return parts.stream()
                 .filter(part -> path.startsWith("data/" + part.directory() + "/"))
                 .findFirst()
-                .orElseThrow(() -> invalid(path + " belongs to no part of the backup"));
+                .orElseThrow(() -> invalid(path + " does not belong to any part of the backup"));
     }
 
-    /** Returns false, and keeps nothing, if the file does not have the digest that it is named after. */
+    /** Returns false and discards the file if its digest does not match its name. */
     private boolean unpack(String path, long size, Path folder, boolean hashed) throws IOException {
         try {
             Path file = folder.resolve(path);
@@ -131,7 +131,7 @@ final class BackupReader implements Closeable {
             }
             return intact;
         } catch (FileAlreadyExistsException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "It has two files in one place: " + path, e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "The backup has conflicting entries for " + path, e);
         } catch (InvalidPathException e) {
             throw new RefusedException(Backups.BACKUP_INVALID, "This system cannot store a file named " + path, e);
         }

@@ -45,7 +45,7 @@ public final class BackupRoutes implements Routes {
     }
 
     private void restore(Exchange exchange) throws IOException {
-        if (exchange.dryRun()) { // reads all that a page sends, which would else miss the answer
+        if (exchange.dryRun()) { // consume the whole body, or a browser would miss the response
             exchange.respond(
                     backups.plan(new ByteArrayInputStream(exchange.input().readNBytes(Backups.HEAD))));
         } else {

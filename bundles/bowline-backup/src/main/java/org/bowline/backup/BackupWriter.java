@@ -19,7 +19,7 @@ import org.bowline.base.archive.TarHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One backup while it is written: a tar archive in gzip, whose checksum shows that it is whole. One thread. */
+/** Writes one backup as a gzipped tar archive. The gzip checksum shows that it is complete. Not thread-safe. */
 final class BackupWriter implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupWriter.class);
     private static final int BUFFER = 64 << 10; // bytes
@@ -27,7 +27,7 @@ final class BackupWriter implements Closeable {
     private final Gzip out;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
 
-    /** A gzip stream that can be given up without its end. */
+    /** A gzip stream that can be aborted without writing its trailer. */
     private static final class Gzip extends GZIPOutputStream {
         Gzip(OutputStream out) throws IOException {
             super(out, BUFFER);
@@ -42,7 +42,7 @@ final class BackupWriter implements Closeable {
         }
     }
 
-    /** @param out stays open */
+    /** @param out the destination, which the caller must close */
     BackupWriter(OutputStream out) throws IOException {
         this.out = new Gzip(out);
     }
@@ -85,7 +85,7 @@ final class BackupWriter implements Closeable {
         }
     }
 
-    /** Adds a file, or the included files below a folder. What is deleted in the meantime is left out. */
+    /** Adds a file, or the included files below a directory. Files that are deleted concurrently are skipped. */
     private void addAll(String root, Path directory, String path, BackupPart part) throws IOException {
         Path source = directory.resolve(path);
         try {
@@ -99,7 +99,7 @@ final class BackupWriter implements Closeable {
                 addFile(root + path, source, part.maxSize(path));
             }
         } catch (NoSuchFileException e) {
-            LOG.debug("{} is not there, and so not in the backup", source);
+            LOG.debug("Skipping {}, which does not exist", source);
         }
     }
 
@@ -111,7 +111,7 @@ final class BackupWriter implements Closeable {
         }
     }
 
-    /** Modules replace their files whole or append to them, so what is open stays right up to its size. */
+    /** Modules only replace files atomically or append to them, so an open file stays valid up to its initial size. */
     private void addFile(String path, Path file, long limit) throws IOException {
         try (FileChannel in = FileChannel.open(file)) {
             long size = in.size();
@@ -121,7 +121,7 @@ final class BackupWriter implements Closeable {
             out.write(header(path, size));
             for (long left = size; left > 0; left -= buffer.position()) {
                 if (in.read(buffer.clear().limit((int) Math.min(left, BUFFER))) < 0) {
-                    throw new IOException(file + " was cut while it was read; try again");
+                    throw new IOException(file + " was truncated while being read; try again");
                 }
                 out.write(buffer.array(), 0, buffer.position());
             }

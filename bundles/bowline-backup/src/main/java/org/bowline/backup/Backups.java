@@ -37,40 +37,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a backup of this host, and makes this machine the host of a backup. A backup is a {@code .tar.gz} with the
- * host's private key, its users, its settings, its audit log, all that its group has agreed on, and its content. It is
+ * Backs up this host, and restores a backup onto this machine. A backup is a {@code .tar.gz} with the
+ * host's private key, its users, its settings, its audit log, its group's state, and its content. It is
  * not encrypted. Thread-safe; callers close the streams.
  *
- * <p>A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher puts the files in their
- * places while no module runs.
+ * <p>A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher moves the files into place while no module is running.
  *
  * <pre>
  * staged/files/   the unpacked backup
  * staged/clear    the directories to empty first, one on each line
  * staged/ready    is written last: the line for the audit log. The launcher renames it to
- * staged/done     once it has put all files in their places
+ * staged/done     once it has moved all files into place
  * </pre>
  */
-@Component(service = Backups.class, immediate = true) // it writes the line of a restore into the restored audit log
+@Component(service = Backups.class, immediate = true) // records a completed restore in the restored audit log
 public final class Backups {
-    /** So many bytes from the beginning of a backup are enough for {@link #plan}. */
+    /** The number of bytes at the start of a backup that {@link #plan} needs. */
     public static final int HEAD = 1 << 20;
 
     static final RefusalType BACKUP_INVALID = RefusalType.of(
             "backup-invalid",
             400,
-            "This is not a whole backup of a host",
-            "Use the file as host:backup has written it.");
+            "The file is not a complete host backup",
+            "Use an unmodified file written by host:backup.");
     static final RefusalType ORIGINAL_RUNS = RefusalType.of(
             "original-runs",
             409,
-            "The host of this backup still runs",
-            "Switch it off for good first. To add another host, link a new one instead.");
+            "The backed-up host is still running",
+            "Shut it down permanently first. To add another host, link a new one instead.");
     static final RefusalType RESTORE_FAILED = RefusalType.of(
             "restore-failed",
             409,
             "The backup cannot be restored here, and nothing was changed",
-            "Correct that, and try again.");
+            "Fix the problem and try again.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final String RESTORE = "host.restore";
@@ -100,7 +99,7 @@ public final class Backups {
                 Optional.ofNullable(context.getProperty("bowline.launcher")).map(pid -> () -> signal(pid)));
     }
 
-    /** @param restart has the agent restarted soon; empty if nobody would start it again */
+    /** @param restart schedules a restart of the agent; empty if no launcher would start it again */
     Backups(Host host, Group group, Peers peers, Audit audit, Optional<Runnable> restart) throws IOException {
         this.host = host;
         this.group = group;
@@ -120,16 +119,16 @@ public final class Backups {
         parts.remove(part);
     }
 
-    /** The second is for the answer to whoever asked. */
+    /** Signals the launcher after one second, which leaves time to send the response. */
     private static void signal(String launcher) {
         try {
             new ProcessBuilder("sh", "-c", "sleep 1; kill -USR1 \"$0\"", launcher).start();
         } catch (IOException e) {
-            LOG.error("The backup is restored once somebody restarts the agent", e);
+            LOG.error("Restart the agent manually to complete the restore", e);
         }
     }
 
-    /** Records a restore that is done, and deletes what is left of one that broke off. */
+    /** Records a completed restore in the audit log, and deletes the leftovers of an interrupted one. */
     @Activate
     void start() {
         try {
@@ -140,7 +139,7 @@ public final class Backups {
                 AtomicFiles.deleteTree(folder);
             }
         } catch (IOException e) {
-            LOG.warn("{} stays until the next start", folder, e);
+            LOG.warn("Cannot clean up {}; retrying at the next start", folder, e);
         }
     }
 
@@ -149,10 +148,10 @@ public final class Backups {
     }
 
     /**
-     * Writes a backup while the host goes on working. Waits for the disk and the stream. If it fails, what was written
-     * cannot be taken for a whole backup.
+     * Writes a backup while the host keeps running. Blocks on disk and stream I/O. After a failure, the partial output
+     * cannot be mistaken for a complete backup.
      *
-     * @param content whether to include the content that this host holds
+     * @param content whether to include the content that this host stores
      */
     public void write(boolean content, OutputStream backup, Actor actor) throws IOException {
         audit.during(
@@ -199,9 +198,9 @@ public final class Backups {
     }
 
     /**
-     * What {@link #restore} would do. Waits at most 10 s for the host of the backup, which must not answer.
+     * Returns what {@link #restore} would do. Spends up to 10 s checking that the backed-up host is unreachable.
      *
-     * @param backup at least its first {@link #HEAD} bytes
+     * @param backup at least the first {@link #HEAD} bytes of the backup
      * @throws RefusedException {@code BACKUP_INVALID}
      */
     public RestorePlan plan(InputStream backup) throws IOException {
@@ -212,20 +211,20 @@ public final class Backups {
     }
 
     /**
-     * Unpacks and checks the whole backup. A moment after this returns, the agent restarts as the host of the backup.
-     * If it fails, nothing was changed.
+     * Unpacks and validates the whole backup. Shortly after this returns, the agent restarts as the backed-up host. A
+     * failure leaves this host unchanged.
      *
      * @throws RefusedException {@code BACKUP_INVALID}, {@code RESTORE_FAILED}, or the plan's refusal
      */
     public RestorePlan restore(InputStream backup, Actor actor) throws IOException {
         RestorePlan plan = audit.during(actor, RESTORE, "", () -> unpackAlone(backup, actor), Backups::detail);
-        LOG.info("The agent restarts as {}, from its backup of {}", plan.name(), plan.time());
+        LOG.info("Restarting the agent as {}, from the backup made at {}", plan.name(), plan.time());
         restart.orElseThrow().run();
         return plan;
     }
 
     private static String detail(RestorePlan plan) {
-        return "From the backup of %s of %s".formatted(plan.name(), plan.time());
+        return "From the backup of %s made at %s".formatted(plan.name(), plan.time());
     }
 
     private RestorePlan unpackAlone(InputStream backup, Actor actor) throws IOException {
@@ -234,7 +233,7 @@ public final class Backups {
         }
         try {
             if (isReady()) {
-                throw new RefusedException(RESTORE_FAILED, "Another backup is restored when the agent restarts");
+                throw new RefusedException(RESTORE_FAILED, "Another backup is waiting for the agent to restart");
             }
             return unpackOrDelete(backup, actor);
         } finally {
@@ -249,7 +248,7 @@ public final class Backups {
             throw e;
         } catch (IOException e) {
             throw new RefusedException(
-                    RESTORE_FAILED, "It cannot be unpacked into " + folder + ": " + e.getMessage(), e);
+                    RESTORE_FAILED, "Cannot unpack the backup into " + folder + ": " + e.getMessage(), e);
         } finally {
             if (!isReady()) {
                 AtomicFiles.deleteTree(folder);
@@ -266,7 +265,7 @@ public final class Backups {
             AtomicFiles.deleteTree(folder);
             Path files = folder.resolve("files");
             int damaged = reader.unpack(files, included);
-            // Also the parts that the backup does not list: a backup without a key must not pass.
+            // Validate unlisted parts too, so that a backup without a key is rejected.
             BackupValidator.validate(
                     files,
                     manifest.host(),
@@ -274,7 +273,7 @@ public final class Backups {
                             .distinct()
                             .toList());
             stage(files, included);
-            RefusedException.throwIf(planner.refusal(manifest, included)); // that may have taken an hour
+            RefusedException.throwIf(planner.refusal(manifest, included)); // check again: unpacking can take an hour
             included.forEach(parts::remember);
             AtomicFiles.force(host.data());
             AtomicFiles.replace(folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(plan))));
@@ -283,7 +282,7 @@ public final class Backups {
     }
 
     private void stage(Path files, List<BackupPart> included) throws IOException {
-        Path configuration = files.resolve("etc/bowline.yaml"); // this machine keeps its own, which has its addresses
+        Path configuration = files.resolve("etc/bowline.yaml"); // keep the local file, which has this machine's addresses
         if (Files.exists(configuration)) {
             Files.move(configuration, files.resolve("etc/bowline.yaml.restored"));
         }

@@ -7,12 +7,12 @@ import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 
 /**
- * What a backup is of, and what its restore does on this machine.
+ * Describes a backup and the effects of restoring it on this machine.
  *
- * @param host the id that this machine gets
- * @param name of that host, when the backup was made
- * @param time when the backup was made, by the clock of that host
- * @param effects sentences for people
- * @param refused why it cannot be restored here; empty if it can
+ * @param host the host id that this machine will take on
+ * @param name the host's name at the time of the backup
+ * @param time when the backup was made, by that host's clock
+ * @param effects human-readable descriptions of the effects
+ * @param refused why the backup cannot be restored here; empty if it can
  */
 public record RestorePlan(HostId host, String name, Instant time, List<String> effects, Optional<Reason> refused) {}

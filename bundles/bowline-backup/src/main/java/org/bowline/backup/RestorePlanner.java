@@ -22,12 +22,12 @@ import org.bowline.base.file.MountPoints;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether a backup may be restored on this machine, and what happens then. */
+/** Determines whether a backup can be restored on this machine, and with what effects. */
 final class RestorePlanner {
-    /** The one protocol that a host serves to strangers. */
+    /** The only protocol that a host serves to untrusted peers. */
     private static final String PAIRING = "pair/1";
 
-    private static final Duration DIAL = Duration.ofSeconds(10); // for all endpoints
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10); // for all endpoints
     private static final Duration DIAL_ONE = Duration.ofSeconds(3);
     private static final Logger LOG = LoggerFactory.getLogger(RestorePlanner.class);
 
@@ -43,18 +43,18 @@ final class RestorePlanner {
         this.canRestart = canRestart;
     }
 
-    /** Waits for the host of the backup, if it may be restored otherwise. */
+    /** If nothing else prevents the restore, blocks while checking that the backed-up host is unreachable. */
     RestorePlan plan(BackupManifest backup, List<BackupPart> parts) throws IOException {
         return new RestorePlan(
                 backup.host(), backup.name(), backup.time(), effects(backup, parts), refusal(backup, parts));
     }
 
-    /** Why it may not be restored; waits for the host of the backup. */
+    /** Returns why the backup cannot be restored, if so. Blocks while probing the backed-up host. */
     Optional<Reason> refusal(BackupManifest backup, List<BackupPart> parts) throws IOException {
         GroupView view = group.view();
         if (!canRestart) {
             return reason(
-                    Backups.RESTORE_FAILED, "In a Karaf of your own, unpack the backup by hand as docs/backup.md says");
+                    Backups.RESTORE_FAILED, "In a custom Karaf, unpack the backup manually; see docs/backup.md");
         }
         if (!view.alone()) {
             Refusal linked = view.voter() ? Refusal.HAS_FOLLOWERS : Refusal.ALREADY_FOLLOWER;
@@ -80,16 +80,16 @@ final class RestorePlanner {
         return backup.host().equals(view.self()) ? Optional.empty() : findOriginal(backup);
     }
 
-    /** A channel opens only to the machine that has the key. */
+    /** Probes the backed-up host. A channel opens only if the peer holds that host's key. */
     private Optional<Reason> findOriginal(BackupManifest backup) {
         for (Endpoint endpoint : backup.endpoints()) {
-            Duration share = DIAL.dividedBy(backup.endpoints().size());
+            Duration share = CONNECT_TIMEOUT.dividedBy(backup.endpoints().size());
             try {
                 peers.open(endpoint, backup.host(), PAIRING, share.compareTo(DIAL_ONE) < 0 ? share : DIAL_ONE)
                         .close();
-                return reason(Backups.ORIGINAL_RUNS, backup.name() + " answers at " + endpoint.ip());
+                return reason(Backups.ORIGINAL_RUNS, backup.name() + " is reachable at " + endpoint.ip());
             } catch (IOException e) {
-                LOG.debug("{} does not answer at {}", backup.name(), endpoint, e);
+                LOG.debug("{} is unreachable at {}", backup.name(), endpoint, e);
             }
         }
         return Optional.empty();
@@ -102,25 +102,25 @@ final class RestorePlanner {
     private List<String> effects(BackupManifest backup, List<BackupPart> parts) {
         List<String> effects = new ArrayList<>();
         effects.add("The agent restarts with the key, the users, the settings and the audit log of " + backup.name()
-                + ". Those of this machine are deleted.");
+                + ". This machine's own are deleted.");
         effects.add(
-                "Passwords, API tokens and keys of publishers that were valid at the time of the backup are valid again.");
-        effects.add("This machine keeps its content, and shares it once it leads. It also keeps its bowline.yaml;"
+                "Passwords, API tokens and publisher keys that were valid at the time of the backup are valid again.");
+        effects.add("This machine keeps its content, and shares it once it is a leader. It also keeps its bowline.yaml;"
                 + " the backup's is saved as bowline.yaml.restored.");
         effects.add(inGroup(backup));
         parts.stream()
                 .filter(BackupParts.Absent.class::isInstance)
                 .forEach(part ->
-                        effects.add("The module of data/%s is not running here. Its files are restored unchecked."
+                        effects.add("The module that owns data/%s is not running here. Its files are restored unchecked."
                                 .formatted(part.directory())));
         if (!backup.content()) {
-            effects.add("The backup has no content. The host fetches it from other hosts, if one has it.");
+            effects.add("The backup has no content. The host fetches it from other hosts, if available.");
         }
         if (backup.role()) {
-            effects.add("The backup has no data of what the cluster runs.");
+            effects.add("The backup does not include the data of the cluster's workload.");
         }
         if (!backup.version().equals(host.facts().version())) {
-            effects.add("Bowline %s made the backup, and this machine has %s."
+            effects.add("The backup was made by Bowline %s; this machine runs %s."
                     .formatted(backup.version(), host.facts().version()));
         }
         return effects;
@@ -128,10 +128,10 @@ final class RestorePlanner {
 
     private static String inGroup(BackupManifest backup) {
         if (backup.others() == 0) {
-            return "The host was on its own, and will be again. It does not know hosts that were linked later.";
+            return "The host was standalone and will be again. Hosts that were linked after the backup are unknown to it.";
         }
         return backup.onlyLeader()
-                ? "The host was the only leader. Unless another host has taken over, somebody has to take over afterwards."
-                : "The host returns to its group. If all leaders are lost, somebody has to take over afterwards.";
+                ? "The host was the only leader. Unless another host has taken over, you must take over afterwards."
+                : "The host rejoins its group. If all leaders are lost, you must take over afterwards.";
     }
 }

@@ -1,4 +1,4 @@
-/** The backup of a host, and its restore on another machine. */
+/** Backs up a host and restores it on another machine. */
 @NullMarked
 package org.bowline.backup;
 

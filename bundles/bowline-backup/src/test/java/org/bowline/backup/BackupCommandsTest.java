@@ -44,7 +44,7 @@ class BackupCommandsTest {
     }
 
     @Test
-    void aRestoreShowsItsPlanAndAsks() throws Exception {
+    void aRestoreShowsItsPlanAndAsksForConfirmation() throws Exception {
         assertThat(shell.run("host:restore", file, "--dry-run").out())
                 .contains("edge-9", "The agent restarts")
                 .doesNotContain("no content");

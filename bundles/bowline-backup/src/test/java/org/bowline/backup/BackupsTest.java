@@ -130,12 +130,12 @@ class BackupsTest {
     }
 
     @Test
-    void aBackupOfAHostThatStillRunsIsRefused() throws IOException {
+    void aBackupOfARunningHostIsRefused() throws IOException {
         assertRefused(backup(true), Backups.ORIGINAL_RUNS);
     }
 
     @Test
-    void aBackupThatIsCutOrChangedAnywhereIsRefused() throws IOException {
+    void aTruncatedOrModifiedBackupIsRefused() throws IOException {
         byte[] whole = backup(true);
         old.close();
 
@@ -307,7 +307,7 @@ class BackupsTest {
         return with(writer -> writer.add(path, new byte[1]));
     }
 
-    /** A backup that is made by hand, with more files. */
+    /** Returns a hand-made backup with additional files. */
     private byte[] with(ThrowingConsumer<BackupWriter> more) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (BackupWriter writer = new BackupWriter(out)) {

@@ -26,9 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Links this host by the join token in its {@code bowline.yaml}. It tries the leaders in turn until one admits it, for
- * as long as it takes: a new host may well start before its leader. Owns the thread {@code bowline-join}, if there is
- * such a token.
+ * Links this host using the join token in its {@code bowline.yaml}. Tries the leaders in turn, indefinitely, because a
+ * new host may start before its leader. Owns the thread {@code bowline-join} if a token is configured.
  */
 @Component(service = {})
 public final class AutomaticJoin {
@@ -49,8 +48,8 @@ public final class AutomaticJoin {
     private final ReconcileLoop rounds = new ReconcileLoop("bowline-join", this::round);
     private volatile List<Subscription> watches = List.of();
 
-    // Used by the rounds alone.
-    private final long began;
+    // Accessed only by round().
+    private final long startedAt;
     private final Backoff backoff;
     private int next; // index of the leader
 
@@ -64,7 +63,7 @@ public final class AutomaticJoin {
         this.host = host;
         this.group = group;
         this.nanos = nanos;
-        this.began = nanos.getAsLong();
+        this.startedAt = nanos.getAsLong();
         this.backoff = new Backoff(nanos, FIRST_PAUSE, LONGEST_PAUSE);
     }
 
@@ -104,20 +103,23 @@ public final class AutomaticJoin {
         return backoff.left();
     }
 
-    /** A link brings this host's content and settings only if their modules run. One may be missing for good. */
+    /**
+     * Waits for the content and settings modules, so that linking includes their state. The wait is limited, because a
+     * module may not be installed.
+     */
     private boolean mayBegin() {
         List<String> running =
                 participants.stream().map(LinkParticipant::module).toList();
-        return running.containsAll(BRINGING) || nanos.getAsLong() - began > FOR_MODULES.toNanos();
+        return running.containsAll(BRINGING) || nanos.getAsLong() - startedAt > FOR_MODULES.toNanos();
     }
 
-    /** Also where a person was faster, and has linked this host or made it a leader. */
+    /** Also called if an operator has already linked this host or made it a leader. */
     private Duration finish() {
         try {
             host.joined();
             return Duration.ZERO;
         } catch (IOException e) {
-            LOG.warn("This host could not record that its join token is used, and tries again", e);
+            LOG.warn("Cannot record that the join token was used; retrying", e);
             return LONGEST_PAUSE;
         }
     }
@@ -126,7 +128,7 @@ public final class AutomaticJoin {
         JoinConfig.Leader leader = join.leaders().get(next);
         next = (next + 1) % join.leaders().size();
         if (next == 0) {
-            backoff.failed(); // counts only if the host is still alone afterwards
+            backoff.failed(); // matters only if the host is still standalone afterwards
         }
         try {
             byte[] secret = join.secret().getBytes(StandardCharsets.US_ASCII);
@@ -138,7 +140,7 @@ public final class AutomaticJoin {
                     new Actor("bowline.yaml", Actor.SYSTEM.via()));
         } catch (RefusedException e) {
             LOG.warn(
-                    "This host cannot link itself by the {}: {}. {}",
+                    "Cannot link this host using the {}: {}. {}",
                     join,
                     e.detail(),
                     e.reason().fix());

@@ -38,36 +38,37 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Join tokens link many hosts without a person at each: a new host finds one in its {@code bowline.yaml}, and links
- * itself when it starts. The group's log keeps each token's hash, end and remaining uses, so every leader accepts it.
+ * Manages join tokens, which link many hosts unattended: a new host finds a token in its {@code bowline.yaml} and links
+ * itself at startup. The replicated log stores each token's hash, expiry and remaining uses, so any leader can accept
+ * it.
  *
- * <p>A token ends by the wall clock, since no other clock is common to all leaders and outlives a restart. It is valid
- * only from its creation on, so a clock that is years behind does not make it last.
+ * <p>Expiry uses the wall clock, the only clock that all leaders share and that survives a restart. A token is not
+ * valid before its creation time, so a clock that is years behind does not extend its life.
  *
- * <p>Safe for use by any thread. Only {@link #create} and {@link #revoke} wait, for the commit.
+ * <p>Thread-safe. Only {@link #create} and {@link #revoke} block, until the change is committed.
  */
 @Component(service = {JoinTokens.class, TokenAuthority.class})
 public final class JoinTokens implements TokenAuthority {
-    /** The longest life of a token: a year. */
+    /** The maximum lifetime of a token: one year. */
     public static final int MAX_HOURS = 366 * 24;
 
-    /** The most hosts that one token can link. */
+    /** The maximum number of hosts that one token can link. */
     public static final int MAX_USES = 1000;
 
     static final RefusalType JOIN_TOKEN_INVALID = RefusalType.of(
-            "join-token-invalid", 400, "Such a join token cannot be created", "Correct the value that is named.");
+            "join-token-invalid", 400, "The join token cannot be created", "Correct the value and try again.");
     static final RefusalType JOIN_TOKEN_EXISTS = RefusalType.of(
             "join-token-exists",
             409,
-            "A join token of that name exists",
+            "A join token with that name already exists",
             "Choose another name, or revoke that token first.");
     static final RefusalType JOIN_TOKEN_UNKNOWN =
-            RefusalType.of("join-token-unknown", 404, "No such join token", "Look at the list of join tokens.");
+            RefusalType.of("join-token-unknown", 404, "No such join token", "Check the list of join tokens.");
 
     private static final String SLICE = "join-tokens";
     private static final int MAX_TOKENS = 100;
     private static final int SECRET_BYTES = 16;
-    private static final int MAX_ADDRESSES = 4; // of each leader
+    private static final int MAX_ADDRESSES = 4; // per leader
 
     /** How far a leader's clock may be behind that of the leader that created a token. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
@@ -75,10 +76,10 @@ public final class JoinTokens implements TokenAuthority {
     /**
      * A join token without its secret.
      *
-     * @param expiresAt by the clock of the host on which it was created
-     * @param uses how many hosts it could link at first
-     * @param usesLeft how many more it can link
-     * @param state whether this host would accept it now
+     * @param expiresAt the expiry time, by the clock of the host that created the token
+     * @param uses the initial number of uses
+     * @param usesLeft the number of remaining uses
+     * @param state whether this host would accept the token now
      */
     public record Row(String name, String createdBy, Instant expiresAt, int uses, int usesLeft, State state) {}
 
@@ -108,10 +109,10 @@ public final class JoinTokens implements TokenAuthority {
     }
 
     /**
-     * A token, by its name.
+     * A stored token, keyed by name.
      *
-     * @param sha256 of the secret
-     * @param createdAt seconds since 1970, like {@code expiresAt}
+     * @param sha256 the hash of the secret
+     * @param createdAt seconds since the epoch, like {@code expiresAt}
      */
     record StoredJoinToken(String sha256, String createdBy, long createdAt, long expiresAt, int uses, int usesLeft) {
         StoredJoinToken used() {
@@ -166,16 +167,17 @@ public final class JoinTokens implements TokenAuthority {
     }
 
     /**
-     * Creates a token. A host that is on its own leads from then on, as after Generate token.
+     * Creates a token. A standalone host becomes a leader, as it does with Generate token.
      *
-     * @param name lower-case letters, digits and dashes, at most 32
-     * @param hours how long it is valid, 1 to {@link #MAX_HOURS}
-     * @param uses how many hosts it can link, 1 to {@link #MAX_USES}
-     * @throws RefusedException {@code JOIN_TOKEN_INVALID}, {@code JOIN_TOKEN_EXISTS}, or why this host cannot lead
+     * @param name up to 32 lower-case letters, digits and dashes
+     * @param hours the lifetime, 1 to {@link #MAX_HOURS}
+     * @param uses the number of hosts it can link, 1 to {@link #MAX_USES}
+     * @throws RefusedException {@code JOIN_TOKEN_INVALID}, {@code JOIN_TOKEN_EXISTS}, or the reason why this host
+     *     cannot become a leader
      */
     public Created create(String name, int hours, int uses, Actor actor) throws IOException {
         Audit.Action<Created> create = () -> {
-            requireCreatable(name, hours, uses); // first: a refusal must not leave a new leader behind
+            requireCreatable(name, hours, uses); // check first, so that a refusal does not make this host a leader
             pairing.startLeading(actor);
             return store(name, hours, uses, actor);
         };
@@ -190,9 +192,9 @@ public final class JoinTokens implements TokenAuthority {
     private void requireCreatable(String name, int hours, int uses) throws RefusedException {
         require(
                 name.matches(JoinConfig.NAME),
-                "A name has 1 to 32 lower-case letters, digits and dashes, and does not begin with a dash");
-        require(hours >= 1 && hours <= MAX_HOURS, "Hours are 1 to " + MAX_HOURS + ", not " + hours);
-        require(uses >= 1 && uses <= MAX_USES, "Uses are 1 to " + MAX_USES + ", not " + uses);
+                "The name must be 1 to 32 lower-case letters, digits or dashes, and not start with a dash");
+        require(hours >= 1 && hours <= MAX_HOURS, "Hours must be 1 to " + MAX_HOURS + ", not " + hours);
+        require(uses >= 1 && uses <= MAX_USES, "Uses must be 1 to " + MAX_USES + ", not " + uses);
         RefusedException.throwIf(group.view().cannotChange(clock.instant()));
         if (tokens.get(name).isPresent()) {
             throw new RefusedException(JOIN_TOKEN_EXISTS, "The name " + name + " is taken");
@@ -243,15 +245,15 @@ public final class JoinTokens implements TokenAuthority {
     }
 
     /**
-     * Ends a token at once. The hosts that it has linked stay linked. Precondition: the token is as it was read.
+     * Revokes a token immediately. Hosts that used it stay linked. The commit fails if the token changed concurrently.
      *
-     * @throws RefusedException {@code JOIN_TOKEN_UNKNOWN}, or why this host can change nothing of the group
+     * @throws RefusedException {@code JOIN_TOKEN_UNKNOWN}, or the reason why this host cannot change the group
      */
     public void revoke(String name, Actor actor) throws IOException {
         Attempt<Long> remove = () -> {
             RefusedException.throwIf(group.view().cannotChange(clock.instant()));
             Entry<StoredJoinToken> token = tokens.get(name)
-                    .orElseThrow(() -> new RefusedException(JOIN_TOKEN_UNKNOWN, "None is called " + name));
+                    .orElseThrow(() -> new RefusedException(JOIN_TOKEN_UNKNOWN, "No join token is named " + name));
             return group.commit(
                     new Commit(List.of(tokens.remove(name)), List.of(tokens.unchanged(name, token)), actor));
         };
@@ -267,20 +269,20 @@ public final class JoinTokens implements TokenAuthority {
         return tokens.get(name).filter(token -> secretHash.equals(token.value().sha256()));
     }
 
-    /** Precondition: the token is as it was read, so two hosts cannot share its last use. */
+    /** The use commits only if the token is unchanged, so two hosts cannot both take its last use. */
     @Override
     public Use use(String name, String secretHash, boolean retry) throws RefusedException {
-        Entry<StoredJoinToken> entry = find(name, secretHash).orElseThrow(() -> refused("It was revoked"));
+        Entry<StoredJoinToken> entry = find(name, secretHash).orElseThrow(() -> refused("The join token was revoked"));
         StoredJoinToken token = entry.value();
         Instant end = Instant.ofEpochSecond(token.expiresAt());
         String now = "; the leader's clock shows " + clock.instant().truncatedTo(ChronoUnit.SECONDS);
         switch (state(token)) {
             case VALID -> {}
-            case EXPIRED -> throw refused("It expired at " + end + now);
-            case NOT_YET_VALID -> throw refused("It was created at " + Instant.ofEpochSecond(token.createdAt()) + now);
+            case EXPIRED -> throw refused("The join token expired at " + end + now);
+            case NOT_YET_VALID -> throw refused("The join token is not valid before " + Instant.ofEpochSecond(token.createdAt()) + now);
             case USED_UP -> {
                 if (!retry) {
-                    throw refused("It has no uses left");
+                    throw refused("The join token has no uses left");
                 }
             }
         }

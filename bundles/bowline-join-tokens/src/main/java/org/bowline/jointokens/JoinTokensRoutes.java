@@ -12,7 +12,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/join-tokens}: the tokens by which new hosts link themselves. */
+/** {@code /api/v1/join-tokens}: lists, creates and revokes join tokens. */
 @Component
 @RoutePaths("/join-tokens")
 public final class JoinTokensRoutes implements Routes {

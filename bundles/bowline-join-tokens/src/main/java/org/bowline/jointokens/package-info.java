@@ -1,4 +1,4 @@
-/** Links new hosts by a token in their configuration file. */
+/** Links new hosts automatically using a token in their configuration file. */
 @NullMarked
 package org.bowline.jointokens;
 

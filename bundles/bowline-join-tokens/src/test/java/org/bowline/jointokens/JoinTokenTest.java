@@ -114,7 +114,7 @@ class JoinTokenTest {
     }
 
     @Test
-    void aRetryCostsNoUse() throws IOException {
+    void aRetryDoesNotConsumeAUse() throws IOException {
         JoinConfig join = create("rack", 1);
         String hash = Sha256.hex(join.secret().getBytes(StandardCharsets.US_ASCII));
         a.group.commit(a.tokens.use("rack", hash, false).commit());
@@ -134,7 +134,7 @@ class JoinTokenTest {
         assertThat(link(b, join).status()).isEqualTo(Status.COMPLETED);
         assertThat(link(c, join).status()).isEqualTo(Status.COMPLETED);
 
-        assertThat(why(link(d, join))).isEqualTo("It has no uses left");
+        assertThat(refusalDetail(link(d, join))).isEqualTo("The join token has no uses left");
         assertThat(a.pairing.hosts()).extracting(HostRow::name).containsExactly("a", "b", "c");
         assertThat(b.tokens.list())
                 .extracting(JoinTokens.Row::usesLeft, JoinTokens.Row::state)
@@ -142,7 +142,7 @@ class JoinTokenTest {
     }
 
     @Test
-    void ofHostsThatRaceForTheLastUseOneGetsIn() throws IOException {
+    void onlyOneHostWinsARaceForTheLastUse() throws IOException {
         JoinConfig join = create("rack", 1);
         List<Agent> racers = List.of(b, new Agent("c"), new Agent("d"), new Agent("e"));
 
@@ -155,7 +155,7 @@ class JoinTokenTest {
     }
 
     @Test
-    void aTokenOutlivesItsLeadersRestartButNotItsEnd() throws IOException {
+    void aTokenSurvivesALeaderRestartButStillExpires() throws IOException {
         JoinConfig join = create("rack", 2);
         a.startModule();
         now = now.plusSeconds(HOUR - 1);
@@ -163,26 +163,26 @@ class JoinTokenTest {
 
         now = now.plusSeconds(1);
 
-        assertThat(why(link(new Agent("c"), join))).startsWith("It expired at 2026-11-24T13:00:00Z");
+        assertThat(refusalDetail(link(new Agent("c"), join))).startsWith("The join token expired at 2026-11-24T13:00:00Z");
     }
 
     @Test
-    void aClockThatIsSetBackDoesNotMakeATokenLast() throws IOException {
+    void settingTheClockBackDoesNotExtendAToken() throws IOException {
         JoinConfig join = create("rack", 1);
 
         now = now.plusSeconds(-365 * 24 * HOUR);
 
-        assertThat(why(link(b, join))).contains("the leader's clock shows 2025-11-24");
+        assertThat(refusalDetail(link(b, join))).contains("the leader's clock shows 2025-11-24");
     }
 
     @Test
-    void aRevokedTokenAndAWrongSecretGetTheSameAnswer() throws IOException {
+    void aRevokedTokenAndAWrongSecretGetTheSameResponse() throws IOException {
         JoinConfig join = create("rack", 5);
-        String wrong = why(link(b, new JoinConfig("rack", "x".repeat(22), join.leaders())));
+        String wrong = refusalDetail(link(b, new JoinConfig("rack", "x".repeat(22), join.leaders())));
 
         a.tokens.revoke("rack", OPERATOR);
 
-        assertThat(why(link(b, join))).isEqualTo(wrong).contains("revoked");
+        assertThat(refusalDetail(link(b, join))).isEqualTo(wrong).contains("revoked");
         assertThat(a.audit.acts())
                 .filteredOn(act -> act.outcome() == AuditEvent.Outcome.DONE)
                 .extracting(AuditEvent::action)
@@ -191,7 +191,7 @@ class JoinTokenTest {
     }
 
     @Test
-    void whatAFollowerKnowsOfATokenLinksNobody() throws IOException {
+    void theReplicatedTokenHashCannotLinkAHost() throws IOException {
         JoinConfig join = create("rack", 5);
         link(b, join);
         var stored = b.group
@@ -201,13 +201,13 @@ class JoinTokenTest {
                 .value();
 
         assertThat(stored.toString()).doesNotContain(join.secret());
-        assertThat(why(link(new Agent("c"), new JoinConfig("rack", stored.sha256(), join.leaders()))))
+        assertThat(refusalDetail(link(new Agent("c"), new JoinConfig("rack", stored.sha256(), join.leaders()))))
                 .contains("mistyped");
         assertThat(refusal(() -> b.tokens.create("mine", 1, 1, OPERATOR))).isEqualTo(Refusal.USE_THE_LEADER);
     }
 
     @Test
-    void aRefusedTokenLeavesAHostOnItsOwn() throws IOException {
+    void aRefusedTokenLeavesAHostStandalone() throws IOException {
         assertThat(refusal(() -> create("Rack 7", 1))).isEqualTo(JoinTokens.JOIN_TOKEN_INVALID);
         assertThat(refusal(() -> create("rack", 0))).isEqualTo(JoinTokens.JOIN_TOKEN_INVALID);
         assertThat(refusal(() -> a.tokens.create("rack", 0, 1, OPERATOR))).isEqualTo(JoinTokens.JOIN_TOKEN_INVALID);
@@ -284,7 +284,7 @@ class JoinTokenTest {
         return agent.ended();
     }
 
-    private static String why(LinkView.Operation link) {
+    private static String refusalDetail(LinkView.Operation link) {
         assertThat(link.reason()).map(Reason::refusal).contains(Refusal.JOIN_TOKEN_REFUSED);
         return link.reason().orElseThrow().detail();
     }

@@ -265,8 +265,8 @@ class RefusalTest extends TwoHosts {
 
         assertFailed(operation, Refusal.LEADER_UNREACHABLE);
         assertThat(operation.reason().orElseThrow().detail())
-                .contains("loopback://127.0.0.1:60000: nobody listens")
-                .contains("loopback://127.0.0.2:60000: nobody listens");
+                .contains("loopback://127.0.0.1:60000: nothing is listening")
+                .contains("loopback://127.0.0.2:60000: nothing is listening");
     }
 
     @Test
@@ -301,7 +301,7 @@ class RefusalTest extends TwoHosts {
         assertThat(operation.reason().orElseThrow().detail())
                 .contains(firewalled.host.facts().endpoints().get(0).toString())
                 .contains(firewalled.host.facts().endpoints().get(1).toString())
-                .contains("nobody listens");
+                .contains("nothing is listening");
         assertThat(a.state() + firewalled.state()).isEqualTo(before);
     }
 

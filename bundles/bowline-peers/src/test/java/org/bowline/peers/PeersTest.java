@@ -108,7 +108,7 @@ class PeersTest {
 
         assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1"))
                 .hasMessageContaining(otherTransport + ": transport ssh")
-                .hasMessageContaining(nobody + ": nobody listens");
+                .hasMessageContaining(nobody + ": nothing is listening");
     }
 
     @Test

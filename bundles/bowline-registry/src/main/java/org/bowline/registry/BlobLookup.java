@@ -19,7 +19,7 @@ import org.bowline.api.content.Images;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds blobs on this host, and waits for those that are still on their way. Safe for use by any thread. */
+/** Finds blobs on this host, and waits for those that are still syncing. Thread-safe. */
 final class BlobLookup {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlobLookup.class);
@@ -43,26 +43,26 @@ final class BlobLookup {
     }
 
     /**
-     * Looks in the archives that are here, and waits for the others.
+     * Searches the local archives, and waits for those that are still syncing.
      *
      * @param unknown the error code if there is no such blob
      */
     Found await(Repository repository, Digest digest, String unknown) throws IOException {
         long deadline = System.nanoTime() + maxWait.toNanos();
         while (true) {
-            List<CatalogItem> coming = new ArrayList<>(repository.archives());
-            coming.removeIf(this::isHere); // first, or an archive that arrives meanwhile would be missed
+            List<CatalogItem> syncing = new ArrayList<>(repository.archives());
+            syncing.removeIf(this::isHere); // do this first, or an archive that arrives concurrently would be missed
             Optional<Found> found = find(repository, digest);
             if (found.isPresent()) {
                 return found.get();
             }
-            if (coming.isEmpty()) {
+            if (syncing.isEmpty()) {
                 throw new RegistryException(
                         404, unknown, "Bowline has no " + digest + " in " + repository.name() + ".");
             }
-            if (!awaitAny(coming, Duration.ofNanos(deadline - System.nanoTime()))) {
+            if (!awaitAny(syncing, Duration.ofNanos(deadline - System.nanoTime()))) {
                 throw new RegistryException(
-                        404, unknown, coming.get(0).name() + " is not Synced on this host yet. See content:sync.");
+                        404, unknown, syncing.get(0).name() + " is not Synced on this host yet. See content:sync.");
             }
         }
     }
@@ -91,15 +91,15 @@ final class BlobLookup {
         return store.size(archive.digest()).isPresent();
     }
 
-    private boolean awaitAny(List<CatalogItem> coming, Duration limit) throws IOException {
+    private boolean awaitAny(List<CatalogItem> syncing, Duration limit) throws IOException {
         if (!waiting.tryAcquire()) {
-            throw new RegistryException(429, "TOOMANYREQUESTS", "Too many requests wait for images that are syncing.");
+            throw new RegistryException(429, "TOOMANYREQUESTS", "Too many requests are waiting for images that are syncing.");
         }
         try {
-            return ConditionWait.until(watch::apply, () -> coming.stream().anyMatch(this::isHere), limit);
+            return ConditionWait.until(watch::apply, () -> syncing.stream().anyMatch(this::isHere), limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the registry stops");
+            throw new InterruptedIOException("the registry is stopping");
         } finally {
             waiting.release();
         }

@@ -20,7 +20,7 @@ final class EngineConfigs {
 
     private EngineConfigs() {}
 
-    /** Puts a comment with a hash before the text, so that a change by the operator shows. */
+    /** Prepends a comment with a hash of the text, so that edits by the operator can be detected. */
     private static String marked(String text) {
         return MARK + Sha256.hex(text.getBytes(StandardCharsets.ISO_8859_1)).substring(0, 8) + "\n" + text;
     }
@@ -65,7 +65,7 @@ final class EngineConfigs {
                 "podman",
                 "/etc/containers/registries.conf.d/90-bowline.conf",
                 marked(text),
-                "It takes the place of your own settings for the registries that it names. Write it again after you upload an image of another registry.");
+                "This file overrides your own settings for the registries it lists." + " Write it again after you upload an image from another registry.");
     }
 
     private static Mirror containerd(String address) {
@@ -80,7 +80,7 @@ final class EngineConfigs {
                 "/etc/containerd/certs.d/_default/hosts.toml",
                 marked(text.formatted(address)),
                 "The section of the CRI registry in /etc/containerd/config.toml needs"
-                        + " config_path = \"/etc/containerd/certs.d\". Registries without a folder of their own there are not asked any more.");
+                        + " config_path = \"/etc/containerd/certs.d\"." + " Registries without their own directory there are no longer contacted.");
     }
 
     private static Mirror rancher(String engine, String address) {
@@ -101,7 +101,7 @@ final class EngineConfigs {
                 "docker",
                 "/etc/docker/daemon.json",
                 "{\"registry-mirrors\": [\"http://" + address + "\"]}\n",
-                "Restart Docker. It asks a mirror only for images of docker.io; pull others as " + address
+                "Restart Docker. It uses a mirror only for images from docker.io; pull others as " + address
                         + "/quay.io/team/app.");
     }
 }

@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the registry's port. If another program has that port, the rest of the agent runs all the same, and
- * {@link #view} tells why there is no registry.
+ * Opens the registry's port. If the port is in use, the rest of the agent keeps running, and {@link #view} reports why
+ * the registry is unavailable.
  */
 @Component(immediate = true, configurationPid = "bowline.registry", configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = HostRegistry.Config.class)
@@ -52,7 +52,7 @@ public final class HostRegistry implements ImageRegistry {
             "mirror-not-written",
             409,
             "The file was not written",
-            "Add what content:registry prints for this engine to the file yourself.");
+            "Add the output of content:registry for this engine to the file manually.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HostRegistry.class);
     private static final Duration MAX_WAIT = Duration.ofSeconds(60); // podman and containerd wait longer than that
@@ -63,13 +63,13 @@ public final class HostRegistry implements ImageRegistry {
         @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
         int port();
 
-        @AttributeDefinition(name = "Address it listens on, besides loopback")
+        @AttributeDefinition(name = "Listen address, in addition to loopback")
         String bind() default "0.0.0.0";
 
         @AttributeDefinition(name = "Whether files of container engines may be written")
         boolean apply() default false;
 
-        @AttributeDefinition(name = "Folder in which the files of the operating system lie")
+        @AttributeDefinition(name = "Root directory of the operating system's files")
         String root() default "/";
     }
 
@@ -110,7 +110,7 @@ public final class HostRegistry implements ImageRegistry {
     void start() throws Exception {
         try {
             server.start();
-            LOG.info("The registry listens at {}", address);
+            LOG.info("The registry is listening on {}", address);
         } catch (IOException e) {
             String reason =
                     "Port %d cannot be opened: %s. Free it, or set ports.registry in etc/bowline.yaml, and restart the agent."
@@ -118,7 +118,7 @@ public final class HostRegistry implements ImageRegistry {
                                     config.port(),
                                     Objects.requireNonNullElse(e.getCause(), e).getMessage());
             problem = Optional.of(reason);
-            LOG.error("There is no registry. {}", reason);
+            LOG.error("The registry is unavailable. {}", reason);
             server.stop();
         }
     }
@@ -150,7 +150,7 @@ public final class HostRegistry implements ImageRegistry {
         Path file = Path.of(config.root(), mirror.path());
         String before = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         if (!before.isBlank() && !EngineConfigs.isUnchanged(before) && !before.equals(mirror.text())) {
-            throw new RefusedException(MIRROR_NOT_WRITTEN, mirror.path() + " has settings of your own");
+            throw new RefusedException(MIRROR_NOT_WRITTEN, mirror.path() + " contains custom settings");
         }
         try {
             createFolder(Objects.requireNonNull(file.getParent()));
@@ -166,7 +166,7 @@ public final class HostRegistry implements ImageRegistry {
         return mirror;
     }
 
-    /** Every user's podman reads there, whatever the agent's umask is. */
+    /** Creates a world-readable directory regardless of the umask, because every user's podman reads it. */
     private static void createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             createFolder(Objects.requireNonNull(folder.getParent()));

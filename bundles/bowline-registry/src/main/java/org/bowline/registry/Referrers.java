@@ -113,7 +113,7 @@ final class Referrers {
             for (long left = referrer.annotationsLength(); left > 0; ) {
                 int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
                 if (count < 0) {
-                    throw new EOFException(manifest.blob().digest() + " ends too early");
+                    throw new EOFException(manifest.blob().digest() + " is truncated");
                 }
                 out.write(buffer, 0, count);
                 left -= count;

@@ -13,14 +13,14 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Who may pull: any program on this host; from elsewhere only over HTTPS, with an API token as the password. */
+/** Decides who may pull: any local program, and remote clients only over HTTPS with an API token as the password. */
 final class RegistryAccess {
 
     private static final String BASIC = "Basic ";
 
     private final Supplier<List<TokenCheck>> checks;
 
-    /** @param checks none while REST is being replaced */
+    /** @param checks empty while the REST module is being replaced */
     RegistryAccess(Supplier<List<TokenCheck>> checks) {
         this.checks = checks;
     }
@@ -38,7 +38,7 @@ final class RegistryAccess {
             return;
         }
         if (!request.getConnectionMetaData().isSecure()) {
-            throw new RegistryException(403, "DENIED", "Plain HTTP is for 127.0.0.1 alone. Use HTTPS on this port.");
+            throw new RegistryException(403, "DENIED", "Plain HTTP is allowed only on 127.0.0.1. Use HTTPS on this port.");
         }
         List<TokenCheck> now = checks.get();
         if (now.isEmpty()) {
@@ -64,7 +64,7 @@ final class RegistryAccess {
             String pair = new String(decoded, StandardCharsets.UTF_8);
             return Optional.of(pair.substring(pair.indexOf(':') + 1)).filter(password -> !password.isEmpty());
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // answered like a missing one
+            return Optional.empty(); // treated as a missing password
         }
     }
 }

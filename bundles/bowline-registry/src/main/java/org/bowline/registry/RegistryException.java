@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** An error as the specification's section "Error Codes" has it. */
+/** An error as defined in the "Error Codes" section of the specification. */
 final class RegistryException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -22,7 +22,7 @@ final class RegistryException extends IOException {
         return status;
     }
 
-    /** What is sent as JSON. */
+    /** Returns the JSON response body. */
     Object body() {
         return Map.of("errors", List.of(Map.of("code", code, "message", String.valueOf(getMessage()))));
     }

@@ -23,7 +23,7 @@ import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers the requests of the specification's categories "Pull" and "Content Discovery". Each blocks its thread. */
+/** Serves the specification's "Pull" and "Content Discovery" categories. Each request blocks its thread. */
 final class RegistryHandler extends Handler.Abstract {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryHandler.class);
@@ -46,7 +46,7 @@ final class RegistryHandler extends Handler.Abstract {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        request.addIdleTimeoutListener(timeout -> false); // it waits for an image; a write that stalls still fails
+        request.addIdleTimeoutListener(timeout -> false); // allow waiting for an image; stalled writes still fail
         response.getHeaders().put("Docker-Distribution-API-Version", "registry/2.0");
         response.getHeaders().put("X-Content-Type-Options", "nosniff");
         response.getHeaders().put("Content-Security-Policy", "sandbox"); // a manifest can claim to be text/html
@@ -58,7 +58,7 @@ final class RegistryHandler extends Handler.Abstract {
             }
             callback.succeeded();
         } catch (IOException e) {
-            LOG.debug("The answer to {} broke off", request.getHttpURI(), e);
+            LOG.debug("The response to {} was aborted", request.getHttpURI(), e);
             callback.failed(e);
         }
         return true;
@@ -123,7 +123,7 @@ final class RegistryHandler extends Handler.Abstract {
         try {
             return new Digest(text);
         } catch (IllegalArgumentException e) {
-            throw new RegistryException(400, "DIGEST_INVALID", "A digest is sha256: and 64 hex digits.");
+            throw new RegistryException(400, "DIGEST_INVALID", "A digest must be sha256: followed by 64 hex digits.");
         }
     }
 
@@ -132,7 +132,7 @@ final class RegistryHandler extends Handler.Abstract {
         BlobLookup.Found found = lookup.await(repository, digest, "MANIFEST_UNKNOWN");
         String type = found.blob()
                 .manifestType()
-                .orElseThrow(() -> new RegistryException(404, "MANIFEST_UNKNOWN", digest + " is no manifest."));
+                .orElseThrow(() -> new RegistryException(404, "MANIFEST_UNKNOWN", digest + " is not a manifest."));
         send(response, type, found, 0, found.blob().size());
     }
 
@@ -177,7 +177,7 @@ final class RegistryHandler extends Handler.Abstract {
         Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
     }
 
-    /** If the disk fails on the way, fewer bytes are sent than announced, and Jetty closes the connection. */
+    /** If a disk read fails midway, fewer bytes are sent than announced, and Jetty closes the connection. */
     private void send(Response response, String type, BlobLookup.Found found, long from, long length)
             throws IOException {
         response.getHeaders()
@@ -193,7 +193,7 @@ final class RegistryHandler extends Handler.Abstract {
             for (long left = length; left > 0; left -= buffer.length) {
                 int count = (int) Math.min(buffer.length, left);
                 if (in.readNBytes(buffer, 0, count) < count) {
-                    throw new EOFException(found.blob().digest() + " ends too early");
+                    throw new EOFException(found.blob().digest() + " is truncated");
                 }
                 Content.Sink.write(response, count == left, ByteBuffer.wrap(buffer, 0, count));
             }

@@ -20,7 +20,7 @@ import org.eclipse.jetty.server.handler.QoSHandler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** A Jetty that takes plain HTTP and TLS 1.3 on one port. Owns the threads {@code bowline-registry}. */
+/** A Jetty server that accepts plain HTTP and TLS 1.3 on one port. Owns the {@code bowline-registry} threads. */
 final class RegistryServer {
 
     static final String LOOPBACK = "127.0.0.1";
@@ -51,7 +51,7 @@ final class RegistryServer {
         server.setHandler(queue);
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
-        http.addCustomizer(new SecureRequestCustomizer(false)); // the certificate names a key, and no address
+        http.addCustomizer(new SecureRequestCustomizer(false)); // the certificate identifies a key, not an address
         for (String address : addresses) {
             HttpConnectionFactory plain = new HttpConnectionFactory(http);
             var tls = new DetectorConnectionFactory(new SslConnectionFactory(tls(identity), plain.getProtocol()));
@@ -82,7 +82,7 @@ final class RegistryServer {
         return tls;
     }
 
-    /** @throws Exception as Jetty does, above all if the port is taken */
+    /** @throws Exception if Jetty fails to start, typically because the port is in use */
     void start() throws Exception {
         server.start();
     }

@@ -11,12 +11,12 @@ import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 
 /**
- * The images of one name in the catalog, at one moment. It has all blobs of the archives that contain them, since
+ * A snapshot of the images with one name in the catalog. Includes all blobs of the archives that contain them, because
  * signatures and other attachments have no name of their own.
  *
- * @param name with the registry that it came from, such as {@code docker.io/library/nginx}
+ * @param name the name including the original registry, such as {@code docker.io/library/nginx}
  * @param path the name {@linkplain #asPath as a path}
- * @param archives by falling precedence
+ * @param archives the archives, highest precedence first
  */
 record Repository(String name, String path, List<CatalogItem> archives) {
 
@@ -65,7 +65,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
                 .filter(one -> asPath(Image.repository(one)).equals(path));
     }
 
-    /** By falling precedence of their archives, with duplicates. */
+    /** Returns the tags in order of their archives' precedence, including duplicates. */
     Stream<String> tags() {
         return archives.stream().flatMap(this::names).flatMap(one -> Image.tag(one).stream());
     }

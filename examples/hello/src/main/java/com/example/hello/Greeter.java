@@ -59,7 +59,7 @@ public final class Greeter implements ProtocolHandler, MetricSource {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(STRANGER, "No other host is named " + name));
         try (Channel channel = peers.open(host.id(), protocol())) {
-            // Limit what another host can make this one wait for and store.
+            // Limit the time and memory that another host can consume.
             byte[] reply = new DeadlineInput(channel, Duration.ofSeconds(10)).readNBytes(1000);
             return new Greeting(name, new String(reply, UTF_8));
         } catch (IOException e) {

@@ -9,7 +9,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.peers.HealthCheck.Complaint;
 import org.osgi.service.component.annotations.Component;
 
-/** A cluster whose nodes greet, each with its name, and run nothing. */
+/** A driver for a cluster whose nodes run nothing and only report a greeting. */
 @Component
 public final class HelloRole implements RoleDriver {
     @Override

@@ -215,9 +215,9 @@ class AccessIT {
         long pid = alpha.pid();
 
         ui.upload(PEM.resolve("edge.crt"));
-        ui.lookAndLeave("restore-refused", "not a whole backup");
+        ui.lookAndLeave("restore-refused", "not a complete host backup");
         ui.upload(backup);
-        ui.see("Restore alpha on this host?", "on its own");
+        ui.see("Restore alpha on this host?", "standalone");
         ui.look("restore");
         ui.press("Confirm");
 

@@ -296,7 +296,7 @@ class UpdatesIT {
     @Order(13)
     void aTestOfAlertsSaysWhyItDidNotArrive() throws Exception {
         a.press("Send test alert");
-        a.see("Alerts have no receiver");
+        a.see("No alert receiver is configured");
         alpha.rest().change("/config/bowline.alerts", "*", Map.of("values", Map.of("command", List.of("/bin/true"))));
 
         a.press("Send test alert");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What somebody who follows no rule can do to a transport: nothing that keeps an honest host out. */
+/** Verifies that a hostile client cannot prevent a well-behaved host from connecting. */
 public abstract class HostileDiallerContract {
     private final TransportFactory factory;
     protected TransportHost honest;
@@ -35,10 +35,10 @@ public abstract class HostileDiallerContract {
         this.factory = factory;
     }
 
-    /** The first bytes of a dialler, of whom more must come. */
+    /** Returns the first bytes of an incomplete handshake. */
     protected abstract byte[] beginOfHandshake();
 
-    /** Whether an accepting host may have sent that to somebody who never ended the handshake. */
+    /** Whether a server may send these bytes to a client that never completed the handshake. */
     protected abstract boolean isGreeting(byte[] received);
 
     @BeforeEach
@@ -71,7 +71,7 @@ public abstract class HostileDiallerContract {
     }
 
     @Test
-    protected void whoAnswersWithTheKeyOfAnotherHostIsAWrongKey() throws Exception {
+    protected void aServerThatPresentsAnotherHostsKeyIsRejected() throws Exception {
         Identity thief = new BorrowedIdentity(target.identity.certificate(), new TestIdentity());
         Transport impostor = factory.create(thief, target.trust, TransportHost.CONFIG);
         try (Closeable listener = impostor.listen(Channel::close)) {
@@ -112,13 +112,13 @@ public abstract class HostileDiallerContract {
             socket.setSoTimeout((int) TransportHost.LIMIT.toMillis());
 
             assertThat(isGreeting(socket.getInputStream().readAllBytes())).isTrue();
-        } catch (SocketException e) { // what the host has not read itself makes the end a reset
+        } catch (SocketException e) { // closing with unread data causes a reset
             assertThat(e).hasMessageContaining("reset");
         }
     }
 
     @Test
-    protected void silentConnectionsKeepNobodyOut() throws Exception {
+    protected void idleConnectionsDoNotLockOutOtherHosts() throws Exception {
         for (int i = 0; i < 200; i++) {
             opened.add(new Socket("127.0.0.1", target.transport.port()));
         }
@@ -126,7 +126,7 @@ public abstract class HostileDiallerContract {
     }
 
     @Test
-    protected void oneAddressHasItsShareOnly() throws Exception {
+    protected void connectionsPerAddressAreLimited() throws Exception {
         try (TransportHost strict = new TransportHost(factory, Map.of("connections_per_source", 2))) {
             TransportHost.link(honest, strict);
             Channel first = honest.dial(strict, "feed/1");

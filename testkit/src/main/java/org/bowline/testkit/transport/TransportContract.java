@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every transport has to do. */
+/** The tests that every transport must pass. */
 public abstract class TransportContract {
     private final TransportFactory factory;
     protected TransportHost left;
@@ -45,7 +45,7 @@ public abstract class TransportContract {
     /** Part of a stack trace in which a thread of this transport waits for the peer. */
     protected abstract String waitsIn();
 
-    /** For a transport that tells {@link Channel#connectTime}, which none has to. */
+    /** For transports that implement the optional {@link Channel#connectTime}. */
     protected final void assertTellsConnectTime() throws Exception {
         long began = System.nanoTime();
         try (Channel dialled = left.dial(right, "raft/1");
@@ -94,7 +94,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void carriesALotUnchanged() throws Exception {
+    protected void transfersBulkDataUnchanged() throws Exception {
         long size = 24L << 20;
         MessageDigest sent = MessageDigest.getInstance("SHA-256");
         MessageDigest received = MessageDigest.getInstance("SHA-256");
@@ -128,7 +128,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void anotherKeyAtTheAddressIsNamed() throws Exception {
+    protected void anUnexpectedKeyIsReported() throws Exception {
         assertThatThrownBy(() -> left.transport.open(right.endpoint(), left.id(), "feed/1", TransportHost.LIMIT))
                 .isInstanceOf(WrongKeyException.class)
                 .hasMessageContaining(left.id().value())
@@ -137,7 +137,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void aHostThatIsNoMemberMayPairAndNothingElse() throws Exception {
+    protected void aNonMemberMayOnlyPair() throws Exception {
         try (TransportHost stranger = new TransportHost(factory)) {
             try (Channel dialled = stranger.dial(right, "pair/1");
                     Channel accepted = right.accepted()) {
@@ -154,7 +154,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void aRemovedMemberDoesNotComeBack() throws Exception {
+    protected void aRemovedMemberCannotReconnect() throws Exception {
         left.dial(right, "feed/1").close();
         right.accepted().close();
 
@@ -215,7 +215,7 @@ public abstract class TransportContract {
         void run() throws Exception;
     }
 
-    /** Waits until the thread of {@link #failure} waits for the peer and moves no more. */
+    /** Waits until the thread started by {@link #failure} is blocked on the peer. */
     private void awaitBlocked() {
         List<StackTraceElement> last = new ArrayList<>();
         await().pollInterval(Duration.ofMillis(200)).until(() -> {
@@ -236,7 +236,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void aReadGivesUpInTimeAndMayBeRepeated() throws Exception {
+    protected void aReadTimesOutAndCanBeRetried() throws Exception {
         try (Channel dialled = left.dial(right, "feed/1");
                 Channel accepted = right.accepted()) {
             dialled.readTimeout(Duration.ofMillis(50));
@@ -270,7 +270,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void theEndOfListeningClosesWhatWasAccepted() throws Exception {
+    protected void closingTheListenerClosesAcceptedChannels() throws Exception {
         try (Channel dialled = left.dial(right, "feed/1")) {
             Channel accepted = right.accepted();
 
@@ -278,7 +278,7 @@ public abstract class TransportContract {
 
             assertThatThrownBy(() -> accepted.output().write(1)).isInstanceOf(IOException.class);
             assertThat(dialled.input().read()).isEqualTo(-1);
-            await().untilAsserted( // the kernel keeps the port until the thread that accepts ends
+            await().untilAsserted( // the kernel holds the port until the accepting thread exits
                             () -> assertThatThrownBy(() -> left.dial(right, "feed/1"))
                                     .hasMessageContaining("refused"));
         }
@@ -286,7 +286,7 @@ public abstract class TransportContract {
 
     @Test
     protected void listensAgainOnTheSamePort() {
-        await().ignoreExceptions() // another process may have taken it meanwhile
+        await().ignoreExceptions() // another process may have bound the port in between
                 .untilAsserted(this::listenAgain);
     }
 
@@ -311,7 +311,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void aTakenPortIsNamed() throws Exception {
+    protected void aPortInUseIsReported() throws Exception {
         try (ServerSocket taken = new ServerSocket(0)) {
             Map<String, Object> settings = Map.of("port", taken.getLocalPort());
 
@@ -323,7 +323,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void stoppingClosesWhatWasDialled() throws Exception {
+    protected void stoppingClosesOutgoingChannels() throws Exception {
         Channel dialled = left.dial(right, "feed/1");
 
         left.stop();
@@ -332,7 +332,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void aServerThatSaysNothingIsGivenUpInTime() throws Exception {
+    protected void connectingToAnUnresponsiveServerTimesOut() throws Exception {
         try (ServerSocket silent = new ServerSocket(0)) {
             Endpoint endpoint = new Endpoint(left.transport.name(), "127.0.0.1", silent.getLocalPort());
 
@@ -361,7 +361,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void aHostThatListensEverywhereIsReachedOverBoth() throws Exception {
+    protected void aWildcardListenerIsReachableOverIpv4AndIpv6() throws Exception {
         assumeIpv6();
         try (TransportHost four = new TransportHost(factory);
                 TransportHost both = new TransportHost(factory, Map.of("bind", "::"))) {
@@ -378,7 +378,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void anotherKeyAtAnIpv6AddressIsNamed() throws Exception {
+    protected void anUnexpectedKeyAtAnIpv6AddressIsReported() throws Exception {
         assumeIpv6();
         try (TransportHost one = new TransportHost(factory, Map.of("bind", "::1"));
                 TransportHost other = new TransportHost(factory, Map.of("bind", "::1"))) {

@@ -23,10 +23,7 @@ import org.bowline.testkit.TestIdentity;
 public final class TransportHost implements AutoCloseable {
     public static final Duration LIMIT = AwaitDefaults.LIMIT;
 
-    /**
-     * Any free port of loopback, and for a handshake so much time that a busy machine cuts none off; the rest is as in
-     * the product.
-     */
+    /** The default configuration, but with any free loopback port and a handshake timeout that suits a busy machine. */
     public static final Map<String, Object> CONFIG =
             Map.of("port", 0, "bind", "127.0.0.1", "handshake_timeout_ms", 600_000);
 
@@ -42,7 +39,7 @@ public final class TransportHost implements AutoCloseable {
         this(factory, Map.of());
     }
 
-    /** @param changed what differs from {@link #CONFIG} */
+    /** @param changed the values that override {@link #CONFIG} */
     public TransportHost(TransportFactory factory, Map<String, Object> changed) throws IOException {
         this.factory = factory;
         Map<String, Object> config = with(changed);
@@ -73,7 +70,7 @@ public final class TransportHost implements AutoCloseable {
         return at(ip);
     }
 
-    /** Its port at that address. */
+    /** Returns this host's endpoint at the given address. */
     public Endpoint at(String address) {
         return new Endpoint(transport.name(), address, transport.port());
     }
@@ -95,12 +92,12 @@ public final class TransportHost implements AutoCloseable {
         return channel;
     }
 
-    /** Whether every accepted channel was asked for. */
+    /** Whether the test has taken all accepted channels. */
     public boolean acceptedNoMore() {
         return accepted.isEmpty();
     }
 
-    /** Stops the transport alone. */
+    /** Stops only the transport. */
     public void stop() throws IOException {
         factory.stop(transport);
     }

@@ -1,4 +1,4 @@
-/** What every transport has to do, as tests. */
+/** Contract tests that every transport must pass. */
 @NullMarked
 package org.bowline.testkit.transport;
 

@@ -12,22 +12,22 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.RequiresRole;
 import org.jspecify.annotations.Nullable;
 
-/** {@code host:backup}: writes all that a new machine needs to become this host. */
+/** {@code host:backup}: writes everything that a new machine needs to replace this host. */
 @Service
 @RequiresRole(Role.ADMIN)
 @Command(
         scope = "host",
         name = "backup",
-        description = "Writes a backup of this host and of what its group has agreed on."
+        description = "Writes a backup of this host and its group's state."
                 + " It contains the host's private key.")
 public final class HostBackupCommand extends BowlineCommand {
-    @Option(name = "--no-content", description = "Leaves the content out; a restored host fetches it from the others.")
+    @Option(name = "--no-content", description = "Omits the content; a restored host fetches it from other hosts.")
     boolean noContent;
 
     @Option(
             name = "-o",
             aliases = "--output",
-            description = "A new file on the agent's machine; without it, standard output.")
+            description = "The file to create on the agent's machine. Default: standard output.")
     @Completion(FileCompleter.class)
     @Nullable
     String output;

@@ -17,17 +17,17 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
 import org.bowline.spi.shell.RequiresRole;
 
-/** {@code host:restore}: makes this machine the host of a backup. */
+/** {@code host:restore}: restores a backup onto this machine. */
 @Service
 @RequiresRole(Role.ADMIN)
 @Command(
         scope = "host",
         name = "restore",
-        description = "Makes this new machine the host of a backup, in place of one that is lost. The agent restarts.")
+        description = "Restores the backup of a lost host onto this new machine, and restarts the agent.")
 public final class HostRestoreCommand extends ConfirmedCommand {
     @Argument(
             name = "file",
-            description = "What host:backup has written; @FILE if the agent cannot read it.",
+            description = "A file written by host:backup. Use @FILE if the agent cannot read it.",
             multiValued = true)
     @Completion(FileCompleter.class)
     List<String> words;
@@ -41,13 +41,13 @@ public final class HostRestoreCommand extends ConfirmedCommand {
             RestorePlan plan = backups.plan(new ByteArrayInputStream(head));
             List<String> lines = new ArrayList<>(plan.effects());
             lines.add(0, "A backup of %s, made at %s.".formatted(plan.name(), plan.time()));
-            return carryOut(out, new Plan(plan, lines, plan.refused()), "Restore it here?", () -> {
+            return carryOut(out, new Plan(plan, lines, plan.refused()), "Restore this backup?", () -> {
                 RestorePlan done =
                         backups.restore(new SequenceInputStream(new ByteArrayInputStream(head), in), out.actor());
                 done.effects().stream()
                         .filter(effect -> !lines.contains(effect))
                         .forEach(out::warn);
-                return "The agent restarts now. Then see link:status.";
+                return "The agent is restarting. Check link:status afterwards.";
             });
         }
     }

@@ -18,7 +18,7 @@ import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.WordCompleter;
 
-/** The commands for the tokens by which new hosts link themselves. */
+/** The commands that manage join tokens. */
 public final class JoinTokenCommands {
     private JoinTokenCommands() {}
 
@@ -40,7 +40,7 @@ public final class JoinTokenCommands {
                     out,
                     table,
                     service(JoinTokens.class).list(),
-                    "There is no join token. link:join-token-create creates one.");
+                    "There are no join tokens. Create one with link:join-token-create.");
             return OK;
         }
     }
@@ -51,12 +51,12 @@ public final class JoinTokenCommands {
     @Command(
             scope = "link",
             name = "join-token-create",
-            description = "Prints lines for bowline.yaml with which new hosts link themselves; leads from then on.")
+            description = "Creates a join token for the bowline.yaml of new hosts. This host becomes a leader.")
     public static final class CreateJoinToken extends DetailCommand {
         @Option(name = "--hours", description = "How long the token is valid.")
         String hours = "24";
 
-        @Option(name = "--uses", description = "How many hosts it can link.")
+        @Option(name = "--uses", description = "How many hosts the token can link.")
         String uses = "1";
 
         @Argument(name = "name", multiValued = true, description = "A name for the token, such as rack-7.")
@@ -83,7 +83,7 @@ public final class JoinTokenCommands {
     @Command(
             scope = "link",
             name = "join-token-revoke",
-            description = "Ends a join token. The hosts that it has linked stay linked.")
+            description = "Revokes a join token. Hosts that used it stay linked.")
     public static final class RevokeJoinToken extends BowlineCommand {
         @Argument(name = "name", multiValued = true, description = "The token's name.")
         @Completion(JoinTokenName.class)

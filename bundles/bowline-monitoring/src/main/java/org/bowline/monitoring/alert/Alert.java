@@ -4,18 +4,18 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Something that needs a person, or that is over.
+ * A problem that needs an operator's attention, or its resolution.
  *
- * @param kind such as {@code host-unreachable}
+ * @param kind the type of problem, such as {@code host-unreachable}
  * @param subject the id of a host, a rollout or a group
  * @param status {@code firing} or {@code resolved}
- * @param summary one line for people; the all-clear repeats it
- * @param detail the reason; may be what another host says
+ * @param summary a human-readable line, repeated when the alert is resolved
+ * @param detail the reason, which may come from another host
  */
 record Alert(String kind, String subject, String status, String summary, String detail, String fix) {
     static final String FIRING = "firing";
 
-    Alert { // another host may have written it
+    Alert { // the values may come from another host
         Stream.of(kind, subject, status, summary, detail, fix).forEach(Objects::requireNonNull);
     }
 
@@ -23,7 +23,7 @@ record Alert(String kind, String subject, String status, String summary, String 
         return new Alert(kind, subject, FIRING, summary, detail, fix);
     }
 
-    /** The same for an alert and its all-clear. */
+    /** Returns a key that is the same for an alert and its resolution. */
     String key() {
         return kind + "/" + subject;
     }

@@ -12,9 +12,9 @@ import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdatesView;
 
 /**
- * What needs a person now.
+ * The problems that currently need attention.
  *
- * @param unknown alerts of which nobody can say now whether they are over
+ * @param unknown matches alerts whose state cannot be determined at the moment
  */
 record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
     static final AlertConditions NONE = new AlertConditions(List.of(), alert -> false);
@@ -22,7 +22,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
     private static final String UNREACHABLE = "host-unreachable";
     private static final String ROLLOUT = "rollout-failed";
 
-    /** What a leader sees. Each argument is empty while its module is away. */
+    /** Returns the conditions as seen by a leader. Each argument is empty while its module is unavailable. */
     static AlertConditions ofLeader(Optional<List<HostRow>> hosts, Optional<UpdatesView> updates) {
         List<Alert> firing = new ArrayList<>();
         hosts.orElse(List.of()).forEach(row -> firing.addAll(ofHost(row)));
@@ -49,7 +49,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
             alerts.add(ofCell("host-unhealthy", row, " is unhealthy", row.health()));
         }
         if (row.content().state().equals("not-synced")) {
-            alerts.add(ofCell("content-failed", row, " cannot get its content", row.content()));
+            alerts.add(ofCell("content-failed", row, " cannot sync its content", row.content()));
         }
         return alerts;
     }
@@ -67,18 +67,18 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                         rollout.id(),
                         "The rollout of " + rollout.title() + " has failed",
                         reason,
-                        "Look at the page Updates."));
+                        "See the Updates page."));
     }
 
-    /** What a host sees that has lost its leader, or a voter that has lost the majority. */
+    /** Returns the conditions on a host that has lost its leader, or on a voter that has lost the quorum. */
     static AlertConditions leaderLost(GroupView view) {
         String self = view.name(view.self());
         Alert lost = Alert.firing(
                 "leader-lost",
                 view.id(),
                 "The group has no leader",
-                view.voter() ? self + " reaches no majority of the control-plane nodes" : self + " reaches no leader",
-                "Bring the missing hosts back, or use Take over on the page Linked Edge Hosts.");
+                view.voter() ? self + " cannot reach a quorum of control-plane nodes" : self + " cannot reach a leader",
+                "Bring the missing hosts back, or use Take over on the Linked Edge Hosts page.");
         return new AlertConditions(List.of(lost), alert -> false);
     }
 }

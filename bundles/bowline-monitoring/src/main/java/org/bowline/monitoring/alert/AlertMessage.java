@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 import org.bowline.api.group.GroupView;
 
 /**
- * What a receiver gets, as JSON.
+ * The JSON payload that is sent to a receiver.
  *
- * @param text one line for each alert; chat servers show a field of this name
- * @param host the name of the sender
- * @param time by the clock of the sender
+ * @param text one line per alert; chat servers display a field with this name
+ * @param host the name of the sending host
+ * @param time the time by the sender's clock
  */
 record AlertMessage(String text, String host, String group, Instant time, List<Alert> alerts) {
     static AlertMessage of(GroupView view, List<Alert> alerts) {

@@ -2,15 +2,15 @@ package org.bowline.monitoring.alert;
 
 import java.io.IOException;
 
-/** Takes messages about alerts. */
+/** A destination for alerts. */
 interface AlertReceiver {
     /** {@code webhook} or {@code command}. */
     String name();
 
     /**
-     * Waits until the receiver has taken the message, for a limited time.
+     * Delivers the message, blocking until it is accepted or a timeout expires.
      *
-     * @throws IOException with a sentence for people, without any secret
+     * @throws IOException with a human-readable message that contains no secrets
      */
     void deliver(AlertMessage message) throws IOException;
 }

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which alerts this host sends for its group. Raft's leader sends all of them but one. That the leader is lost
- * is sent by the other hosts, one after the other, until one of them says in presence that it does so. For one thread.
+ * Decides which alerts this host sends for its group. The Raft leader sends all alerts except the one for a lost
+ * leader. The other hosts take turns to send that one, until one of them claims it in its presence. Not thread-safe.
  */
 final class AlertSender {
-    /** The key in presence for the names of the receivers that this host tells, or has told, of a lost leader. */
+    /** The presence key that lists the receivers which this host is notifying, or has notified, of a lost leader. */
     private static final String CLAIMS = "alerts";
 
     /** How much longer each host waits than the one before it. */
@@ -54,9 +54,9 @@ final class AlertSender {
     }
 
     /**
-     * Sends what is due, and waits for the receivers.
+     * Sends the alerts that are due, blocking until the receivers respond.
      *
-     * @param conditions asked only on the leader
+     * @param conditions evaluated only on the leader
      */
     void round(List<AlertReceiver> receivers, Duration delay, Supplier<AlertConditions> conditions) {
         GroupView view = group.view();
@@ -85,14 +85,14 @@ final class AlertSender {
                 ? tracker.due(AlertConditions.leaderLost(view), delay.plus(TURN.multipliedBy(rank(view))))
                 : tracker.due(AlertConditions.NONE, delay);
         if (lost && !told && isClaimedByAnother(view, receiver.name())) {
-            due = List.of(); // the delay runs on, or a host whose tries all fail would restart it again and again
+            due = List.of(); // keep the delay running, or a host whose deliveries all fail would keep resetting it
         }
         claim(receiver.name(), told || !due.isEmpty());
         send(receiver, tracker, due);
         claim(receiver.name(), !tracker.owed().isEmpty());
     }
 
-    /** The other members that this host hears. */
+    /** Returns the other members that this host can reach. */
     private Map<HostId, PresenceReport> others(GroupView view) {
         Map<HostId, PresenceReport> others = new HashMap<>(presence.heard());
         others.remove(view.self());
@@ -108,7 +108,7 @@ final class AlertSender {
                 .anyMatch(claims -> List.of(claims.split(" ")).contains(receiver));
     }
 
-    /** How many hosts have their turn before this one. Voters come first: only they notice a lost majority. */
+    /** Returns the number of hosts ahead of this one. Voters come first, because only they notice a lost quorum. */
     private long rank(GroupView view) {
         Comparator<HostId> order = Comparator.comparing(
                         (HostId host) -> !view.voters().contains(host))
@@ -136,7 +136,7 @@ final class AlertSender {
                     Actor.SYSTEM, "alert.send", receiver.name(), message.text().replace("\n", "; ")));
         } catch (IOException e) {
             if (tracker.failed()) {
-                LOG.warn("The {} did not take an alert, which is sent again: {}", receiver.name(), e.getMessage());
+                LOG.warn("Cannot deliver an alert to the {}; retrying: {}", receiver.name(), e.getMessage());
                 audit.record(AuditEvent.failed(Actor.SYSTEM, "alert.send", receiver.name(), e));
             }
         }

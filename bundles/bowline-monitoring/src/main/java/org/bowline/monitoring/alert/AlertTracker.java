@@ -15,16 +15,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares what is wrong with what one receiver was told, and says what it has to be told next. For one thread. */
+/**
+ * Compares the current problems with the alerts already sent to one receiver, to find what to send next. Not
+ * thread-safe.
+ */
 final class AlertTracker {
     private static final Logger LOG = LoggerFactory.getLogger(AlertTracker.class);
-    private static final int MOST = 100; // alerts in one message
+    private static final int MAX_ALERTS = 100; // alerts in one message
 
     private final SentAlerts stored;
     private final LongSupplier nanos;
     private final Backoff retries;
     private final Map<String, Long> differsSince = new HashMap<>(); // by key; nano time
-    private @Nullable List<Alert> unsaved; // a full disk must not repeat its own alert
+    private @Nullable List<Alert> unsaved; // prevents a disk-full alert from repeating
 
     AlertTracker(SentAlerts stored, LongSupplier nanos) {
         this.stored = stored;
@@ -32,12 +35,12 @@ final class AlertTracker {
         this.retries = new Backoff(nanos, Duration.ofSeconds(2), Duration.ofMinutes(5));
     }
 
-    /** The all-clears of the alerts that the receiver knows. */
+    /** Returns the resolutions that are outstanding for alerts already sent. */
     List<Alert> owed() {
         return unsaved == null ? stored.read() : unsaved;
     }
 
-    /** The alerts and all-clears that have been true for so long; none while a failed delivery waits for its retry. */
+    /** Returns the alerts and resolutions that have persisted for the delay; none while a retry is pending. */
     List<Alert> due(AlertConditions now, Duration delay) {
         save();
         Map<String, Alert> differences = new LinkedHashMap<>();
@@ -55,7 +58,7 @@ final class AlertTracker {
         }
         return differences.values().stream()
                 .filter(alert -> retries.isDue() && time - differsSince.get(alert.key()) >= delay.toNanos())
-                .limit(MOST)
+                .limit(MAX_ALERTS)
                 .toList();
     }
 
@@ -70,7 +73,7 @@ final class AlertTracker {
         save();
     }
 
-    /** Counts a delivery that failed; answers whether it is the first in a row. */
+    /** Records a failed delivery, and returns whether it is the first of a series. */
     boolean failed() {
         retries.failed();
         return retries.failures() == 1;
@@ -82,7 +85,7 @@ final class AlertTracker {
                 stored.write(unsaved);
                 unsaved = null;
             } catch (IOException e) {
-                LOG.debug("Which alerts were sent is not stored yet; the next round tries again", e);
+                LOG.debug("Cannot store the sent alerts; retrying in the next round", e);
             }
         }
     }

@@ -37,9 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies the receivers in the setting {@code bowline.alerts} of events that need a person. Thread-safe. Owns the
- * thread {@code bowline-alerts}, which looks once a second while there is a receiver, and otherwise only when the group
- * has changed.
+ * Sends alerts to the receivers configured in {@code bowline.alerts}. Thread-safe. Owns the thread {@code
+ * bowline-alerts}, which checks once a second if a receiver is configured, and otherwise only when the group changes.
  */
 @Component(
         service = {Alerts.class, Routes.class},
@@ -49,14 +48,14 @@ import org.slf4j.LoggerFactory;
 @RoutePaths("/alerts/test")
 public final class Alerts implements Routes {
     /**
-     * Whether a receiver has taken a message.
+     * The result of sending a message to a receiver.
      *
      * @param receiver {@code webhook} or {@code command}
-     * @param problem why it has not, for people; empty if it has
+     * @param problem a human-readable reason for the failure; empty on success
      */
     public record Delivery(String receiver, boolean delivered, String problem) {}
 
-    /** What the operator's file says. */
+    /** The configuration from {@code bowline.yaml}. */
     public @interface Config {
         /** {@code system.apply}. */
         boolean apply() default false;
@@ -65,7 +64,7 @@ public final class Alerts implements Routes {
     private static final RefusalType NO_ALERT_RECEIVER = RefusalType.of(
             "no-alert-receiver",
             409,
-            "Alerts have no receiver",
+            "No alert receiver is configured",
             "Set a webhook or a command under Alerts, on the Configuration page.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Alerts.class);
@@ -168,7 +167,7 @@ public final class Alerts implements Routes {
     }
 
     /**
-     * Sends a test from this host to each receiver, once. Waits for them, 40 s at most.
+     * Sends one test alert from this host to each receiver. Blocks for up to 40 s.
      *
      * @throws RefusedException {@code NO_ALERT_RECEIVER}
      */
@@ -176,9 +175,9 @@ public final class Alerts implements Routes {
         GroupView view = group.view();
         List<AlertReceiver> receivers = receivers();
         if (receivers.isEmpty()) {
-            throw new RefusedException(NO_ALERT_RECEIVER, "The setting " + PID + " names none");
+            throw new RefusedException(NO_ALERT_RECEIVER, "The setting " + PID + " has neither a webhook nor a command");
         }
-        Alert test = Alert.firing("test", view.self().value(), "A test by " + actor.name(), "", "Nothing is wrong.");
+        Alert test = Alert.firing("test", view.self().value(), "Test alert sent by " + actor.name(), "", "Nothing is wrong.");
         AlertMessage message = AlertMessage.of(view, List.of(test));
         return receivers.stream()
                 .map(receiver -> test(receiver, message, actor))
@@ -188,7 +187,7 @@ public final class Alerts implements Routes {
     private Delivery test(AlertReceiver receiver, AlertMessage message, Actor actor) {
         try {
             receiver.deliver(message);
-            audit.record(AuditEvent.done(actor, "alert.test", receiver.name(), "It has taken the test"));
+            audit.record(AuditEvent.done(actor, "alert.test", receiver.name(), "The test alert was delivered"));
             return new Delivery(receiver.name(), true, "");
         } catch (IOException e) {
             audit.record(AuditEvent.failed(actor, "alert.test", receiver.name(), e));

@@ -18,12 +18,12 @@ public final class AlertsForm implements SettingsForm {
             id = PID,
             name = "Alerts",
             description =
-                    "Who is told when a host is unreachable or unhealthy, content or a rollout fails, or the leader"
-                            + " is lost. Send a test on the page Diagnostics.")
+                    "Sends alerts when a host is unreachable or unhealthy, content or a rollout fails, or the leader"
+                            + " is lost. Send a test from the Diagnostics page.")
     @interface Config {
         @AttributeDefinition(
                 name = "Webhook",
-                description = "A URL to which JSON is posted. Every user sees it, so write {token} for a secret part.",
+                description = "The URL to post JSON to. All users can see it, so use {token} in place of a secret.",
                 max = "200")
         String webhook() default "";
 
@@ -43,7 +43,7 @@ public final class AlertsForm implements SettingsForm {
 
         @AttributeDefinition(
                 name = "Delay in seconds",
-                description = "For how long a problem must last before it is sent, and be over before the all-clear.",
+                description = "How long a problem must persist, or stay resolved, before a notification is sent.",
                 min = "1",
                 max = "3600")
         int delaySeconds() default 60;
@@ -66,7 +66,7 @@ public final class AlertsForm implements SettingsForm {
     /** A URL without a password; its path and its query may contain <code>{token}</code>. */
     private static boolean isWebhook(String text) {
         try {
-            URI uri = new URI(text.replace("{token}", "%20")); // no host name has that
+            URI uri = new URI(text.replace("{token}", "%20")); // invalid in a host name, so the token cannot appear there
             return List.of("http", "https").contains(String.valueOf(uri.getScheme()))
                     && uri.getHost() != null
                     && uri.getUserInfo() == null

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 record CommandReceiver(String program, boolean allowed, Duration limit, ConnectionDeadlines deadlines)
         implements AlertReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(CommandReceiver.class);
-    private static final int MAX_TEXT = 20_000; // characters; a variable may have 128 KiB
+    private static final int MAX_TEXT = 20_000; // characters; an environment variable is limited to 128 KiB
 
     @Override
     public String name() {
@@ -40,10 +40,10 @@ record CommandReceiver(String program, boolean allowed, Duration limit, Connecti
         try (ConnectionDeadlines.Deadline deadline = deadlines.closeAfter(limit, () -> kill(process))) {
             feed(process, Json.bytes(message));
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS) || deadline.expired()) {
-                throw new IOException(program + " did not end in " + limit.toSeconds() + " s");
+                throw new IOException(program + " did not finish within " + limit.toSeconds() + " s");
             }
             if (process.exitValue() != 0) {
-                throw new IOException(program + " ended with the exit code " + process.exitValue());
+                throw new IOException(program + " failed with exit code " + process.exitValue());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -57,7 +57,7 @@ record CommandReceiver(String program, boolean allowed, Duration limit, Connecti
         try (OutputStream in = process.getOutputStream()) {
             in.write(json);
         } catch (IOException e) {
-            LOG.debug("{} does not read its input; its exit code decides", program, e);
+            LOG.debug("{} did not read its input; relying on its exit code", program, e);
         }
     }
 

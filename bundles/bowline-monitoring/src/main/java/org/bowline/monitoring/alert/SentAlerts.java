@@ -14,9 +14,9 @@ import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores the all-clears that are still owed to one receiver, so that a restart repeats no alert and forgets none. */
+/** Stores the unresolved alerts sent to one receiver, so that a restart neither repeats nor forgets any. */
 interface SentAlerts {
-    /** What is stored. */
+    /** The stored value. */
     record Owed(List<Alert> alerts) {
         public Owed {
             alerts = List.copyOf(alerts);
@@ -27,7 +27,7 @@ interface SentAlerts {
 
     void write(List<Alert> alerts) throws IOException;
 
-    /** For the alerts of a leader: in the log of the group, so that the next leader continues with them. */
+    /** Stores a leader's alerts in the replicated log, so that the next leader can resolve them. */
     record InGroup(Group group, String receiver) implements SentAlerts {
         private Slice<Owed> slice() {
             return group.slice("alerts", Owed.class);
@@ -45,7 +45,10 @@ interface SentAlerts {
         }
     }
 
-    /** For a lost leader, when the log takes no entry: in a file of this host. A damaged one counts as empty. */
+    /**
+     * Stores the lost-leader alert in a local file, because the log is not writable then. A damaged file counts as
+     * empty.
+     */
     record InFile(Path file) implements SentAlerts {
         private static final Logger LOG = LoggerFactory.getLogger(InFile.class);
 

@@ -66,16 +66,16 @@ final class WebhookReceiver implements AlertReceiver {
         HttpResponse<InputStream> response;
         try {
             response = client().send(request, BodyHandlers.ofInputStream());
-            response.body().close(); // unread, so that it cannot take memory or time
+            response.body().close(); // discard the body, so that it costs no memory or time
         } catch (IOException | IllegalArgumentException e) { // the latter for some malformed headers
             throw new IOException(
-                    host + " does not answer: " + (e instanceof HttpTimeoutException ? "it is too slow" : e), e);
+                    host + " did not respond: " + (e instanceof HttpTimeoutException ? "timed out" : e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + host);
         }
         if (response.statusCode() / 100 != 2) {
-            throw new IOException(host + " answers with the status " + response.statusCode());
+            throw new IOException(host + " responded with status " + response.statusCode());
         }
     }
 
@@ -92,7 +92,7 @@ final class WebhookReceiver implements AlertReceiver {
                 request.header("Authorization", "Bearer " + token);
             }
             return request.build();
-        } catch (IllegalArgumentException e) { // not the cause: its message shows the token
+        } catch (IllegalArgumentException e) { // omit the cause, whose message contains the token
             throw new IOException("The URL or the token of the webhook has characters that HTTP does not allow");
         }
     }

@@ -1,4 +1,4 @@
-/** Tells a webhook or a command about events that need a person, once for the group. */
+/** Sends alerts to a webhook or a command, once per group. */
 @NullMarked
 package org.bowline.monitoring.alert;
 

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Felix health check as one of Bowline's. Those may be slow, so it runs on another thread, and a caller waits only
- * briefly before it gets the last result. Safe for use by any thread.
+ * Adapts a Felix health check to Bowline's interface. Felix checks may be slow, so the check runs on another thread,
+ * and callers wait only briefly before falling back to the last result. Thread-safe.
  */
 final class FelixCheck implements HealthCheck {
     private static final Logger LOG = LoggerFactory.getLogger(FelixCheck.class);
@@ -42,23 +42,23 @@ final class FelixCheck implements HealthCheck {
     private long started; // nano time
     private Optional<Complaint> last = Optional.empty();
 
-    /** @param properties of its service */
+    /** @param properties the check's service properties */
     FelixCheck(Supplier<Result> check, Map<String, ?> properties, Executor threads, LongSupplier nanos) {
         this.check = check;
         this.threads = threads;
         this.nanos = nanos;
         name = Stream.of("hc.name", "component.name", "service.id")
-                .flatMap(key -> texts(properties.get(key)))
+                .flatMap(key -> strings(properties.get(key)))
                 .findFirst()
                 .orElse("unnamed");
-        tags = texts(properties.get("hc.tags")).toList();
+        tags = strings(properties.get("hc.tags")).toList();
         interval = Duration.ofMillis(Math.max(
                 1000 * number(properties.get("hc.async.intervalInSec")),
                 number(properties.get("hc.resultCacheTtlInMs"))));
     }
 
     /** A property of a service may be one value, an array or a collection. */
-    private static Stream<String> texts(@Nullable Object property) {
+    private static Stream<String> strings(@Nullable Object property) {
         Stream<?> values = property instanceof Object[] array
                 ? Stream.of(array)
                 : property instanceof Collection<?> all ? all.stream() : Stream.ofNullable(property);
@@ -66,7 +66,7 @@ final class FelixCheck implements HealthCheck {
     }
 
     private static long number(@Nullable Object property) {
-        return texts(property)
+        return strings(property)
                 .filter(text -> text.matches("[0-9]{1,9}"))
                 .mapToLong(Long::parseLong)
                 .findFirst()
@@ -88,7 +88,7 @@ final class FelixCheck implements HealthCheck {
         long now = nanos.getAsLong();
         CompletableFuture<Optional<Complaint>> run = newest;
         if (run != null && !run.isDone()) {
-            return now - started < HANGS.toNanos() ? last : failure("it has not ended in " + HANGS.toSeconds() + " s");
+            return now - started < HANGS.toNanos() ? last : failure("the check did not finish within " + HANGS.toSeconds() + " s");
         }
         if (run != null) {
             last = run.join();
@@ -106,7 +106,7 @@ final class FelixCheck implements HealthCheck {
                 .join();
     }
 
-    /** Every status but OK needs a person. */
+    /** Treats every status except OK as a problem. */
     private Optional<Complaint> complaintOf(Result result) {
         if (result.isOk()) {
             return Optional.empty();
@@ -118,11 +118,11 @@ final class FelixCheck implements HealthCheck {
     }
 
     private Optional<Complaint> thrown(Throwable wrapped) {
-        LOG.debug("The check {} failed and counts as a complaint", name, wrapped);
+        LOG.debug("The check {} threw an exception and counts as failed", name, wrapped);
         return failure(String.valueOf(wrapped.getCause()));
     }
 
-    private Optional<Complaint> failure(String why) {
-        return Optional.of(new Complaint(name + ": " + why, "Look at the plug-in that has the check " + name));
+    private Optional<Complaint> failure(String reason) {
+        return Optional.of(new Complaint(name + ": " + reason, "See the plug-in that provides the check " + name));
     }
 }

@@ -17,8 +17,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Registers each Felix health check of a plug-in as one of Bowline's, so that it counts wherever those do. Owns the
- * threads {@code bowline-health-check} while such checks run.
+ * Registers each plug-in's Felix health checks as Bowline health checks, so that they affect the host's health. Owns
+ * the {@code bowline-health-check} threads while such checks run.
  */
 @Component(service = {})
 public final class FelixCheckImporter {

@@ -53,7 +53,7 @@ public final class HealthCheckRoutes implements Routes, MetricSource {
     private void run(Exchange exchange) throws IOException {
         List<HealthChecks.CheckResult> results =
                 checks.run(exchange.query("tags").orElse("*"));
-        boolean ready = pairing != null && catalog != null; // else their checks are missing
+        boolean ready = pairing != null && catalog != null; // otherwise their checks would be missing
         boolean healthy = ready && results.stream().allMatch(HealthChecks.CheckResult::healthy);
         exchange.respond(healthy ? 200 : 503, new Report(ready, healthy, results));
     }

@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
 @Component(service = HealthChecks.class)
 public final class HealthChecks {
     /**
-     * What one check has found.
+     * The result of one check.
      *
-     * @param reason what is wrong, for people; empty if it is healthy
-     * @param fix what to do about it; empty if it is healthy
+     * @param reason a human-readable description of the problem; empty if healthy
+     * @param fix how to fix the problem; empty if healthy
      */
     public record CheckResult(String name, List<String> tags, boolean healthy, String reason, String fix) {
         public CheckResult {
@@ -36,7 +36,7 @@ public final class HealthChecks {
     }
 
     private static final RefusalType HEALTH_TAG_UNKNOWN = RefusalType.of(
-            "health-tag-unknown", 404, "No health check has that tag", "Use one of those named, or * for all checks.");
+            "health-tag-unknown", 404, "No health check has that tag", "Use one of the listed tags, or * for all checks.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthChecks.class);
 
@@ -44,11 +44,12 @@ public final class HealthChecks {
     volatile List<HealthCheck> checks = List.of();
 
     /**
-     * Runs checks now, and answers their results by name.
+     * Runs the selected checks and returns their results, sorted by name.
      *
-     * @param tags names or tags, separated by commas, of which a check must have one; {@code *} or none for all checks.
-     *     A minus before one leaves its checks out
-     * @throws RefusedException {@code HEALTH_TAG_UNKNOWN}: a check whose module is away must not pass for healthy
+     * @param tags comma-separated names or tags, of which a check must match one; {@code *} or empty for all checks. A
+     *     leading minus excludes the matching checks
+     * @throws RefusedException {@code HEALTH_TAG_UNKNOWN}, so that the check of an unavailable module is not taken as
+     *     healthy
      */
     public List<CheckResult> run(String tags) throws RefusedException {
         List<HealthCheck> all = checks;
@@ -59,7 +60,7 @@ public final class HealthChecks {
         Set<String> known = all.stream().flatMap(HealthChecks::words).collect(Collectors.toCollection(TreeSet::new));
         for (String tag : wanted) {
             if (!tag.equals("*") && !known.contains(tag)) {
-                throw new RefusedException(HEALTH_TAG_UNKNOWN, tag + " is none of " + String.join(", ", known));
+                throw new RefusedException(HEALTH_TAG_UNKNOWN, tag + " is not one of " + String.join(", ", known));
             }
         }
         return all.stream()
@@ -80,9 +81,9 @@ public final class HealthChecks {
         try {
             complaint = check.complaint();
         } catch (RuntimeException e) {
-            LOG.debug("The check {} failed; the next round of checks warns of it", check.name(), e);
+            LOG.debug("The check {} failed; the next periodic run will log a warning", check.name(), e);
             complaint = Optional.of(new HealthCheck.Complaint(
-                    "The check " + check.name() + " does not work", "Look for it in the log of this host"));
+                    "The check " + check.name() + " failed to run", "See this host's log for details"));
         }
         return new CheckResult(
                 check.name(),

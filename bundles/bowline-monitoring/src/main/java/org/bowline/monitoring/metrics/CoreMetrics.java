@@ -46,7 +46,7 @@ public final class CoreMetrics {
             GroupView view = group.view();
             out.gauge(
                     "bowline_info",
-                    "Which host this is.",
+                    "Identifies this host.",
                     1,
                     "host",
                     view.name(view.self()),
@@ -56,22 +56,22 @@ public final class CoreMetrics {
                     view.id(),
                     "version",
                     view.member(view.self()).map(self -> self.facts().version()).orElse(""));
-            out.gauge("bowline_group_generation", "One more with each takeover.", view.generation());
+            out.gauge("bowline_group_generation", "Increases with each takeover.", view.generation());
             out.gauge(
-                    "bowline_raft_applied_revision", "The newest change that this host has applied.", view.revision());
+                    "bowline_raft_applied_revision", "The latest revision applied by this host.", view.revision());
             flag(out, "bowline_raft_is_voter", "Whether this host takes part in Raft.", view.voter());
-            flag(out, "bowline_raft_is_leader", "Whether this host orders the changes.", view.leads());
+            flag(out, "bowline_raft_is_leader", "Whether this host is the Raft leader.", view.leads());
             out.gauge(
                     "bowline_raft_voters",
                     "Hosts that take part in Raft.",
                     view.voters().size());
             out.gauge(
                     "bowline_raft_silent_voters",
-                    "Voters that do not answer this voter.",
+                    "Voters that this voter cannot reach.",
                     view.silent().size());
             out.gauge(
                     "bowline_raft_leader_lost_seconds",
-                    "For how long this host has had no leader, or no majority.",
+                    "How long this host has been without a leader or a quorum.",
                     view.leaderLost().orElse(Duration.ZERO).toMillis() / 1e3);
         }
     }
@@ -100,7 +100,7 @@ public final class CoreMetrics {
                     "Linked hosts by the state of their content.",
                     List.of("synced", "syncing", "not-synced"),
                     rows.stream().map(row -> row.content().state()));
-            // Only leaders have it: on all hosts, the number of series would grow with the square of their number.
+            // Only leaders export this; otherwise the number of series would grow quadratically with the hosts.
             if (rows.stream().anyMatch(row -> row.self() && row.leader())) {
                 for (HostRow row : rows) {
                     int reachable = row.health().state().equals("unreachable") ? 0 : 1;
@@ -133,25 +133,25 @@ public final class CoreMetrics {
         @Override
         public void collect(Metrics out) {
             ContentStore.Space space = store.space();
-            out.gauge("bowline_store_used_bytes", "Bytes that chunks and uploads take.", space.used());
+            out.gauge("bowline_store_used_bytes", "Bytes used by chunks and uploads.", space.used());
             out.gauge("bowline_store_free_bytes", "Bytes that can still be stored.", space.free());
             List<CatalogItem> items = catalog.items();
             Set<Digest> held = store.held();
-            out.gauge("bowline_content_items", "Content bundles of the group.", items.size());
+            out.gauge("bowline_content_items", "Content items in the catalog.", items.size());
             out.gauge(
                     "bowline_content_wanted_bytes",
-                    "Size of the content of the group.",
+                    "Total size of the content in the catalog.",
                     items.stream().mapToLong(CatalogItem::size).sum());
             out.gauge(
                     "bowline_content_held_bytes",
-                    "Size of the part of it that is whole on this host.",
+                    "Size of the content that is fully synced to this host.",
                     items.stream()
                             .filter(item -> held.contains(item.digest()))
                             .mapToLong(CatalogItem::size)
                             .sum());
             out.counter(
-                    "bowline_content_received_bytes_total", "Content that came from other hosts.", traffic.received());
-            out.counter("bowline_content_sent_bytes_total", "Content that went to other hosts.", traffic.sent());
+                    "bowline_content_received_bytes_total", "Bytes received from other hosts.", traffic.received());
+            out.counter("bowline_content_sent_bytes_total", "Bytes sent to other hosts.", traffic.sent());
         }
     }
 
@@ -182,14 +182,14 @@ public final class CoreMetrics {
                             .flatMap(rollout -> rollout.lanes().stream().map(HostRollout::state)));
             out.gauge(
                     "bowline_update_outdated_hosts",
-                    "Hosts that do not run the release that the group wants.",
+                    "Hosts that do not run the desired release.",
                     view.hosts().stream()
                             .filter(host -> !host.upToDate().orElse(true))
                             .count());
             flag(
                     out,
                     "bowline_update_frozen",
-                    "Whether rollouts are forbidden.",
+                    "Whether rollouts are frozen.",
                     view.frozen().isPresent());
         }
     }

@@ -22,14 +22,14 @@ final class JvmMetrics {
         memory(out);
         out.gauge(
                 "jvm_threads_current",
-                "Threads that live.",
+                "Live threads.",
                 ManagementFactory.getThreadMXBean().getThreadCount());
         out.gauge(
                 "jvm_classes_currently_loaded",
-                "Classes that are loaded.",
+                "Loaded classes.",
                 ManagementFactory.getClassLoadingMXBean().getLoadedClassCount());
         String name = "jvm_gc_collection_seconds";
-        String help = "Garbage collections and their time.";
+        String help = "Count and duration of garbage collections.";
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             out.sample(name, "summary", help, "_count", collector.getCollectionCount(), "gc", collector.getName());
             out.sample(name, "summary", help, "_sum", collector.getCollectionTime() / 1e3, "gc", collector.getName());
@@ -44,7 +44,7 @@ final class JvmMetrics {
                     out.gauge("jvm_memory_used_bytes", "Memory in use.", use.getUsed(), "area", area);
                     out.gauge(
                             "jvm_memory_max_bytes",
-                            "Memory that may be used; -1 without a limit.",
+                            "Maximum memory; -1 if unlimited.",
                             use.getMax(),
                             "area",
                             area);

@@ -85,7 +85,7 @@ public final class MetricsRoutes implements Routes {
         sources.forEach((source, module) -> up.merge(module, collect(source, all) ? 1 : 0, Math::min));
         declared.get().forEach(module -> up.putIfAbsent(module, 0));
         up.forEach((module, value) ->
-                all.gauge("bowline_module_up", "Whether the module answered this scrape.", value, "module", module));
+                all.gauge("bowline_module_up", "Whether the module responded to this scrape.", value, "module", module));
         JvmMetrics.write(all);
         return all.toString();
     }

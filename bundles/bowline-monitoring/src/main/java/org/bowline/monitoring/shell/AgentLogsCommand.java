@@ -19,7 +19,7 @@ import org.bowline.spi.shell.WordCompleter;
 @RequiresRole(Role.OPERATOR)
 @Command(scope = "diag", name = "logs", description = "Prints the log of a host's agent, with secrets hidden.")
 public final class AgentLogsCommand extends LogCommand {
-    @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+    @Argument(name = "host", description = "A host name, address or id. Default: this host.", multiValued = true)
     @Completion(WordCompleter.HostName.class)
     List<String> words;
 

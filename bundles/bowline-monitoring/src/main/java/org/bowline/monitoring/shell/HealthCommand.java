@@ -27,13 +27,13 @@ public final class HealthCommand extends ListingCommand {
             .column("healthy", result -> ColouredText.state(result.healthy(), result.healthy(), false))
             .column("problem", result -> result.healthy() ? "" : CommandOutput.sentence(result.reason(), result.fix()));
 
-    @Option(name = "--tags", description = "Names or tags of checks, comma-separated; *,-clock leaves one out.")
+    @Option(name = "--tags", description = "Names or tags of checks, comma-separated; *,-clock excludes one.")
     String tags = "*";
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         List<CheckResult> results = service(HealthChecks.class).run(tags);
-        print(out, RESULTS, results, "There is no check.");
+        print(out, RESULTS, results, "There are no health checks.");
         return results.stream().allMatch(CheckResult::healthy) ? OK : PARTLY;
     }
 }

@@ -23,7 +23,7 @@ import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
 
-/** {@code diag:support}: says what a support bundle contains, and writes it. */
+/** {@code diag:support}: lists the contents of a support bundle, and writes it. */
 @Service
 @RequiresRole(Role.ADMIN)
 @Command(
@@ -31,25 +31,25 @@ import org.jspecify.annotations.Nullable;
         name = "support",
         description = "Writes a support bundle: logs and state of one host or all, without secrets, as a zip archive.")
 public final class SupportCommand extends BowlineCommand {
-    @Argument(name = "host", description = "Its name, address or id; without it, this host.", multiValued = true)
+    @Argument(name = "host", description = "A host name, address or id. Default: this host.", multiValued = true)
     @Completion(WordCompleter.HostName.class)
     List<String> words;
 
-    @Option(name = "--all", description = "Of all linked hosts.")
+    @Option(name = "--all", description = "Includes all linked hosts.")
     boolean all;
 
     @Option(
             name = "-o",
             aliases = "--output",
-            description = "A new file on the agent's machine; without it, standard output.")
+            description = "The file to create on the agent's machine. Default: standard output.")
     @Completion(FileCompleter.class)
     @Nullable
     String output;
 
-    @Option(name = "--dry-run", description = "Only says what it would contain.")
+    @Option(name = "--dry-run", description = "Only lists what the support bundle would contain.")
     boolean dry;
 
-    @Option(name = "-y", aliases = "--yes", description = "Does not ask.")
+    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation.")
     boolean yes;
 
     @Override
@@ -58,23 +58,23 @@ public final class SupportCommand extends BowlineCommand {
         Diagnostics diagnostics = service(Diagnostics.class);
         SupportPlan plan = diagnostics.plan(host);
         if (!dry && output == null) {
-            out.binary(); // refuses a terminal before the question is asked
+            out.binary(); // refuse to write to a terminal before prompting
         }
         show(plan, dry ? out::line : out::warn); // standard output may be the archive
         if (dry) {
             return OK;
         }
-        out.confirm(yes, "Write it?");
+        out.confirm(yes, "Write the support bundle?");
         List<String> missing = new ArrayList<>();
         write(out, output, zip -> missing.addAll(diagnostics.write(host, zip, out.actor())));
-        missing.forEach(line -> out.warn("It is not complete: " + line));
+        missing.forEach(line -> out.warn("The support bundle is incomplete: " + line));
         return missing.isEmpty() ? OK : PARTLY;
     }
 
     private Optional<HostId> host() throws RefusedException, UsageException {
         String named = argument(words, "host");
         if (all && named != null) {
-            throw new UsageException("Name a host or say --all, not both.");
+            throw new UsageException("Specify a host or --all, not both.");
         }
         if (all) {
             return Optional.empty();

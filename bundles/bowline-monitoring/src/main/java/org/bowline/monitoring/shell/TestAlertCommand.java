@@ -11,10 +11,10 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
-/** {@code diag:test-alert}: shows whether alerts of this host would arrive. */
+/** {@code diag:test-alert}: checks that alerts from this host are delivered. */
 @Service
 @RequiresRole(Role.ADMIN)
-@Command(scope = "diag", name = "test-alert", description = "Sends a test from this host to the receivers of alerts.")
+@Command(scope = "diag", name = "test-alert", description = "Sends a test alert from this host to all receivers.")
 public final class TestAlertCommand extends ListingCommand {
     private static final Table<Alerts.Delivery> DELIVERIES = new Table<Alerts.Delivery>()
             .column("receiver", Alerts.Delivery::receiver)

@@ -16,19 +16,19 @@ import java.util.stream.Stream;
 import org.bowline.api.cluster.LogPage;
 
 /**
- * Reads the log of this agent, with secrets hidden. It returns only whole lines, whatever cursor it is given: half a
- * secret would match no pattern. Safe for use by any thread; calls wait for the disk.
+ * Reads this agent's log, with secrets masked. Returns only complete lines for any cursor, because a partial secret
+ * would not match the masking patterns. Thread-safe; blocks on disk I/O.
  *
- * @param file {@code log/bowline.log}; older ones have a number behind that name
+ * @param file {@code log/bowline.log}; rotated files have a numeric suffix
  */
 record AgentLog(Path file) {
     private static final int PAGE = 512 << 10; // bytes that are read for one page
 
-    /** Whole lines, and the offset behind the last of them. */
+    /** Complete lines, and the offset after the last one. */
     private record Lines(String text, long end) {}
 
-    /** A cursor is a hash of the file's identity, and an offset. One of another file counts as none. */
-    LogPage page(int most, String after) throws IOException {
+    /** A cursor consists of a hash of the file's identity and an offset. A cursor for another file is ignored. */
+    LogPage page(int maxLines, String after) throws IOException {
         if (!Files.exists(file)) {
             return LogPage.EMPTY;
         }
@@ -37,11 +37,13 @@ record AgentLog(Path file) {
         long from = after.matches(prefix + "[0-9]{1,18}") ? Long.parseLong(after.substring(prefix.length())) : 0;
         Lines read = read(file, from, PAGE);
         List<String> lines = read.text().lines().toList();
-        List<String> last = lines.subList(lines.size() - Math.min(Math.max(0, most), lines.size()), lines.size());
+        List<String> last = lines.subList(lines.size() - Math.min(Math.max(0, maxLines), lines.size()), lines.size());
         return new LogPage(last.stream().map(Redaction::apply).toList(), prefix + read.end());
     }
 
-    /** The last lines, at most so many bytes of them; a log that was just begun is continued in the one before. */
+    /**
+     * Returns the last lines, up to the given number of bytes. Includes the previous file if the log was just rotated.
+     */
     String tail(int bytes) throws IOException {
         if (!Files.exists(file)) {
             return "";
@@ -61,17 +63,17 @@ record AgentLog(Path file) {
         }
     }
 
-    private static Lines read(Path path, long from, int most) throws IOException {
+    private static Lines read(Path path, long from, int maxLines) throws IOException {
         try (SeekableByteChannel channel = Files.newByteChannel(path)) {
             long size = channel.size();
-            long wanted = Math.max(from > size ? 0 : from, Math.max(0, size - most));
-            long start = Math.max(0, wanted - 1); // the byte before tells whether a line begins there
+            long requested = Math.max(from > size ? 0 : from, Math.max(0, size - maxLines));
+            long start = Math.max(0, requested - 1); // the preceding byte shows whether a line starts here
             byte[] bytes = Channels.newInputStream(channel.position(start)).readNBytes((int) (size - start));
             String raw = new String(bytes, StandardCharsets.ISO_8859_1); // one character for each byte
-            int begin = wanted == 0 ? 0 : raw.indexOf('\n') + 1;
+            int begin = requested == 0 ? 0 : raw.indexOf('\n') + 1;
             int end = raw.lastIndexOf('\n') + 1;
             return new Lines(
-                    new String(bytes, begin, end - begin, StandardCharsets.UTF_8), end == 0 ? wanted : start + end);
+                    new String(bytes, begin, end - begin, StandardCharsets.UTF_8), end == 0 ? requested : start + end);
         }
     }
 }

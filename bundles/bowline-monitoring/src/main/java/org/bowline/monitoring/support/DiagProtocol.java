@@ -10,10 +10,10 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 
-/** The protocol {@code diag/1}: questions and answers in turn, each a frame of JSON. No question changes anything. */
+/** The read-only protocol {@code diag/1}: alternating requests and responses, each a JSON frame. */
 final class DiagProtocol {
     static final String NAME = "diag/1";
-    static final Duration TIMEOUT = Duration.ofSeconds(10); // for an answer
+    static final Duration TIMEOUT = Duration.ofSeconds(10); // per response
     static final int MAX_QUESTION = 1 << 10; // bytes
     static final int MAX_ANSWER = 2 << 20; // bytes
 
@@ -31,9 +31,9 @@ final class DiagProtocol {
     }
 
     /**
-     * People read it in terminals, so it has no control characters.
+     * A response. Control characters are removed, because it is shown in terminals.
      *
-     * @param problem why there is no answer, in one line; empty if there is one
+     * @param problem a one-line error message; empty on success
      */
     record Answer(LogPage log, String text, String problem) {
         Answer {

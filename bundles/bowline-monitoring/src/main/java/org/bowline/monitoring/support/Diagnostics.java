@@ -33,20 +33,20 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Reads the logs and the state of hosts. Each host hides its secrets before it answers. A host that leads may read
- * every host, another one only itself.
+ * Reads the logs and state of hosts. Each host masks its secrets before responding. A leader may read any host, a
+ * follower only itself.
  *
- * <p>Safe for use by any thread. Each call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}. While it
- * writes a support bundle it has the threads {@code bowline-support}.
+ * <p>Thread-safe. Any call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}. Owns the {@code
+ * bowline-support} threads while writing a support bundle.
  */
 @Component(service = Diagnostics.class)
 public final class Diagnostics {
-    private static final int AT_ONCE = 4; // hosts, each with one file in memory
+    private static final int MAX_CONCURRENT = 4; // hosts, each with one file in memory
     private static final int MAX_CURSOR = 64; // characters
     private static final String PRIVACY =
             "Private keys, passwords and their hashes, tokens, the setup code and the secrets of"
-                    + " settings are taken out, and no content is included. Names of hosts, users and content, and IP addresses"
-                    + " stay in.";
+                    + " settings are removed, and no content is included. Names of hosts, users and content, and IP addresses"
+                    + " are included.";
 
     private final Group group;
     private final Peers peers;
@@ -101,7 +101,7 @@ public final class Diagnostics {
     }
 
     private static String noAnswer(GroupView view, HostId host, IOException cause) {
-        return view.name(host) + " does not answer: " + cause.getMessage();
+        return view.name(host) + " did not respond: " + cause.getMessage();
     }
 
     private static void requireReadable(GroupView view, HostId host) throws RefusedException {
@@ -119,7 +119,7 @@ public final class Diagnostics {
         }
     }
 
-    /** The hosts of a bundle, by name, and by whether they can be reached. */
+    /** Returns the hosts of a support bundle, sorted by name and partitioned by reachability. */
     private Map<Boolean, List<HostId>> hosts(GroupView view, Optional<HostId> host) throws RefusedException {
         List<HostId> wanted = host.map(List::of)
                 .orElseGet(() -> view.members().stream()
@@ -136,7 +136,7 @@ public final class Diagnostics {
     }
 
     /**
-     * What a support bundle would contain; does not wait.
+     * Returns what a support bundle would contain. Does not block.
      *
      * @param host empty for all hosts
      */
@@ -149,7 +149,7 @@ public final class Diagnostics {
         return new SupportPlan(
                 hosts.get(true).stream().map(view::name).toList(),
                 hosts.get(false).stream()
-                        .map(away -> view.name(away) + " is unreachable")
+                        .map(unreachable -> view.name(unreachable) + " is unreachable")
                         .toList(),
                 Stream.of(SupportFile.values())
                         .map(file -> new SupportPlan.Part(file.file, file.content))
@@ -158,11 +158,11 @@ public final class Diagnostics {
     }
 
     /**
-     * Writes a support bundle as a zip archive, while the hosts answer. It waits 10 s at most for each file.
+     * Streams a support bundle as a zip archive as the hosts respond. Waits up to 10 s for each file.
      *
      * @param host empty for all hosts
-     * @param zip the caller closes it
-     * @return for each host that is missing in it, wholly or in part, its name and the reason
+     * @param zip the destination, which the caller must close
+     * @return the name of each host that is fully or partly missing, with the reason
      */
     public List<String> write(Optional<HostId> host, OutputStream zip, Actor actor) throws IOException {
         return audit.during(
@@ -170,14 +170,14 @@ public final class Diagnostics {
                 "support.bundle",
                 host.map(HostId::value).orElse(""),
                 () -> write(host, zip),
-                missing -> (host.isEmpty() ? "Of all hosts" : "Of one host")
+                missing -> (host.isEmpty() ? "For all hosts" : "For one host")
                         + (missing.isEmpty() ? "" : "; " + String.join("; ", missing)));
     }
 
     private List<String> write(Optional<HostId> host, OutputStream zip) throws IOException {
         GroupView view = group.view();
         Map<Boolean, List<HostId>> hosts = hosts(view, host);
-        ExecutorService threads = ThreadPools.queued("bowline-support", AT_ONCE);
+        ExecutorService threads = ThreadPools.queued("bowline-support", MAX_CONCURRENT);
         try (SupportArchive archive = new SupportArchive(zip)) {
             List<Future<?>> asked = new ArrayList<>();
             hosts.get(true).forEach(one -> asked.add(threads.submit(() -> collect(view, one, archive))));
@@ -190,13 +190,13 @@ public final class Diagnostics {
                     "the support bundle cannot be written: " + e.getCause().getMessage(), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the hosts were asked");
+            throw new InterruptedIOException("interrupted while querying the hosts");
         } finally {
             threads.shutdownNow();
         }
     }
 
-    /** @throws UncheckedIOException if the archive fails; a host that fails is named in it */
+    /** @throws UncheckedIOException if writing the archive fails; a failure of the host is only noted in the archive */
     private void collect(GroupView view, HostId host, SupportArchive archive) {
         try {
             if (host.equals(view.self())) {

@@ -37,14 +37,14 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers questions for this host's log and state, with secrets hidden. It outlives the modules that it reads. */
+/** Serves requests for this host's log and state, with secrets masked. Keeps running when the modules it reads stop. */
 @Component(service = {LocalDiagnostics.class, ProtocolHandler.class})
 public final class LocalDiagnostics implements ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LocalDiagnostics.class);
-    private static final int LONGEST = 1 << 20; // characters of a file; as JSON, it has to fit into an answer
+    private static final int MAX_FILE_LENGTH = 1 << 20; // characters per file, so that its JSON fits into a response
     private static final int AUDIT_LINES = 500;
 
-    /** Between two questions, the asker may wait for a slow download. */
+    /** Between two requests, the client may be blocked by a slow download. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -68,7 +68,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
     private final Group group;
     private final Audit audit;
 
-    /** Made at the first support bundle, not at the start of the agent. */
+    /** Initialised for the first support bundle rather than at startup. */
     private static final class PrettyJson {
         static final ObjectWriter WRITER =
                 Json.MAPPER.copy().registerModule(new Jdk8Module()).writerWithDefaultPrettyPrinter();
@@ -106,10 +106,10 @@ public final class LocalDiagnostics implements ProtocolHandler {
                 return new DiagProtocol.Answer(log.page(question.lines(), question.after()), "", "");
             }
             String text = Redaction.apply(text(SupportFile.valueOf(question.file())));
-            String cut = text.length() > LONGEST ? text.substring(0, LONGEST) + "\n(cut)\n" : text;
+            String cut = text.length() > MAX_FILE_LENGTH ? text.substring(0, MAX_FILE_LENGTH) + "\n(cut)\n" : text;
             return new DiagProtocol.Answer(LogPage.EMPTY, cut, "");
         } catch (IOException | RuntimeException e) {
-            LOG.debug("{} has no answer; who asked is told why", question, e);
+            LOG.debug("Cannot serve {}; returning the error to the client", question, e);
             String why = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
             return new DiagProtocol.Answer(LogPage.EMPTY, "", Redaction.apply(why));
         }
@@ -134,7 +134,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
 
     private static <T> T running(@Nullable T service) throws IOException {
         if (service == null) {
-            throw new IOException("its module does not run");
+            throw new IOException("its module is not running");
         }
         return service;
     }
@@ -175,7 +175,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
         return DiagProtocol.NAME;
     }
 
-    /** Answers the hosts that lead the group, and nobody else. */
+    /** Serves only the group's leaders. */
     @Override
     public void handle(Channel channel) throws IOException {
         while (group.view().voters().contains(channel.peer())) {
@@ -186,6 +186,6 @@ public final class LocalDiagnostics implements ProtocolHandler {
             }
             Frames.send(channel, Json.bytes(answer(Json.read(question.get(), DiagProtocol.Question.class))));
         }
-        throw new IOException(channel.peer() + " does not lead");
+        throw new IOException(channel.peer() + " is not a leader");
     }
 }

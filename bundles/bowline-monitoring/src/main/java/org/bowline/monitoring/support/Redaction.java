@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Hides what looks like a secret in a text. The setup code is written to the log on purpose; the other patterns guard
- * against mistakes and plug-ins. No pattern takes a quote, so JSON stays JSON.
+ * Masks anything that looks like a secret. The setup code is logged on purpose; the other patterns guard against
+ * mistakes and plug-ins. No pattern consumes a quote, so JSON stays valid.
  */
 final class Redaction {
     static final String HIDDEN = "(hidden)";
@@ -14,7 +14,7 @@ final class Redaction {
     private static final String VALUE = "[^\\s\"\\\\]+";
     private static final String KEY = "(?i:password|passphrase|secret|token|otp)[A-Za-z]{0,20}";
 
-    /** The first group of each stays. */
+    /** The first capturing group of each pattern is preserved. */
     private static final List<Pattern> SECRETS = Stream.of(
                     "(setup code )[a-z0-9]{4}(?:-[a-z0-9]{4}){3}",
                     "()\\bbowline_[\\w-]{43}", // an API token

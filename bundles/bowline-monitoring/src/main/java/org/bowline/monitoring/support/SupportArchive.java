@@ -14,14 +14,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.bowline.api.identity.HostId;
 
-/** One support bundle while it is written. No path in it comes from an answer. Safe for use by any thread. */
+/** Writes one support bundle. Entry paths never come from a host's response. Thread-safe. */
 final class SupportArchive implements Closeable {
     private static final String ROOT = "bowline-support/";
 
     private final Zip zip; // guarded by this
     private final List<String> missing = new ArrayList<>(); // guarded by this
 
-    /** A zip stream that can be given up: an archive without its end cannot be taken for a whole one. */
+    /** A zip stream that can be aborted, so that a partial archive cannot be mistaken for a complete one. */
     private static final class Zip extends ZipOutputStream {
         Zip(OutputStream out) {
             super(out);
@@ -36,7 +36,7 @@ final class SupportArchive implements Closeable {
         zip = new Zip(new BufferedOutputStream(out));
     }
 
-    /** Adds a file to the folder of a host. Names of hosts may repeat, and may contain anything. */
+    /** Adds a file to a host's directory. Host names need not be unique and may contain any character. */
     void add(String name, HostId host, SupportFile file, String text) throws IOException {
         String plain = name.replaceAll("[^A-Za-z0-9_-]", "_");
         String folder = plain.substring(0, Math.min(plain.length(), 64)) + "-" + host.value();
@@ -53,7 +53,7 @@ final class SupportArchive implements Closeable {
         missing.add(what);
     }
 
-    /** Ends the archive with its table of contents, and answers what is missing in it. */
+    /** Finishes the archive with its table of contents, and returns what is missing from it. */
     synchronized List<String> finish(SupportPlan plan, String madeOn) throws IOException {
         List<String> all = Stream.concat(plan.missing().stream(), missing.stream())
                 .sorted()
@@ -70,7 +70,7 @@ final class SupportArchive implements Closeable {
         return all;
     }
 
-    /** Leaves the stream below open. */
+    /** Leaves the underlying stream open. */
     @Override
     public synchronized void close() {
         zip.release();

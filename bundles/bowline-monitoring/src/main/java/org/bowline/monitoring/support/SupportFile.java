@@ -1,10 +1,10 @@
 package org.bowline.monitoring.support;
 
-/** The files that each host gives to a support bundle. */
+/** The files that each host contributes to a support bundle. */
 enum SupportFile {
     LOG("bowline.log", "The last megabyte of the log of the agent"),
     HOST("host.json", "Name, addresses, versions of the agent, Java and the system; memory"),
-    CONFIGURATION("bowline.yaml", "The keys of etc/bowline.yaml, with the values that are no secrets"),
+    CONFIGURATION("bowline.yaml", "The keys of etc/bowline.yaml, with their non-secret values"),
     GROUP("group.json", "Members, voters and revision of the group, as this host knows them"),
     HOSTS("hosts.json", "The table of linked hosts, with their health and content"),
     SETTINGS("settings.json", "The values of all settings, and where they are not applied"),

@@ -3,19 +3,19 @@ package org.bowline.monitoring.support;
 import java.util.List;
 
 /**
- * What a support bundle will contain.
+ * The planned contents of a support bundle.
  *
- * @param hosts the names of those that will be asked
- * @param missing for each host that will not be asked, its name and the reason
- * @param parts the files of each host
- * @param privacy what is taken out and what stays, for people
+ * @param hosts the names of the hosts that will be queried
+ * @param missing the name of each host that will be skipped, with the reason
+ * @param parts the files collected from each host
+ * @param privacy a human-readable note on what is removed and what is included
  */
 public record SupportPlan(List<String> hosts, List<String> missing, List<Part> parts, String privacy) {
     /**
      * One file.
      *
-     * @param file its name in the folder of a host
-     * @param content what it contains, for people
+     * @param file its name in the host's directory
+     * @param content a human-readable description
      */
     public record Part(String file, String content) {}
 }

@@ -16,7 +16,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/logs/<id>}: the log of an agent; {@code /api/v1/support-bundle}: what to hand to those who help. */
+/** Serves an agent's log at {@code /api/v1/logs/<id>} and support bundles at {@code /api/v1/support-bundle}. */
 @Component
 @RoutePaths({"/logs", "/support-bundle"})
 public final class SupportRoutes implements Routes {
@@ -68,10 +68,10 @@ public final class SupportRoutes implements Routes {
         exchange.respond(diagnostics.plan(wanted(exchange)));
     }
 
-    /** It is sent while it is made, so a host whose disk is full can make one. */
+    /** Streams the archive, so that this works even if the disk is full. */
     private void bundle(Exchange exchange) throws IOException {
         Optional<HostId> host = wanted(exchange);
-        diagnostics.plan(host); // refuses before the answer is declared a file
+        diagnostics.plan(host); // refuse before the download headers are set
         exchange.setHeader("Content-Disposition", "attachment; filename=\"bowline-support.zip\"");
         exchange.stream("application/zip", out -> diagnostics.write(host, out, exchange.actor()));
     }

@@ -86,7 +86,7 @@ class AlertReceiversTest {
     }
 
     @Test
-    void aTokenThatFitsInNoHeaderIsNotShown() {
+    void aTokenThatIsInvalidInAHeaderIsNotLeaked() {
         AlertReceiver webhook = new WebhookReceiver("http://127.0.0.1:1", "hunter2\r\nX: y", "", SHORT);
 
         assertThatThrownBy(() -> webhook.deliver(MESSAGE))
@@ -100,21 +100,21 @@ class AlertReceiversTest {
     void anotherStatusThanSuccessFailsWithoutTheToken(int answered) {
         status = answered;
 
-        assertThatThrownBy(() -> post("/{token}")).hasMessage("127.0.0.1 answers with the status " + answered);
+        assertThatThrownBy(() -> post("/{token}")).hasMessage("127.0.0.1 responded with status " + answered);
         assertThat(requests).hasSize(1);
     }
 
     @Test
-    void aWebhookThatAnswersByteByByteIsGivenUp() throws IOException {
+    void aWebhookThatRespondsByteByByteTimesOut() throws IOException {
         try (ServerSocket slow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             CompletableFuture.runAsync(() -> trickle(slow), work -> new Thread(work).start());
             AlertReceiver webhook = new WebhookReceiver("http://127.0.0.1:" + slow.getLocalPort(), "", "", SHORT);
 
-            assertThatThrownBy(() -> webhook.deliver(MESSAGE)).hasMessage("127.0.0.1 does not answer: it is too slow");
+            assertThatThrownBy(() -> webhook.deliver(MESSAGE)).hasMessage("127.0.0.1 did not respond: timed out");
         }
     }
 
-    /** Each byte comes within the limit, but all of them take many times as long. */
+    /** Sends each byte within the timeout, but takes far longer than that in total. */
     private static void trickle(ServerSocket server) {
         try (Socket client = server.accept()) {
             for (byte next : "HTTP/1.1 200 OK".getBytes(StandardCharsets.US_ASCII)) {
@@ -139,8 +139,8 @@ class AlertReceiversTest {
     }
 
     @Test
-    void aCommandThatFailsOrHangsHasNotTakenTheMessage() {
+    void deliveryFailsIfTheCommandFailsOrHangs() {
         assertThatThrownBy(() -> run("exit 3", true, AwaitDefaults.LIMIT)).hasMessageContaining("exit code 3");
-        assertThatThrownBy(() -> run("exec sleep 600", true, SHORT)).hasMessageContaining("did not end");
+        assertThatThrownBy(() -> run("exec sleep 600", true, SHORT)).hasMessageContaining("did not finish");
     }
 }

@@ -97,7 +97,7 @@ class AlertSenderTest {
         second = new Machine("c");
     }
 
-    /** Lets time pass, and answers who sent what meanwhile. */
+    /** Advances the clock, and returns the messages sent in that time with their senders. */
     private List<String> after(int seconds) {
         received.clear();
         UpdatesView updates = new UpdatesView(
@@ -139,7 +139,7 @@ class AlertSenderTest {
     }
 
     @Test
-    void onlyWhatLastsIsSentOnceByTheLeader() {
+    void theLeaderSendsOnlyPersistentProblemsAndOnlyOnce() {
         secondIs("unreachable", "synced");
         assertThat(after(8)).isEmpty();
         secondIs("healthy", "syncing");
@@ -147,11 +147,11 @@ class AlertSenderTest {
 
         secondIs("unhealthy", "not-synced");
 
-        assertThat(after(100)).containsExactly("a: c is unhealthy\nc cannot get its content");
+        assertThat(after(100)).containsExactly("a: c is unhealthy\nc cannot sync its content");
     }
 
     @Test
-    void aHostThatGoesAwayOrAModuleThatDoesIsNoAllClear() {
+    void anUnreachableHostOrUnavailableModuleDoesNotResolveAnAlert() {
         secondIs("unhealthy", "synced");
         after(20);
 
@@ -164,7 +164,7 @@ class AlertSenderTest {
     }
 
     @Test
-    void theNextLeaderRepeatsNothingAndSendsTheAllClear() throws IOException {
+    void aNewLeaderResolvesAlertsWithoutRepeatingThem() throws IOException {
         leader.group.wantVoters(Set.of(leader.id, first.id));
         secondIs("unreachable", "synced");
         after(20);
@@ -177,7 +177,7 @@ class AlertSenderTest {
     }
 
     @Test
-    void aRolloutThatStopsIsSentAndOneThatIsPausedIsNot() {
+    void aStoppedRolloutRaisesAnAlertButAPausedOneDoesNot() {
         rollout = rollout(RolloutView.State.STOPPED);
         assertThat(after(20)).containsExactly("a: The rollout of bowline 2 has failed: why");
 
@@ -191,7 +191,7 @@ class AlertSenderTest {
     }
 
     @Test
-    void aFailedDeliveryIsTriedAgainAfterGrowingPausesAndAuditedOnce() {
+    void aFailedDeliveryIsRetriedWithBackoffAndAuditedOnce() {
         secondIs("unreachable", "synced");
         leader.cutOff = true;
         after(80);
@@ -205,9 +205,9 @@ class AlertSenderTest {
     }
 
     @Test
-    void oneFollowerTellsOfALostLeaderAndItsRestartLosesNoAllClear() {
+    void oneFollowerReportsALostLeaderAndResolvesItAfterARestart() {
         loseLeader(true);
-        assertThat(after(100)).containsExactly("b: The group has no leader: b reaches no leader");
+        assertThat(after(100)).containsExactly("b: The group has no leader: b cannot reach a leader");
 
         first.restart();
         assertThat(after(100)).isEmpty();
@@ -216,10 +216,10 @@ class AlertSenderTest {
     }
 
     @Test
-    void theNextFollowerTellsOfALostLeaderIfTheFirstCannot() {
+    void theNextFollowerReportsALostLeaderIfTheFirstCannot() {
         first.cutOff = true;
         loseLeader(true);
-        assertThat(after(30)).containsExactly("c: The group has no leader: c reaches no leader");
+        assertThat(after(30)).containsExactly("c: The group has no leader: c cannot reach a leader");
 
         first.cutOff = false;
         assertThat(after(400)).isEmpty();

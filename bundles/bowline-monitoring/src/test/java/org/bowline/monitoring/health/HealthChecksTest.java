@@ -53,7 +53,7 @@ class HealthChecksTest {
     void aTagThatNoCheckHasIsRefused() {
         health.checks = List.of(passing("clock", "system"));
 
-        assertThatThrownBy(() -> health.run("clock,storge")).hasMessage("storge is none of clock, system");
+        assertThatThrownBy(() -> health.run("clock,storge")).hasMessage("storge is not one of clock, system");
     }
 
     @Test
@@ -72,7 +72,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void aFelixCheckThatWarnsOrThrowsComplains() throws Exception {
+    void aFelixCheckThatWarnsOrThrowsIsUnhealthy() throws Exception {
         health.checks = List.of(
                 felix(() -> new Result(Result.Status.WARN, "Low battery"), Map.of("hc.name", "ups")),
                 felix(
@@ -89,7 +89,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void aFelixCheckRunsNoMoreOftenThanItAsks() {
+    void aFelixCheckRunsNoMoreOftenThanItsInterval() {
         AtomicInteger runs = new AtomicInteger();
         FelixCheck check = felix(
                 () -> new Result(Result.Status.OK, "run " + runs.incrementAndGet()),
@@ -104,14 +104,14 @@ class HealthChecksTest {
     }
 
     @Test
-    void aFelixCheckThatHangsHoldsNobodyAndComplainsInTheEnd() {
+    void aHangingFelixCheckDoesNotBlockCallersAndEventuallyFails() {
         List<Runnable> begun = new ArrayList<>();
         FelixCheck check = new FelixCheck(() -> new Result(Result.Status.OK, ""), Map.of(), begun::add, nanos::get);
 
         assertThat(check.complaint()).isEmpty();
         nanos.set(TimeUnit.SECONDS.toNanos(30));
 
-        assertThat(check.complaint()).get().asString().contains("has not ended in 30 s");
+        assertThat(check.complaint()).get().asString().contains("did not finish within 30 s");
         assertThat(begun).hasSize(1);
     }
 }

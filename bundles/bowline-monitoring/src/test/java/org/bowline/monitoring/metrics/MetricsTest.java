@@ -40,7 +40,7 @@ class MetricsTest {
     }
 
     @Test
-    void contentThatIsNotHereIsWantedButNotHeld() throws IOException {
+    void unsyncedContentCountsAsWantedButNotHeld() throws IOException {
         MemoryContentStore store = new MemoryContentStore();
         List<CatalogItem> items =
                 List.of(item(store.put(new byte[3]), 3), item(new Digest(Digest.PREFIX + "1".repeat(64)), 40));

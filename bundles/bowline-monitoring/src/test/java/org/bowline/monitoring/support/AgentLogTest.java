@@ -31,7 +31,7 @@ class AgentLogTest {
     }
 
     @Test
-    void aCursorLeadsToTheNextWholeLines() throws IOException {
+    void aCursorReturnsTheNextCompleteLines() throws IOException {
         append("one\ntwö\nthree\nfo");
         LogPage first = log.page(2, "");
         LogPage none = log.page(9, first.cursor());
@@ -54,7 +54,7 @@ class AgentLogTest {
     }
 
     @Test
-    void noCursorAndNoLimitShowsAPartOfTheSetupCode() throws IOException {
+    void noCursorOrLimitRevealsPartOfTheSetupCode() throws IOException {
         append(SETUP + "\nnext\n");
         String prefix = log.page(0, "").cursor().replaceFirst("[0-9]+$", "");
 

@@ -144,7 +144,7 @@ class DiagnosticsTest {
     }
 
     @Test
-    void aStolenFollowerThatAsksAllTheSameGetsNothing() throws IOException {
+    void aCompromisedFollowerCannotReadOtherHosts() throws IOException {
         Machine gamma = new Machine("gamma");
 
         for (Machine asked : List.of(leader, gamma)) {
@@ -156,7 +156,7 @@ class DiagnosticsTest {
     }
 
     @Test
-    void aBundleHasWhatEachHostCanGiveAndNamesTheRest() throws IOException {
+    void aSupportBundleContainsAvailableFilesAndListsMissingOnes() throws IOException {
         board.reachable(new Machine("away").id, false);
         new Machine("dead").peers.close();
 
@@ -168,13 +168,13 @@ class DiagnosticsTest {
         assertThat(files.get("README.txt"))
                 .contains(
                         "away is unreachable",
-                        "dead does not answer",
-                        "beta has no cluster.json: its module does not run");
+                        "dead did not respond",
+                        "beta has no cluster.json: its module is not running");
         assertThat(leader.audit.acts()).extracting(AuditEvent::action).containsExactly("support.bundle");
     }
 
     @Test
-    void aStolenFollowerChoosesNoPathAndWritesNoControlCharacter() throws IOException {
+    void aCompromisedFollowerCannotInjectPathsOrControlCharacters() throws IOException {
         new Machine("../../etc")
                 .peers.host(answering("{\"log\":{\"lines\":[],\"cursor\":\"\"},\"text\":\"a\\u001b[2Jb\"}"));
         beta.peers.host(answering("{\"text\":\"no log\"}"));
@@ -182,7 +182,7 @@ class DiagnosticsTest {
         Map<String, String> files = bundleOfAll();
 
         assertThat(files.get("______etc/bowline.log")).isEqualTo("a[2Jb");
-        assertThat(files.get("README.txt")).contains("beta does not answer: the peer's message cannot be parsed");
+        assertThat(files.get("README.txt")).contains("beta did not respond: the peer's message cannot be parsed");
     }
 
     @Test
@@ -215,7 +215,7 @@ class DiagnosticsTest {
     }
 
     @Test
-    void theShellListsABundleAndAsksFirst() throws Exception {
+    void theShellListsTheContentsAndAsksForConfirmation() throws Exception {
         CommandRunner shell = shell();
         Path file = folder.resolve("support.zip");
         board.reachable(beta.id, false);
@@ -227,7 +227,7 @@ class DiagnosticsTest {
     }
 
     @Test
-    void theShellWritesABundleThatMissesAHostAndExitsWithNine() throws Exception {
+    void theShellWritesAnIncompleteSupportBundleAndExitsWithNine() throws Exception {
         CommandRunner shell = shell();
         Path file = folder.resolve("support.zip");
         board.reachable(beta.id, false);
@@ -235,14 +235,14 @@ class DiagnosticsTest {
         CommandRunner.Ran ran = shell.run("diag:support", "--all", "-y", "-o", file.toString());
 
         assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.error()).contains("It is not complete: beta is unreachable");
+        assertThat(ran.error()).contains("is incomplete: beta is unreachable");
         assertThat(unzip(Files.readAllBytes(file))).containsEntry("alpha/bowline.log", "hello from alpha\n");
         assertThat(shell.run("diag:support", "-y", "-o", file.toString()).error())
                 .contains("exists");
     }
 
     @Test
-    void standardOutputIsTheArchiveAlone() throws Exception {
+    void standardOutputContainsOnlyTheArchive() throws Exception {
         beta.peers.host(answering("{\"log\":{\"lines\":[],\"cursor\":\"\"},\"text\":\"all there\"}"));
 
         CommandRunner.Ran ran = shell().run("diag:support", "beta", "-y");

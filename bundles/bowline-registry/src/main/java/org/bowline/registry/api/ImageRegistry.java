@@ -6,26 +6,28 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The OCI registry of this host, and how container engines are told to pull from it. Safe for use by any thread. */
+/** This host's OCI registry, and the configuration that makes container engines pull from it. Thread-safe. */
 @ProviderType
 public interface ImageRegistry {
 
-    /** Does not wait. */
+    /** Returns the registry's state. Does not block. */
     View view();
 
     /**
-     * Writes the configuration file of an engine; waits for the disk.
+     * Writes an engine's configuration file. Blocks on disk I/O.
      *
-     * @param engine as {@link Mirror#engine}
-     * @throws org.bowline.api.RefusedException {@code NOT_FOUND}; {@code MIRROR_NOT_WRITTEN} without
-     *     {@code system.apply}, or if the operator has a file of that name
+     * @param engine see {@link Mirror#engine}
+     * @throws org.bowline.api.RefusedException {@code NOT_FOUND}; {@code MIRROR_NOT_WRITTEN} without {@code
+     *     system.apply}, or if the operator has created or edited the file
      */
     Mirror write(String engine, Actor actor) throws IOException;
 
     /**
-     * @param address where engines on this host pull, such as {@code 127.0.0.1:5081}
-     * @param problem why it does not listen; empty if it does
-     * @param writable whether {@code system.apply} allows to {@link #write}
+     * The registry's state.
+     *
+     * @param address the address that local engines pull from, such as {@code 127.0.0.1:5081}
+     * @param problem why the registry is not listening; empty if it is
+     * @param writable whether {@code system.apply} permits {@link #write}
      */
     record View(String address, Optional<String> problem, boolean writable, List<Mirror> mirrors) {
 
@@ -38,9 +40,9 @@ public interface ImageRegistry {
      * The file that makes one engine pull from this registry.
      *
      * @param engine {@code podman}, {@code containerd}, {@code k3s}, {@code rke2} or {@code docker}
-     * @param path where the engine looks for it
-     * @param text all of the file
-     * @param note what else the operator has to do or to know
+     * @param path where the engine expects the file
+     * @param text the file's contents
+     * @param note further instructions for the operator
      */
     record Mirror(String engine, String path, String text, String note) {}
 }

@@ -14,7 +14,7 @@ import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
-/** {@code content:registry}: this host's registry, and how an engine is told to pull from it. */
+/** {@code content:registry}: shows this host's registry and how to configure an engine to pull from it. */
 @Service
 @RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "registry", description = "Shows how container engines pull from this host.")
@@ -40,7 +40,7 @@ public final class RegistryCommand extends DetailCommand {
         String engine = write ? required(words, "engine") : argument(words, "engine");
         ImageRegistry registry = service(ImageRegistry.class);
         ImageRegistry.View view = registry.view();
-        view.problem().ifPresent(problem -> out.warn("There is no registry. " + problem));
+        view.problem().ifPresent(problem -> out.warn("The registry is unavailable. " + problem));
         if (engine == null) {
             print(out, view, () -> show(out, view));
         } else {

@@ -16,9 +16,9 @@ import org.apache.sshd.common.util.buffer.Buffer;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.ExpectedPeer;
 
-/** A connection that this host dialled, to one expected peer. */
+/** An outgoing connection to one expected peer. */
 final class DialledSession extends ClientSessionImpl {
-    /** How a session finds the host that was dialled. */
+    /** The attribute that holds the peer which the session expects. */
     static final AttributeKey<ExpectedPeer> PEER = new AttributeKey<>();
 
     private final SshMessageFilter messages = new SshMessageFilter();
@@ -31,7 +31,7 @@ final class DialledSession extends ClientSessionImpl {
         this.connectedAt = connectedAt;
     }
 
-    /** It was dialled at that nano time. */
+    /** Records the nano time at which the connection attempt started. */
     void dialledAt(long nanoTime) {
         connectTime = Duration.ofNanos(connectedAt - nanoTime);
     }
@@ -41,9 +41,9 @@ final class DialledSession extends ClientSessionImpl {
     }
 
     /**
-     * Takes the key that the peer shows, before and after it has proven that it owns it.
+     * Checks the key that the peer presents. Called both before and after the peer proves that it owns the key.
      *
-     * @throws SshException if it is not the key of the host that was dialled
+     * @throws SshException if the key is not that of the expected host
      */
     void shown(PublicKey key) throws SshException {
         try {
@@ -55,7 +55,7 @@ final class DialledSession extends ClientSessionImpl {
         }
     }
 
-    /** Adds the one channel, not open yet. */
+    /** Adds the session's only channel, which is not open yet. */
     DialledStream add(DialledStream stream) throws IOException {
         getConnectionService().registerChannel(stream);
         return stream;

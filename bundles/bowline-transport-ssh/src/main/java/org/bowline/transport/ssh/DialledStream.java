@@ -10,9 +10,9 @@ import org.apache.sshd.common.channel.LocalWindow;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
-/** The one channel of a dialled connection: a protocol's stream. */
+/** The only channel of an outgoing connection. Carries one protocol's stream. */
 final class DialledStream extends AbstractClientChannel {
-    private static final int REQUEST_SIZE = 96; // bytes, to begin with
+    private static final int REQUEST_SIZE = 96; // initial buffer size in bytes
 
     private final String protocol;
     private final SshThreads threads;
@@ -40,7 +40,7 @@ final class DialledStream extends AbstractClientChannel {
         request.putUInt(window.getPacketSize());
         request.putString(SshProfile.targetHost(protocol));
         request.putUInt(SshProfile.targetPort(protocol));
-        request.putString(SshProfile.SOFTWARE); // the originator, which nobody reads
+        request.putString(SshProfile.SOFTWARE); // the originator, which the server ignores
         request.putUInt(0);
         writePacket(request);
         return openFuture;

@@ -8,8 +8,8 @@ import org.apache.sshd.common.signature.Signature;
 import org.apache.sshd.common.signature.SignatureECDSA;
 
 /**
- * ECDSA with P-256 that tells a dialling session whose key the peer shows, before the signature is checked: so a peer
- * that shows the key of another host can be told from one that shows its own.
+ * An ECDSA P-256 signature that reports the peer's key to the client session before verification. This distinguishes a
+ * peer that presents another host's key from one that presents its own.
  */
 final class KeyCapturingSignature extends SignatureECDSA.SignatureECDSA256 {
     static final NamedFactory<Signature> FACTORY = new NamedFactory<>() {

@@ -13,8 +13,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A listening socket that waits a moment before it says that it could not accept. MINA tries again at once: where the
- * process has no file left to open, that keeps a core busy.
+ * A server socket that pauses briefly before reporting a failed accept. MINA retries immediately, which would keep a
+ * core busy when the process is out of file descriptors.
  */
 class PausingServerSocket extends AsynchronousServerSocketChannel {
     static final long PAUSE_MS = 200;
@@ -49,7 +49,7 @@ class PausingServerSocket extends AsynchronousServerSocketChannel {
                 timer.schedule(told, PAUSE_MS, TimeUnit.MILLISECONDS);
                 return;
             } catch (RejectedExecutionException e) {
-                // the transport is being stopped, and MINA learns it now
+                // the transport is stopping; report the failure to MINA immediately
             }
         }
         told.run();

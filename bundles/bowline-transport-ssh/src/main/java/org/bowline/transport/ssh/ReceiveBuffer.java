@@ -10,24 +10,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a channel has received and nobody has read: a ring that grows up to the window that the peer was given, never
- * further, however small the packets are.
+ * Holds a channel's received but unread bytes in a ring buffer. The buffer never grows beyond the window granted to the
+ * peer, however small the packets are.
  */
 final class ReceiveBuffer extends BulkInputStream {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiveBuffer.class);
-    private static final int FIRST_SIZE = 4 << 10; // bytes
+    private static final int INITIAL_SIZE = 4 << 10; // bytes
 
     private final LocalWindow window;
     private final Runnable closer;
 
     // Guarded by this.
-    private byte[] ring = new byte[FIRST_SIZE];
+    private byte[] ring = new byte[INITIAL_SIZE];
     private int begin;
     private int count;
     private boolean ended;
     private boolean closed;
 
-    private volatile long timeoutNanos; // 0: waits for ever
+    private volatile long timeoutNanos; // 0 means no timeout
 
     /** @param closer closes the channel, and calls {@link #stop} */
     ReceiveBuffer(LocalWindow window, Runnable closer) {
@@ -39,7 +39,7 @@ final class ReceiveBuffer extends BulkInputStream {
         timeoutNanos = timeout.toNanos();
     }
 
-    /** More has come. Never waits; the window bounds what can come. */
+    /** Appends received bytes. Never blocks, because the window limits how much can arrive. */
     synchronized void receive(byte[] from, int offset, int length) {
         if (closed) {
             return;
@@ -72,7 +72,7 @@ final class ReceiveBuffer extends BulkInputStream {
         System.arraycopy(ring, 0, into, offset + first, length - first);
     }
 
-    /** Nothing more comes. */
+    /** Marks the end of the input. */
     synchronized void end() {
         ended = true;
         notifyAll();
@@ -94,7 +94,7 @@ final class ReceiveBuffer extends BulkInputStream {
         if (taken == 0) {
             return -1;
         }
-        allow(taken);
+        releaseWindow(taken);
         return taken;
     }
 
@@ -120,14 +120,14 @@ final class ReceiveBuffer extends BulkInputStream {
         requireOpen();
     }
 
-    /** The peer may send as much again. */
-    private void allow(int bytes) {
+    /** Grows the peer's window by the number of bytes consumed. */
+    private void releaseWindow(int bytes) {
         try {
             if (window.isOpen()) {
                 window.release(bytes);
             }
         } catch (IOException e) {
-            LOG.debug("The peer is gone; what it sent before is still read", e);
+            LOG.debug("The peer has disconnected; buffered data can still be read", e);
         }
     }
 
@@ -148,7 +148,7 @@ final class ReceiveBuffer extends BulkInputStream {
         closer.run();
     }
 
-    /** Ends every read, now and later. */
+    /** Fails all current and future reads. */
     synchronized void stop() {
         closed = true;
         ring = new byte[0];

@@ -15,16 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends what is written at once, in packets. A write waits while the peer allows no more, and while too much is on its
- * way to the kernel: the peer alone says how large its window is, and one that reads nothing would else fill this
- * host's memory.
+ * Sends written bytes immediately, in packets. A write blocks while the peer's window is full, or while too much data
+ * is queued for the kernel. The second limit is needed because the peer chooses its window size, so a peer that never
+ * reads could otherwise exhaust this host's memory.
  */
 final class SendStream extends BulkOutputStream {
     private static final Logger LOG = LoggerFactory.getLogger(SendStream.class);
     private static final Duration FOR_EVER = Duration.ofDays(3650);
     private static final int HEADER = 16; // bytes, rounded up
-    private static final int MOST_ON_ITS_WAY = 256 << 10; // bytes
-    private static final int MOST_PACKETS = 64; // whatever size the peer asks for
+    private static final int MAX_BYTES_IN_FLIGHT = 256 << 10; // bytes
+    private static final int MAX_PACKETS_IN_FLIGHT = 64; // regardless of the packet size that the peer requests
 
     private final Channel channel;
     private final Session session;
@@ -34,10 +34,10 @@ final class SendStream extends BulkOutputStream {
     private final Object writing = new Object(); // one writer at a time
 
     // Guarded by this.
-    private int onItsWay; // packets
+    private int inFlight; // packets
     private boolean closed;
 
-    private int mostPackets = 1; // guarded by writing
+    private int maxPackets = 1; // guarded by writing
 
     /** @param closer closes the channel, and calls {@link #stop} */
     SendStream(Channel channel, Runnable closer) {
@@ -51,7 +51,7 @@ final class SendStream extends BulkOutputStream {
     public void write(byte[] from, int offset, int length) throws IOException {
         synchronized (writing) {
             int packet = (int) Math.min(SshProfile.PACKET, window.getPacketSize());
-            mostPackets = Math.min(MOST_PACKETS, MOST_ON_ITS_WAY / packet);
+            maxPackets = Math.min(MAX_PACKETS_IN_FLIGHT, MAX_BYTES_IN_FLIGHT / packet);
             int done = 0;
             while (done < length) {
                 awaitTurn();
@@ -75,7 +75,7 @@ final class SendStream extends BulkOutputStream {
 
     private synchronized void awaitTurn() throws IOException {
         try {
-            while (!closed && onItsWay >= mostPackets) {
+            while (!closed && inFlight >= maxPackets) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -91,7 +91,7 @@ final class SendStream extends BulkOutputStream {
         packet.putUInt(channel.getRecipient());
         packet.putBytes(from, offset, length);
         synchronized (this) {
-            onItsWay++;
+            inFlight++;
         }
         boolean sent = false;
         try {
@@ -105,7 +105,7 @@ final class SendStream extends BulkOutputStream {
     }
 
     private synchronized void arrived(IoWriteFuture future) {
-        onItsWay--;
+        inFlight--;
         notifyAll();
     }
 
@@ -130,7 +130,7 @@ final class SendStream extends BulkOutputStream {
         closer.run();
     }
 
-    /** Ends every write, now and later. */
+    /** Fails all current and future writes. */
     void stop() {
         synchronized (this) {
             closed = true;
@@ -139,7 +139,7 @@ final class SendStream extends BulkOutputStream {
         try {
             window.close();
         } catch (IOException e) {
-            LOG.debug("A window did not close well", e);
+            LOG.debug("Failed to close a channel window", e);
         }
     }
 }

@@ -12,10 +12,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.connection.ConnectionDeadlines.Deadline;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection that was accepted. Its SSH user is a host: the user name is the {@link HostId}, and the key must be that
- * host's.
- */
+/** An incoming connection. The SSH user name is the peer's {@link HostId}, and the key must belong to that host. */
 final class ServedSession extends ServerSessionImpl {
     private final SshMessageFilter messages = new SshMessageFilter();
     private final SshListener listener;
@@ -33,28 +30,28 @@ final class ServedSession extends ServerSessionImpl {
         return listener;
     }
 
-    /** The dialler knows that its channel is open. */
+    /** Called once the client has been notified that its channel is open. */
     void opened(SshChannel channel) {
         handshake.close();
         listener.accepted(getIoSession(), channel);
     }
 
-    /** Whether that key is the key of the host of that name; MINA then asks for a signature. */
-    boolean shows(String name, PublicKey shown) {
-        boolean fits = HostId.ofShownKey(shown)
+    /** Whether the key belongs to the named host. If so, MINA requests a signature. */
+    boolean shows(String name, PublicKey presented) {
+        boolean fits = HostId.ofShownKey(presented)
                 .filter(owner -> owner.value().equals(name))
                 .isPresent();
         if (fits) {
-            key = shown;
+            key = presented;
         }
         return fits;
     }
 
-    /** The peer's key, which it has proven; empty before that. */
+    /** Returns the peer's key, or empty until the peer has authenticated. */
     Optional<PublicKey> provenKey() {
-        PublicKey shown = key;
-        return isAuthenticated() && shown != null && shows(getUsername(), shown)
-                ? Optional.of(shown)
+        PublicKey presented = key;
+        return isAuthenticated() && presented != null && shows(getUsername(), presented)
+                ? Optional.of(presented)
                 : Optional.empty();
     }
 

@@ -17,7 +17,7 @@ import org.apache.sshd.server.channel.AbstractServerChannel;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
-/** The one channel of an accepted connection: a protocol's stream, or refused. */
+/** The only channel of an incoming connection. Carries one protocol's stream unless it is refused. */
 final class ServedStream extends AbstractServerChannel {
     private final ServedSession session;
     private volatile @Nullable SshChannel channel;
@@ -27,7 +27,7 @@ final class ServedStream extends AbstractServerChannel {
         this.session = session;
     }
 
-    /** The only kind of channel there is. */
+    /** Returns the factory for the only supported channel type. */
     static ChannelFactory factory() {
         return new ChannelFactory() {
             @Override

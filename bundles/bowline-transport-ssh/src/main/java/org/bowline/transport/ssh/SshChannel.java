@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One SSH connection with its one channel.
+ * One SSH connection with its single channel.
  *
- * <p>{@link #close} ends the TCP connection, once the peer has taken what was written; it does not wait for that, and a
- * peer that takes nothing is given up ({@link SshThreads#closeAfterFlush}). So the end of the input proves nothing:
- * protocols carry the lengths of what they send.
+ * <p>{@link #close} returns immediately, and closes the TCP connection once the peer has received the pending data or a
+ * timeout expires ({@link SshThreads#closeAfterFlush}). The end of the input therefore does not prove that all data
+ * arrived, so protocols must send lengths.
  */
 final class SshChannel implements Channel {
     private static final Logger LOG = LoggerFactory.getLogger(SshChannel.class);
@@ -36,8 +36,10 @@ final class SshChannel implements Channel {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
-     * @param stream the session's only channel, open
-     * @param key the peer's, proven
+     * Wraps an open channel.
+     *
+     * @param stream the session's only channel
+     * @param key the peer's authenticated key
      */
     SshChannel(org.apache.sshd.common.channel.Channel stream, String protocol, PublicKey key, SshThreads threads) {
         session = stream.getSession();
@@ -52,7 +54,7 @@ final class SshChannel implements Channel {
         session.addCloseFutureListener(future -> ended());
     }
 
-    /** The connection is gone. */
+    /** Called when the connection has closed. */
     private void ended() {
         input.end();
         output.stop();
@@ -110,7 +112,7 @@ final class SshChannel implements Channel {
             session.addCloseFutureListener(future -> deadline.close());
             session.getIoSession().shutdownOutputStream();
         } catch (IOException e) {
-            LOG.debug("{} ends before all was sent", this, e);
+            LOG.debug("{} closed before all data was sent", this, e);
             session.close(true);
         }
     }

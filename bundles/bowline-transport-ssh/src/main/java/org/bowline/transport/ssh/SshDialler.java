@@ -29,14 +29,14 @@ import org.bowline.base.connection.ConnectionDeadlines;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dials. The client is made at the first dial, so that a host which uses the other transport has none. It reads no file
- * of the user's home: neither keys nor hosts nor settings of {@code ~/.ssh}.
+ * Opens outgoing connections. The client is created on first use, so a host that uses TLS has none. Never reads keys,
+ * known hosts or settings from {@code ~/.ssh}.
  */
 final class SshDialler {
-    /** MINA's other limits go by the wall clock, which may be set back; nobody waits longer. */
-    private static final Duration LONGEST_CONNECT = Duration.ofSeconds(10);
+    /** Caps the wait, because MINA's other timeouts use the wall clock, which may be set back. */
+    private static final Duration MAX_CONNECT_TIME = Duration.ofSeconds(10);
 
-    /** What MINA says where a signature does not fit the key, which has no class of its own. */
+    /** MINA's message for a signature that does not match the key. There is no specific exception class. */
     private static final String BAD_SIGNATURE = "signature verification failed";
 
     private final SshProfile profile;
@@ -57,9 +57,9 @@ final class SshDialler {
         ExpectedPeer peer = new ExpectedPeer(expected, protocol);
         DialledSession session = connect(address, peer, timeout, end);
         boolean open = false;
-        try (var deadline = threads.deadlines.closeAfter(left(end), () -> session.close(true))) {
+        try (var deadline = threads.deadlines.closeAfter(remaining(end), () -> session.close(true))) {
             try {
-                Channel channel = handshake(session, protocol, left(end));
+                Channel channel = handshake(session, protocol, remaining(end));
                 open = true;
                 return channel;
             } catch (IOException e) {
@@ -82,7 +82,7 @@ final class SshDialler {
                 profile.self().value(), address, AttributeRepository.ofKeyValuePair(DialledSession.PEER, peer), null);
         try {
             DialledSession session = (DialledSession) connecting
-                    .verify(left(end), CancelOption.CANCEL_ON_TIMEOUT, CancelOption.CANCEL_ON_INTERRUPT)
+                    .verify(remaining(end), CancelOption.CANCEL_ON_TIMEOUT, CancelOption.CANCEL_ON_INTERRUPT)
                     .getSession();
             session.dialledAt(began);
             return session;
@@ -110,29 +110,29 @@ final class SshDialler {
     }
 
     private SshClient start() {
-        SshClient made = new SshClient();
-        profile.applyTo(made, ClientBuilder.DH2KEX);
-        threads.serve(made);
-        made.setChannelFactories(List.of());
-        made.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
-        made.setServerKeyVerifier(RejectAllServerKeyVerifier.INSTANCE); // the session decides itself
-        made.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
-        made.setClientIdentityLoader(ClientIdentityLoader.DEFAULT); // asked for nothing
-        made.setFilePasswordProvider(FilePasswordProvider.EMPTY);
-        made.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
-        made.setSessionFactory(new SessionFactory(made) {
+        SshClient created = new SshClient();
+        profile.applyTo(created, ClientBuilder.DH2KEX);
+        threads.serve(created);
+        created.setChannelFactories(List.of());
+        created.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
+        created.setServerKeyVerifier(RejectAllServerKeyVerifier.INSTANCE); // the session verifies the key itself
+        created.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
+        created.setClientIdentityLoader(ClientIdentityLoader.DEFAULT); // never used
+        created.setFilePasswordProvider(FilePasswordProvider.EMPTY);
+        created.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
+        created.setSessionFactory(new SessionFactory(created) {
             @Override
             protected ClientSessionImpl doCreateSession(IoSession connection) throws Exception {
                 return new DialledSession(getClient(), connection, System.nanoTime());
             }
         });
-        CoreModuleProperties.CLIENT_IDENTIFICATION.set(made, SshProfile.SOFTWARE);
-        CoreModuleProperties.IO_CONNECT_TIMEOUT.set(made, LONGEST_CONNECT);
-        made.start();
-        return made;
+        CoreModuleProperties.CLIENT_IDENTIFICATION.set(created, SshProfile.SOFTWARE);
+        CoreModuleProperties.IO_CONNECT_TIMEOUT.set(created, MAX_CONNECT_TIME);
+        created.start();
+        return created;
     }
 
-    /** Closes every connection that was dialled. */
+    /** Closes all outgoing connections. */
     synchronized void stop() {
         stopped = true;
         if (client != null) {
@@ -140,8 +140,8 @@ final class SshDialler {
         }
     }
 
-    /** Rounded up, as MINA counts whole milliseconds: when that has passed, the end is over. */
-    private static Duration left(long end) {
+    /** Returns the remaining time, rounded up to whole milliseconds so that MINA does not time out early. */
+    private static Duration remaining(long end) {
         long millis = TimeUnit.NANOSECONDS.toMillis(Math.max(end - System.nanoTime(), 0));
         return Duration.ofMillis(millis + 1);
     }

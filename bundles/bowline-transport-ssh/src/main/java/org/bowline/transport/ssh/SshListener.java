@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listening port, and every connection that came through it. There is no shell, command, subsystem, agent or
- * forwarding to ask for: one kind of channel is all this server knows.
+ * Owns the listening port and all incoming connections. Supports one channel type only: no shell, command, subsystem,
+ * agent or forwarding.
  */
 final class SshListener implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SshListener.class);
     private static final int BACKLOG = 128;
-    private static final int MAX_AUTH_REQUESTS = 4; // an honest host needs two
+    private static final int MAX_AUTH_REQUESTS = 4; // a well-behaved host needs two
     private static final long CLOSE_TIMEOUT_MS = 1000;
 
     private final SshServer server = new SshServer();
@@ -48,9 +48,9 @@ final class SshListener implements Closeable {
     private final LogRateLimiter warnings = new LogRateLimiter();
 
     /**
-     * Takes the port and begins to accept.
+     * Binds the port and starts accepting connections.
      *
-     * @throws IOException if the port cannot be had; the message names it
+     * @throws IOException if the port cannot be bound; the message names the port
      */
     SshListener(SshProfile profile, Trust trust, SshThreads threads, SshTransport.Config config, Acceptor acceptor)
             throws IOException {
@@ -68,10 +68,10 @@ final class SshListener implements Closeable {
         server.setHost(config.bind());
         server.setPort(config.port());
         try {
-            IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("is no IP address"));
+            IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("is not an IP address"));
             threads.serve(server);
             server.start();
-        } catch (IOException | OutOfMemoryError e) { // or no thread can be made
+        } catch (IOException | OutOfMemoryError e) { // OutOfMemoryError: no thread can be created
             close();
             throw new IOException("port " + config.port() + " of " + config.bind() + ": " + e.getMessage(), e);
         }
@@ -96,7 +96,7 @@ final class SshListener implements Closeable {
         CoreModuleProperties.SOCKET_REUSEADDR.set(server, true);
     }
 
-    /** The port it has, also if any free one was asked for. */
+    /** Returns the bound port, which is useful if port 0 was requested. */
     int port() {
         return server.getPort();
     }
@@ -106,8 +106,7 @@ final class SshListener implements Closeable {
     }
 
     /**
-     * Ends the listening, the handshakes, and every channel that was accepted. Waits for no peer, only until nobody
-     * accepts any more.
+     * Stops listening, and closes all handshakes and accepted channels. Waits for accepting to stop, but not for peers.
      */
     @Override
     public void close() throws IOException {
@@ -118,7 +117,7 @@ final class SshListener implements Closeable {
     private Deadline admit(IoSession connection) throws IOException {
         if (!admission.enter(connection)) {
             if (warnings.allows()) {
-                LOG.warn("Too many SSH connections; one more is closed: {}", connection.getRemoteAddress());
+                LOG.warn("Too many SSH connections; closing the one from {}", connection.getRemoteAddress());
             }
             throw new IOException("too many SSH connections");
         }
@@ -142,14 +141,14 @@ final class SshListener implements Closeable {
         return new SshChannel(stream, protocol, key, threads);
     }
 
-    /** Hands over a channel whose dialler knows that it is open. */
+    /** Passes a channel to the acceptor once the client knows that it is open. */
     void accepted(IoSession connection, SshChannel channel) {
         admission.proven(connection);
         LOG.debug("Accepted {}", channel);
         try {
             acceptor.accepted(channel);
         } catch (RuntimeException e) {
-            LOG.warn("{} is closed: nobody could take it", channel, e);
+            LOG.warn("Closing {} because it could not be handed to a handler", channel, e);
             channel.close();
         }
     }

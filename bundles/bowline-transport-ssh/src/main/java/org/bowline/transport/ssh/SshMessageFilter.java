@@ -6,16 +6,15 @@ import org.apache.sshd.common.kex.extension.KexExtensions;
 import org.apache.sshd.common.util.buffer.Buffer;
 
 /**
- * Allows the few messages that Bowline hosts send each other; any other ends the connection. Most of SSH is answered
- * message by message, and the answers wait in memory for a peer that reads none of them: what is never asked need not
- * be answered. Used by one thread at a time.
+ * Allows only the few messages that Bowline hosts exchange; any other closes the connection. Most SSH messages trigger
+ * a reply, and replies would pile up in memory if the peer never read them. Not thread-safe.
  */
 final class SshMessageFilter {
-    /** An honest handshake needs 6 at most, besides the key exchange. */
-    private static final int MOST_BEFORE_CHANNELS = 16;
+    /** A normal handshake needs at most 6 messages, besides the key exchange. */
+    private static final int MAX_BEFORE_CHANNEL = 16;
 
-    /** Of one connection; one is due after each gigabyte. */
-    private static final int KEY_EXCHANGES_A_MINUTE = 60;
+    /** The limit per connection. A key exchange is due after each gigabyte. */
+    private static final int MAX_KEY_EXCHANGES_PER_MINUTE = 60;
 
     private final long begun = System.nanoTime();
     private int beforeChannels;
@@ -30,7 +29,7 @@ final class SshMessageFilter {
         int message = packet.array()[packet.rpos()] & 0xff;
         boolean allowed;
         if (message == SshConstants.SSH_MSG_KEXINIT) {
-            allowed = ++keyExchanges <= KEY_EXCHANGES_A_MINUTE * (minutes() + 1);
+            allowed = ++keyExchanges <= MAX_KEY_EXCHANGES_PER_MINUTE * (minutes() + 1);
         } else if (message < SshConstants.SSH_MSG_KEX_FIRST || message > SshConstants.SSH_MSG_KEX_LAST) {
             allowed = isKnown(message);
         } else {
@@ -62,7 +61,7 @@ final class SshMessageFilter {
                     SshConstants.SSH_MSG_USERAUTH_FAILURE,
                     SshConstants.SSH_MSG_USERAUTH_SUCCESS,
                     SshConstants.SSH_MSG_USERAUTH_BANNER,
-                    SshConstants.SSH_MSG_USERAUTH_PK_OK -> ++beforeChannels <= MOST_BEFORE_CHANNELS;
+                    SshConstants.SSH_MSG_USERAUTH_PK_OK -> ++beforeChannels <= MAX_BEFORE_CHANNEL;
             default -> false;
         };
     }

@@ -25,30 +25,30 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.transport.Channel;
 
 /**
- * The one way in which Bowline speaks SSH: the identity key on both sides, key exchange with ML-KEM-768 and X25519
- * first, AES-GCM, no compression; of channels only direct-tcpip (RFC 4254, 7.2), whose target names the protocol and is
- * never resolved: {@code feed.bowline}, port 1, is {@code feed/1}.
+ * Bowline's SSH configuration: identity keys on both sides, ML-KEM-768 with X25519 as the preferred key exchange,
+ * AES-GCM, and no compression. The only channel type is direct-tcpip (RFC 4254, 7.2). Its target names the protocol and
+ * is never resolved: {@code feed.bowline}, port 1, means {@code feed/1}.
  *
- * <p>Bouncy Castle is MINA's for ML-KEM alone: as a provider it would be registered for the whole process, and its AES
+ * <p>MINA uses Bouncy Castle only for ML-KEM. As a provider it would be registered for the whole process, and its AES
  * is ten times slower than the platform's.
  */
 final class SshProfile {
-    /** What both sides call themselves. */
+    /** The software name that both sides announce. */
     static final String SOFTWARE = "Bowline";
 
-    /** The kind of channel. */
+    /** The channel type. */
     static final String CHANNEL = "direct-tcpip";
 
-    /** Bytes a peer may send before they are read; they wait in memory. */
+    /** The number of unread bytes that a peer may send. They are buffered in memory. */
     static final long WINDOW = 512 << 10;
 
-    /** The same for a host that is no member. */
+    /** The window for a peer that is not a member. */
     static final long STRANGER_WINDOW = 64 << 10;
 
-    /** Bytes of one packet, which is one call into the cipher. */
+    /** The packet size in bytes. Each packet is one call to the cipher. */
     static final long PACKET = 32 << 10;
 
-    /** What RFC 4253, 9 recommends. */
+    /** The rekeying limit recommended by RFC 4253, section 9. */
     static final long BYTES_PER_KEY = 1 << 30;
 
     private static final String DOMAIN = ".bowline";
@@ -76,9 +76,9 @@ final class SshProfile {
     }
 
     /**
-     * Makes a client or server speak so.
+     * Applies this profile to a client or server.
      *
-     * @param exchange how that side does a key exchange
+     * @param exchange creates the key exchange for that side
      */
     void applyTo(AbstractFactoryManager side, Function<DHFactory, KeyExchangeFactory> exchange) {
         side.setKeyExchangeFactories(NamedFactory.setUpTransformedFactories(false, KEY_EXCHANGES, exchange));
@@ -93,23 +93,23 @@ final class SshProfile {
         CoreModuleProperties.WINDOW_SIZE.set(side, WINDOW);
         CoreModuleProperties.MAX_PACKET_SIZE.set(side, PACKET);
         CoreModuleProperties.REKEY_BYTES_LIMIT.set(side, bytesPerKey);
-        CoreModuleProperties.AUTH_TIMEOUT.set(side, Duration.ZERO); // ConnectionDeadlines do it without the wall clock
+        CoreModuleProperties.AUTH_TIMEOUT.set(side, Duration.ZERO); // ConnectionDeadlines enforces this without the wall clock
         CoreModuleProperties.IDLE_TIMEOUT.set(side, Duration.ZERO);
         CoreModuleProperties.NIO2_READ_TIMEOUT.set(side, Duration.ZERO);
         CoreModuleProperties.TCP_NODELAY.set(side, true);
     }
 
-    /** The host of the target that means a protocol. */
+    /** Returns the target host name that encodes a protocol. */
     static String targetHost(String protocol) {
         return protocol.substring(0, protocol.indexOf('/')) + DOMAIN;
     }
 
-    /** The port of the target that means a protocol. */
+    /** Returns the target port that encodes a protocol's version. */
     static int targetPort(String protocol) {
         return Integer.parseInt(protocol.substring(protocol.indexOf('/') + 1));
     }
 
-    /** The protocol that a target means; empty if it means none. */
+    /** Returns the protocol that a target encodes, or empty if the target is invalid. */
     static Optional<String> protocol(String host, long port) {
         return host.endsWith(DOMAIN)
                 ? Optional.of(host.substring(0, host.length() - DOMAIN.length()) + "/" + port)

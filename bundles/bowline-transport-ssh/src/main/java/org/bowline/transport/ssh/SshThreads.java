@@ -34,17 +34,16 @@ import org.bowline.base.thread.NamedThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads on which MINA works, for the listening and the dialling side together: {@code bowline-ssh-io}, as many as
- * there are processors, which read, decrypt and do handshakes; {@code bowline-ssh-connect} for each address that is
- * being connected to, since MINA waits there; and {@code bowline-ssh-deadline}. Those that read run from the first use
- * on: the JDK's one thread that polls all connections hands work to them, and would end for good where it has to make
- * one and cannot.
+ * The threads that MINA uses, shared by server and client: {@code bowline-ssh-io} (one per processor) reads, decrypts
+ * and performs handshakes; {@code bowline-ssh-connect} (one per pending connection) blocks while connecting; and {@code
+ * bowline-ssh-deadline} enforces timeouts. The I/O threads are all started on first use, because the JDK's polling
+ * thread dies permanently if it fails to create one.
  */
 final class SshThreads {
-    /** For so long a connection that is closed may still send what was written. */
+    /** How long a closed connection may keep sending pending data. */
     static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
-    /** The same with a member: enough for a full window over a very slow line. */
-    static final Duration FLUSH_TIMEOUT_OF_A_MEMBER = Duration.ofSeconds(30);
+    /** The flush timeout for members, long enough for a full window over a very slow link. */
+    static final Duration MEMBER_FLUSH_TIMEOUT = Duration.ofSeconds(30);
 
     private static final long IDLE_SECONDS = 10;
     private static final int READERS = Math.max(2, Runtime.getRuntime().availableProcessors());
@@ -66,7 +65,7 @@ final class SshThreads {
         this.trust = trust;
     }
 
-    /** Lets a client or server work here. */
+    /** Makes a client or server use these threads. */
     void serve(AbstractFactoryManager side) {
         readers.prestartAllCoreThreads();
         side.setIoServiceFactoryFactory(new Nio2ServiceFactoryFactory() {
@@ -79,15 +78,14 @@ final class SshThreads {
     }
 
     /**
-     * Closes a connection on which nothing new is written, once it had time to send the rest: more of it to a member,
-     * for as long as it is one.
+     * Closes a connection after giving it time to send pending data. A peer gets more time while it is a member.
      *
      * @throws IOException if the transport is being stopped
      */
     Deadline closeAfterFlush(Closeable connection, HostId peer) throws IOException {
         long begin = System.nanoTime();
         return deadlines.closeOnce(
-                () -> System.nanoTime() - begin > FLUSH_TIMEOUT_OF_A_MEMBER.toNanos()
+                () -> System.nanoTime() - begin > MEMBER_FLUSH_TIMEOUT.toNanos()
                         || trust.find(peer).isEmpty(),
                 FLUSH_TIMEOUT,
                 () -> connection.close(true));
@@ -99,13 +97,10 @@ final class SshThreads {
         connectors.shutdown();
     }
 
-    /**
-     * Ends a connection whose peer has vanished, though nothing is sent to it; and accepts through a
-     * {@link PausingServerSocket}.
-     */
+    /** Enables TCP keep-alive to detect vanished peers, and accepts through a {@link PausingServerSocket}. */
     private static final class Services extends Nio2ServiceFactory {
-        /** After so long a silence the kernel asks whether the peer is still there. */
-        private static final int PROBED_AFTER_SECONDS = 60;
+        /** The idle time after which the kernel sends keep-alive probes. */
+        private static final int KEEP_ALIVE_SECONDS = 60;
 
         private final SshThreadPoolExecutor readers;
         private final SshThreadPoolExecutor connectors;
@@ -123,7 +118,7 @@ final class SshThreads {
             this.timer = timer;
         }
 
-        /** With channels of its own group: MINA's factory keeps the one it has to itself. */
+        /** Uses a separate channel group, because MINA's factory does not expose its own. */
         @Override
         public synchronized IoAcceptor createAcceptor(IoHandler handler) {
             try {
@@ -131,7 +126,7 @@ final class SshThreads {
                 accepted = group;
                 return autowireCreatedService(new Acceptor(this, handler, group));
             } catch (IOException e) {
-                throw new RuntimeSshException("no listening port can be opened", e);
+                throw new RuntimeSshException("cannot open a listening port", e);
             }
         }
 
@@ -142,7 +137,7 @@ final class SshThreads {
                     accepted.shutdownNow();
                 }
             } catch (IOException e) {
-                log.debug("The accepted connections did not close well", e);
+                log.debug("Failed to close the accepted connections", e);
             } finally {
                 super.doCloseImmediately();
             }
@@ -169,7 +164,7 @@ final class SshThreads {
                 throws Throwable {
             socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
             if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
-                socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, PROBED_AFTER_SECONDS);
+                socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
             }
             return super.createSession(service, handler, socket, accepted);
         }

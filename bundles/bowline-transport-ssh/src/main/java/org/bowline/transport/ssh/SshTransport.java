@@ -20,12 +20,11 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * SSH with a key on both sides ({@link SshProfile}). Every channel is a connection of its own, though SSH could carry
- * many over one: a peer that reads nothing, a lost packet or a new key exchange then holds up one channel alone, trust
- * is asked in a fresh handshake each time, a stranger's connection ends with its pairing, and a close is a close of the
- * socket, which waits for nobody.
+ * SSH with mutual key authentication ({@link SshProfile}). Each channel has its own connection, although SSH could
+ * multiplex them. That way a stalled peer, a lost packet or rekeying delays only one channel, trust is checked in every
+ * handshake, an untrusted peer's connection ends with its pairing, and closing never blocks.
  *
- * <p>A stop closes every channel, dialled or accepted.
+ * <p>Stopping the transport closes all incoming and outgoing channels.
  */
 @Component(configurationPid = SshTransport.PID, configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = SshTransport.Config.class)
@@ -33,30 +32,30 @@ public final class SshTransport implements Transport {
     static final String PID = "bowline.transport.ssh";
     static final String NAME = "ssh";
 
-    /** Where it listens, and how many connections it accepts. */
+    /** The listen address and the connection limits. */
     @ObjectClassDefinition(name = "Bowline SSH transport")
     public @interface Config {
         @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
         int port();
 
         @AttributeDefinition(
-                name = "Address it listens on",
-                description = "An IP address, never a name; 0.0.0.0 for all.")
+                name = "Listen address",
+                description = "An IP address, not a host name; 0.0.0.0 for all.")
         String bind() default "0.0.0.0";
 
         @AttributeDefinition(
-                name = "Connections of one address",
-                description = "One over it is closed. A host needs some ten with each other host.",
+                name = "Maximum connections per address",
+                description = "Further connections are closed. A host needs about ten per peer.",
                 min = "1")
         int connections_per_source() default 256;
 
         @AttributeDefinition(
-                name = "Connections that have opened no channel yet",
-                description = "One address may have half of them.",
+                name = "Maximum connections without an open channel",
+                description = "One address may use half of them.",
                 min = "2")
         int half_open() default 64;
 
-        @AttributeDefinition(name = "Longest handshake, in ms", min = "1")
+        @AttributeDefinition(name = "Handshake timeout, in ms", min = "1")
         int handshake_timeout_ms() default 10_000;
     }
 
@@ -72,7 +71,7 @@ public final class SshTransport implements Transport {
         this(identity, trust, config, SshProfile.BYTES_PER_KEY);
     }
 
-    /** @param bytesPerKey what one side sends before it asks for new keys */
+    /** @param bytesPerKey the number of bytes that one side sends before rekeying */
     SshTransport(Identity identity, Trust trust, Config config, long bytesPerKey) {
         this.trust = trust;
         this.config = config;
@@ -113,7 +112,7 @@ public final class SshTransport implements Transport {
     @Override
     public synchronized Closeable listen(Acceptor acceptor) throws IOException {
         if (listener != null && !listener.isClosed()) {
-            throw new IllegalStateException("SSH listens already, on port " + listener.port());
+            throw new IllegalStateException("SSH is already listening on port " + listener.port());
         }
         listener = new SshListener(profile, trust, threads, config, acceptor);
         return listener;

@@ -1,4 +1,4 @@
-/** Byte streams to proven peers over SSH, by Apache MINA SSHD. */
+/** Byte streams to authenticated peers over SSH, using Apache MINA SSHD. */
 @NullMarked
 package org.bowline.transport.ssh;
 

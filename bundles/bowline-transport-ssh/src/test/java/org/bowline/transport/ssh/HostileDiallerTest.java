@@ -49,7 +49,7 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Test
-    void whoKnowsNoneOfOurAlgorithmsIsRefused() throws Exception {
+    void aClientWithNoCommonAlgorithmIsRefused() throws Exception {
         for (String family : List.of("diffie-hellman-group14-sha256", "ecdh-sha2-nistp521")) {
             SshClient client = stockClient();
             client.setKeyExchangeFactories(client.getKeyExchangeFactories().stream()
@@ -80,7 +80,7 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Test
-    void aNameThatIsNoHostIsRefused() throws Exception {
+    void aUserNameThatIsNotAHostIdIsRefused() throws Exception {
         assertThatThrownBy(() -> authenticated(stockClient(), "root", honest.identity))
                 .isInstanceOf(IOException.class);
     }
@@ -96,7 +96,7 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Test
-    void aPasswordIsNotAskedFor() throws Exception {
+    void passwordAuthenticationIsNotOffered() throws Exception {
         ClientSession session = connected(stockClient(), honest.id().value());
         session.addPasswordIdentity("secret");
 
@@ -180,17 +180,17 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Test
-    void whoAuthenticatesAndAsksForNothingIsSentAway() throws Exception {
+    void anAuthenticatedClientWithoutAChannelIsDisconnected() throws Exception {
         try (TransportHost hasty = new TransportHost(new SshFactory(), Map.of("handshake_timeout_ms", 2000))) {
             SshClient client = stockClient();
-            ClientSession idle = await().ignoreExceptions() // that, too, may take longer than it has
+            ClientSession idle = await().ignoreExceptions() // authentication itself may exceed the timeout
                     .until(() -> authenticated(client, hasty), session -> true);
 
             await().until(idle::isClosed);
         }
     }
 
-    /** MINA as it comes, with all that it offers. */
+    /** Returns a MINA client with its default configuration. */
     private SshClient stockClient() {
         SshClient client = SshClient.setUpDefaultClient();
         client.setServerKeyVerifier((session, address, key) -> true);

@@ -31,7 +31,7 @@ class PausingServerSocketTest {
         return told;
     }
 
-    /** As the JDK's does while the process has no file left. */
+    /** Returns a socket that fails like the JDK's when the process is out of file descriptors. */
     private AsynchronousServerSocketChannel starved() throws IOException {
         return new PausingServerSocket(AsynchronousServerSocketChannel.open(), timer) {
             @Override
@@ -42,7 +42,7 @@ class PausingServerSocketTest {
     }
 
     @Test
-    void tellsAFailureAfterAPause() throws Exception {
+    void reportsAFailureAfterAPause() throws Exception {
         try (AsynchronousServerSocketChannel socket = starved()) {
             long passed = accept(new PausingServerSocket(socket, timer)).get(1, TimeUnit.MINUTES);
 

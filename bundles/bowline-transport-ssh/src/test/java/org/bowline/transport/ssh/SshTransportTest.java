@@ -22,12 +22,12 @@ class SshTransportTest extends TransportContract {
     }
 
     @Test
-    void whoDialsKnowsHowLongTcpTook() throws Exception {
+    void theClientReportsTheTcpConnectTime() throws Exception {
         assertTellsConnectTime();
     }
 
     @Test
-    void bothSidesLookWhetherASilentPeerIsStillThere() throws Exception {
+    void bothSidesEnableKeepAlive() throws Exception {
         try (Channel dialled = left.dial(right, "raft/1");
                 Channel accepted = right.accepted()) {
             for (Channel channel : List.of(dialled, accepted)) {

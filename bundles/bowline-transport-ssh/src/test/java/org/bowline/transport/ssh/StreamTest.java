@@ -28,10 +28,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Much at once, both ways, through new keys, and beside streams that nobody reads. */
+/** Tests bulk transfer in both directions, across rekeying, and alongside stalled streams. */
 class StreamTest {
     private static final TransportFactory FACTORY = new SshFactory();
-    private static final int BLOCK = 100_003; // bytes: fits no packet and no window
+    private static final int BLOCK = 100_003; // not aligned with any packet or window size
 
     private TransportHost left;
     private TransportHost right;
@@ -50,7 +50,7 @@ class StreamTest {
     }
 
     @Test
-    void carriesALotBothWaysAtOnce() throws Exception {
+    void transfersBulkDataInBothDirectionsAtOnce() throws Exception {
         try (Channel dialled = left.dial(right, "content/1");
                 Channel accepted = right.accepted()) {
             assertThat(carried(dialled, accepted, 16 << 20)).isTrue();
@@ -58,7 +58,7 @@ class StreamTest {
     }
 
     @Test
-    void takesManySmallMessages() throws Exception {
+    void transfersManySmallMessages() throws Exception {
         try (Channel dialled = left.dial(right, "presence/1");
                 Channel accepted = right.accepted()) {
             for (int i = 0; i < 20_000; i++) { // a packet each
@@ -69,7 +69,7 @@ class StreamTest {
     }
 
     @Test
-    void newKeysInBetweenLoseNothing() throws Exception {
+    void rekeyingLosesNoData() throws Exception {
         SshTransport fussy = new SshTransport(
                 left.identity, left.trust, TestConfig.of(SshTransport.Config.class, TransportHost.CONFIG), 1 << 20);
         try (Channel dialled = fussy.open(right.endpoint(), right.id(), "content/1", TransportHost.LIMIT);
@@ -81,7 +81,7 @@ class StreamTest {
     }
 
     @Test
-    void streamsThatNobodyReadsHoldUpNoOther() throws Exception {
+    void stalledStreamsDoNotBlockOthers() throws Exception {
         List<CompletableFuture<?>> stuck = new ArrayList<>();
         List<Channel> open = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
@@ -101,7 +101,7 @@ class StreamTest {
     }
 
     @Test
-    void whatWasWrittenBeforeACloseArrives() throws Exception {
+    void dataWrittenBeforeACloseIsDelivered() throws Exception {
         byte[] words = new byte[200_000];
         new Random(5).nextBytes(words);
         for (int i = 0; i < 20; i++) {
@@ -143,11 +143,11 @@ class StreamTest {
 
         left.trust.replace(List.of(left.identity.trusted()), 3);
 
-        await().atMost(SshThreads.FLUSH_TIMEOUT_OF_A_MEMBER).until(dialled.session::isClosed);
+        await().atMost(SshThreads.MEMBER_FLUSH_TIMEOUT).until(dialled.session::isClosed);
     }
 
     @Test
-    void noThreadHasToBeMadeForWhatComesIn() {
+    void incomingDataNeedsNoNewThread() {
         SshThreads threads = new SshThreads(left.trust);
         threads.serve(new SshClient());
 
@@ -185,7 +185,7 @@ class StreamTest {
     }
 
     @Test
-    void aTargetOfAnotherFormIsNoProtocol() {
+    void aMalformedTargetIsNotAProtocol() {
         assertThat(SshProfile.protocol("feed.bowline", 1)).contains("feed/1");
         assertThat(SshProfile.protocol("feed.bowline", 10_000)).isEmpty();
         assertThat(SshProfile.protocol("feed.bowline", 0)).isEmpty();
@@ -196,12 +196,12 @@ class StreamTest {
     }
 
     @Test
-    void aProtocolOfAnotherFormIsTheCallersMistake() {
+    void aMalformedProtocolNameIsRejected() {
         assertThatThrownBy(() -> left.dial(right, "feed")).isInstanceOf(IllegalArgumentException.class);
     }
 
     private final AtomicLong flooded = new AtomicLong(); // bytes
-    private long seen; // of them, by the waiting test
+    private long seen; // the value at the test's last check
 
     private boolean standStill() {
         long now = flooded.get();

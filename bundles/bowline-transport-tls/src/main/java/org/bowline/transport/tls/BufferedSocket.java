@@ -9,8 +9,8 @@ import org.bowline.base.io.BulkInputStream;
 import org.bowline.base.io.BulkOutputStream;
 
 /**
- * The TCP socket under TLS. JSSE makes one system call to write each record of 16 KiB, and two to read it; this socket
- * makes one for four records. The buffers are made at the first large message, so that idle channels have none.
+ * The TCP socket underneath TLS. JSSE makes one system call to write each 16 KiB record and two to read it; this socket
+ * makes one per four records. Buffers are allocated at the first large message, so idle channels have none.
  */
 final class BufferedSocket extends Socket {
 

@@ -11,15 +11,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes handshakes of this host with itself in memory, so that the first peer does not wait for classes to be loaded
- * and for the code of the curves to be compiled.
+ * Performs in-memory handshakes at startup, so that the first peer does not wait for class loading and for the elliptic
+ * curve code to be compiled.
  *
- * <p>Measured on JDK 17 with SerialGC, two cores: it takes 0.45 s of CPU. A first handshake takes 0.40 s of CPU and 0.3
- * to 1.3 s of time without it, 0.10 to 0.16 s of CPU and 0.06 s of time after it. Streams are left to warm up by
- * themselves: the first 13 MB take half a second more than later ones, whereas 6 MB each way in here cost another 0.7 s
- * of CPU on every host at every start, and less than that changes nothing (the ciphers are not compiled yet).
+ * <p>Measured on JDK 17 with SerialGC and two cores, the warm-up takes 0.45 s of CPU. It cuts the first handshake from
+ * 0.40 s of CPU (0.3 to 1.3 s elapsed) to 0.10 to 0.16 s (0.06 s elapsed). Bulk transfer is not warmed up: the first 13
+ * MB take only half a second longer, whereas the 6 MB each way needed to compile the ciphers would cost another 0.7 s
+ * of CPU at every start.
  *
- * <p>Owns the thread {@code bowline-tls-warmup}, which ends by itself.
+ * <p>Owns the thread {@code bowline-tls-warmup}, which exits when done.
  */
 final class HandshakeWarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeWarmUp.class);
@@ -51,7 +51,7 @@ final class HandshakeWarmUp {
         thread.start();
     }
 
-    /** Lets the thread end soon. */
+    /** Asks the thread to stop. */
     void stop() {
         stopped = true;
     }
@@ -88,7 +88,7 @@ final class HandshakeWarmUp {
         }
     }
 
-    /** One end of the connection, with the bytes that wait for it. */
+    /** One end of the connection, with its unread input. */
     private static final class Side {
         private final SSLEngine engine;
         private final ByteBuffer received;

@@ -11,11 +11,11 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides inside the handshake, by the peer's key and the protocol alone. Issuers, names and dates of certificates mean
- * nothing: it is the <em>extended</em> kind of trust manager because JSSE adds checks of its own to the other kind.
+ * Accepts or rejects a peer during the handshake, based only on its key and the protocol. Certificate issuers, names
+ * and dates are ignored. This is an <em>extended</em> trust manager because JSSE adds its own checks to plain ones.
  *
- * <p>It also invalidates the session that is being made: JSSE puts no invalid session into a ticket, and a resumed
- * handshake would never come here, so a removed peer would be back.
+ * <p>Also invalidates the new session, so that JSSE issues no ticket for it. A resumed handshake would bypass this
+ * class and let a removed peer reconnect.
  */
 final class PeerTrustManager extends X509ExtendedTrustManager {
     private final PeerPolicy policy;
@@ -24,13 +24,13 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
         this.policy = policy;
     }
 
-    /** Says whether the handshake may go on. */
+    /** Decides whether a handshake may continue. */
     interface PeerPolicy {
         /**
          * Called once per handshake, before the peer has proven that it owns the key.
          *
-         * @param protocol as agreed by ALPN
-         * @throws CertificateException if not; the handshake ends
+         * @param protocol the protocol negotiated by ALPN
+         * @throws CertificateException to reject the peer and abort the handshake
          */
         void check(HostId peer, String protocol) throws CertificateException;
     }

@@ -18,15 +18,15 @@ import org.bowline.base.io.BulkInputStream;
 import org.bowline.base.io.BulkOutputStream;
 
 /**
- * One TLS connection after its handshake.
+ * One established TLS connection.
  *
- * <p>{@link #close} closes the TCP socket underneath at once: closing the TLS socket would wait behind a writer whose
- * peer reads nothing. So no {@code close_notify} is sent, and the end of the input proves nothing: protocols carry the
- * lengths of what they send.
+ * <p>{@link #close} closes the underlying TCP socket immediately, because closing the TLS socket would block behind a
+ * stalled writer. No {@code close_notify} is sent, so the end of the input does not prove that all data arrived, and
+ * protocols must send lengths.
  */
 final class TlsChannel implements Channel {
-    /** Bytes per call into TLS: much more in one call makes the platform's cipher slow. */
-    private static final int LARGEST_CALL = 64 << 10;
+    /** The maximum bytes per call into TLS. Much larger calls make the platform's cipher slow. */
+    private static final int MAX_CALL_SIZE = 64 << 10;
 
     final BufferedSocket raw;
     private final HostId peer;
@@ -38,22 +38,24 @@ final class TlsChannel implements Channel {
     private final OutputStream tlsOut;
     private final Input input = new Input();
     private final Output output = new Output();
-    private final Consumer<TlsChannel> whenClosed;
+    private final Consumer<TlsChannel> onClose;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
-     * @param raw what {@code tls} lies on
-     * @param tls after its handshake
-     * @param connectTime zero if the peer dialled
-     * @param whenClosed called once, by whoever closes
-     * @throws IOException if the connection has ended meanwhile
+     * Wraps an established connection.
+     *
+     * @param raw the socket underneath {@code tls}
+     * @param tls a socket whose handshake is complete
+     * @param connectTime zero for an incoming connection
+     * @param onClose called once, on the closing thread
+     * @throws IOException if the connection is already closed
      */
-    TlsChannel(BufferedSocket raw, SSLSocket tls, Duration connectTime, Consumer<TlsChannel> whenClosed)
+    TlsChannel(BufferedSocket raw, SSLSocket tls, Duration connectTime, Consumer<TlsChannel> onClose)
             throws IOException {
         PublicKey key = tls.getSession().getPeerCertificates()[0].getPublicKey();
         this.raw = raw;
         this.connectTime = connectTime;
-        this.whenClosed = whenClosed;
+        this.onClose = onClose;
         peer = HostId.of(key);
         peerKey = key.getEncoded();
         protocol = tls.getApplicationProtocol();
@@ -107,7 +109,7 @@ final class TlsChannel implements Channel {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             TlsTransport.close(raw);
-            whenClosed.accept(this);
+            onClose.accept(this);
         }
     }
 
@@ -127,7 +129,7 @@ final class TlsChannel implements Channel {
         public int read(byte[] into, int offset, int length) throws IOException {
             requireOpen();
             try {
-                int count = tlsIn.read(into, offset, Math.min(length, LARGEST_CALL));
+                int count = tlsIn.read(into, offset, Math.min(length, MAX_CALL_SIZE));
                 if (count < 0) {
                     requireOpen();
                 }
@@ -152,9 +154,9 @@ final class TlsChannel implements Channel {
     private final class Output extends BulkOutputStream {
         @Override
         public void write(byte[] from, int offset, int length) throws IOException {
-            for (int done = 0; done < length; done += LARGEST_CALL) {
+            for (int done = 0; done < length; done += MAX_CALL_SIZE) {
                 requireOpen();
-                raw.writeThrough(tlsOut, from, offset + done, Math.min(LARGEST_CALL, length - done));
+                raw.writeThrough(tlsOut, from, offset + done, Math.min(MAX_CALL_SIZE, length - done));
             }
         }
 

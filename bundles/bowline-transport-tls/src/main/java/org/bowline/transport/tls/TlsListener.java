@@ -27,13 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listening port, and every connection that came through it. Owns the thread {@code bowline-tls-accept}, and one of
- * {@code bowline-tls-handshake} for each handshake that is going on.
+ * Owns the listening port and all incoming connections, the thread {@code bowline-tls-accept}, and one {@code
+ * bowline-tls-handshake} thread per handshake in progress.
  */
 final class TlsListener implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TlsListener.class);
     private static final int BACKLOG = 128;
-    private static final long PAUSE_MS = 200; // after accept failed, as when no file descriptor is free
+    private static final long PAUSE_MS = 200; // after a failed accept, e.g. when out of file descriptors
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final BufferedSocket.Port port;
@@ -50,9 +50,9 @@ final class TlsListener implements Closeable {
     private final LogRateLimiter warnings = new LogRateLimiter();
 
     /**
-     * Takes the port; {@link #start} begins to accept.
+     * Binds the port. Call {@link #start} to accept connections.
      *
-     * @throws IOException if the port cannot be had; the message names it
+     * @throws IOException if the port cannot be bound; the message names the port
      */
     TlsListener(
             TlsProfile profile,
@@ -77,7 +77,7 @@ final class TlsListener implements Closeable {
         try {
             port.setReuseAddress(true);
             InetAddress bind =
-                    IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("is no IP address"));
+                    IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("is not an IP address"));
             port.bind(new InetSocketAddress(bind, config.port()), BACKLOG);
         } catch (IOException e) {
             port.close();
@@ -89,7 +89,7 @@ final class TlsListener implements Closeable {
         accepting.start();
     }
 
-    /** The port it has, also if any free one was asked for. */
+    /** Returns the bound port, which is useful if port 0 was requested. */
     int port() {
         return port.getLocalPort();
     }
@@ -99,8 +99,8 @@ final class TlsListener implements Closeable {
     }
 
     /**
-     * Ends the listening, the handshakes, and every channel that was accepted. Waits for no peer, only until nobody
-     * accepts any more: the kernel keeps the port that long.
+     * Stops listening, and closes all handshakes and accepted channels. Does not wait for peers, only for the accepting
+     * thread, because the kernel holds the port until then.
      */
     @Override
     public void close() {
@@ -121,13 +121,13 @@ final class TlsListener implements Closeable {
         }
     }
 
-    private void pause(IOException why) {
+    private void pause(IOException cause) {
         try {
             if (!closed.await(PAUSE_MS, TimeUnit.MILLISECONDS) && warnings.allows()) {
-                LOG.warn("TLS cannot accept, and tries again", why);
+                LOG.warn("Cannot accept a TLS connection; retrying", cause);
             }
         } catch (InterruptedException e) {
-            LOG.warn("TLS accepts nobody any more: its thread was interrupted", e);
+            LOG.warn("No longer accepting TLS connections: the thread was interrupted", e);
             closed.countDown();
             TlsTransport.close(port);
         }
@@ -136,19 +136,19 @@ final class TlsListener implements Closeable {
     private void admit(BufferedSocket socket) {
         if (!admission.enter(socket)) {
             if (warnings.allows()) {
-                LOG.warn("Too many TLS connections; one more is closed: {}", socket.getInetAddress());
+                LOG.warn("Too many TLS connections; closing the one from {}", socket.getInetAddress());
             }
             TlsTransport.close(socket);
             return;
         }
         open.add(socket);
-        if (isClosed()) { // else close has seen it
+        if (isClosed()) { // otherwise close() will see this socket
             release(socket);
             return;
         }
         try {
             handshakes.execute(() -> receive(socket));
-        } catch (RejectedExecutionException | OutOfMemoryError e) { // or no thread can be made
+        } catch (RejectedExecutionException | OutOfMemoryError e) { // OutOfMemoryError: no thread can be created
             LOG.debug("No thread for a handshake with {}", socket.getInetAddress(), e);
             release(socket);
         }
@@ -164,7 +164,7 @@ final class TlsListener implements Closeable {
                 handOver(channel);
             }
         } catch (IOException e) {
-            LOG.debug("No handshake with {}", socket.getInetAddress(), e);
+            LOG.debug("The handshake with {} failed", socket.getInetAddress(), e);
             release(socket);
         } catch (RuntimeException | Error e) {
             LOG.warn("A handshake with {} failed unexpectedly", socket.getInetAddress(), e);
@@ -189,7 +189,7 @@ final class TlsListener implements Closeable {
         try {
             acceptor.accepted(channel);
         } catch (RuntimeException | Error e) {
-            LOG.warn("{} is closed: nobody could take it", channel, e);
+            LOG.warn("Closing {} because it could not be handed to a handler", channel, e);
             channel.close();
         }
     }

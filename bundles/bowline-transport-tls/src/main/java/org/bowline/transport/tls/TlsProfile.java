@@ -20,15 +20,15 @@ import org.bowline.transport.tls.PeerTrustManager.PeerPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one way in which Bowline speaks TLS: version 1.3 (RFC 8446), AES-GCM, both sides prove a key, the protocol is
- * named by ALPN (RFC 7301).
+ * Bowline's TLS configuration: version 1.3 (RFC 8446), AES-GCM, mutual authentication, and protocol selection by ALPN
+ * (RFC 7301).
  */
 final class TlsProfile {
     private static final String VERSION = "TLSv1.3";
     private static final String[] SUITES = {"TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256"};
 
-    /** After so long a silence the kernel asks whether the peer is still there. */
-    private static final int PROBED_AFTER_SECONDS = 60;
+    /** The idle time after which the kernel sends keep-alive probes. */
+    private static final int KEEP_ALIVE_SECONDS = 60;
 
     private final KeyManager[] key;
 
@@ -36,7 +36,7 @@ final class TlsProfile {
         key = HostKeyManagers.of(identity.privateKey(), identity.certificate());
     }
 
-    /** A context that admits whom trust admits, for the protocol that it asks for. */
+    /** Returns a server context that admits a peer if it is trusted for the requested protocol. */
     SSLContext forMembers(Trust trust) {
         return context((peer, protocol) -> {
             if (!trust.mayOpen(peer, protocol)) {
@@ -45,9 +45,9 @@ final class TlsProfile {
         });
     }
 
-    /** A context for one dial: nothing of an earlier one can be resumed with it. */
+    /** Returns a context for a single outgoing connection, so that no earlier session can be resumed. */
     SSLContext forOne(ExpectedPeer expected) {
-        return context((peer, protocol) -> { // JSSE refuses a protocol that was not asked for
+        return context((peer, protocol) -> { // JSSE rejects a protocol that was not requested
             try {
                 expected.check(peer);
             } catch (WrongKeyException e) {
@@ -66,32 +66,30 @@ final class TlsProfile {
         }
     }
 
-    /**
-     * Sends small messages at once, and ends a connection whose peer went without a word, though nothing is sent to it.
-     */
+    /** Disables Nagle's algorithm, and enables TCP keep-alive to detect vanished peers. */
     static void applyTo(Socket raw) throws IOException {
         raw.setTcpNoDelay(true);
         raw.setKeepAlive(true);
         if (raw.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
-            raw.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, PROBED_AFTER_SECONDS);
+            raw.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
         }
     }
 
-    /** Of the side that dials. */
+    /** Returns the client's parameters. */
     static SSLParameters dialling(String protocol) {
         SSLParameters parameters = new SSLParameters(SUITES, new String[] {VERSION});
         parameters.setApplicationProtocols(new String[] {protocol});
         return parameters;
     }
 
-    /** Of the side that accepts; its protocol is chosen by {@link #choose}. */
+    /** Returns the server's parameters. The protocol is selected by {@link #choose}. */
     static SSLParameters accepting() {
         SSLParameters parameters = new SSLParameters(SUITES, new String[] {VERSION});
         parameters.setNeedClientAuth(true);
         return parameters;
     }
 
-    /** The protocol asked for; null, which ends the handshake, unless it is exactly one. */
+    /** Returns the requested protocol, or null (which aborts the handshake) unless exactly one is offered. */
     static @Nullable String choose(List<String> offered) {
         return offered.size() == 1 && Channel.isProtocol(offered.get(0)) ? offered.get(0) : null;
     }

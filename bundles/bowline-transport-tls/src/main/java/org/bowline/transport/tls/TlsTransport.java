@@ -30,10 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS 1.3 with a key on both sides ({@link TlsProfile}). Every channel is a TCP connection and a full handshake of its
- * own: nothing is resumed, so that trust is asked each time.
+ * TLS 1.3 with mutual key authentication ({@link TlsProfile}). Each channel has its own TCP connection and a full
+ * handshake. Sessions are never resumed, so trust is checked every time.
  *
- * <p>A stop closes every channel, dialled or accepted.
+ * <p>Stopping the transport closes all incoming and outgoing channels.
  */
 @Component(configurationPid = TlsTransport.PID, configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = TlsTransport.Config.class)
@@ -42,33 +42,33 @@ public final class TlsTransport implements Transport {
     static final String NAME = "tls";
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsTransport.class);
-    /** What JSSE says where a signature does not fit the certificate, which has no class of its own. */
+    /** Part of JSSE's message for a signature that does not match the certificate. There is no specific exception. */
     private static final String BAD_SIGNATURE = "CertificateVerify";
 
-    /** Where it listens, and how many connections it accepts. */
+    /** The listen address and the connection limits. */
     @ObjectClassDefinition(name = "Bowline TLS transport")
     public @interface Config {
         @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
         int port();
 
         @AttributeDefinition(
-                name = "Address it listens on",
-                description = "An IP address, never a name; 0.0.0.0 for all.")
+                name = "Listen address",
+                description = "An IP address, not a host name; 0.0.0.0 for all.")
         String bind() default "0.0.0.0";
 
         @AttributeDefinition(
-                name = "Connections of one address",
-                description = "One over it is closed. A host needs some ten with each other host.",
+                name = "Maximum connections per address",
+                description = "Further connections are closed. A host needs about ten per peer.",
                 min = "1")
         int connections_per_source() default 256;
 
         @AttributeDefinition(
-                name = "Connections whose handshake is not done",
-                description = "Each has a thread. One address may have half of them.",
+                name = "Maximum concurrent handshakes",
+                description = "Each needs a thread. One address may use half of them.",
                 min = "2")
         int half_open() default 64;
 
-        @AttributeDefinition(name = "Longest handshake, in ms", min = "1")
+        @AttributeDefinition(name = "Handshake timeout, in ms", min = "1")
         int handshake_timeout_ms() default 10_000;
     }
 
@@ -160,19 +160,19 @@ public final class TlsTransport implements Transport {
     @Override
     public synchronized Closeable listen(Acceptor acceptor) throws IOException {
         if (listener != null && !listener.isClosed()) {
-            throw new IllegalStateException("TLS listens already, on port " + listener.port());
+            throw new IllegalStateException("TLS is already listening on port " + listener.port());
         }
         listener = new TlsListener(profile, trust, deadlines, config, acceptor);
         listener.start();
         return listener;
     }
 
-    /** Closes it without waiting, and with it every read and write that waits on it. */
+    /** Closes the socket without blocking, which fails any pending read or write. */
     static void close(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("A socket did not close well", e);
+            LOG.debug("Failed to close a socket", e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Byte streams to proven peers over TLS 1.3, by the Java platform's own JSSE. */
+/** Byte streams to authenticated peers over TLS 1.3, using the JDK's JSSE. */
 @NullMarked
 package org.bowline.transport.tls;
 

@@ -12,7 +12,7 @@ class HandshakeWarmUpTest {
     private final TlsProfile profile = new TlsProfile(identity);
 
     @Test
-    void endsByItself() throws Exception {
+    void finishesWithoutBeingStopped() throws Exception {
         new HandshakeWarmUp(profile, identity.id(), 2, 256 << 10).start();
 
         await().until(() -> !isRunning());
@@ -30,7 +30,7 @@ class HandshakeWarmUpTest {
     }
 
     @Test
-    void exchangesWhatItSays() {
+    void exchangesTheExpectedNumberOfBytes() {
         assertThatCode(() -> new HandshakeWarmUp(profile, identity.id()).exchange(64 << 10))
                 .doesNotThrowAnyException();
     }

@@ -38,7 +38,7 @@ class HostileDiallerTest extends HostileDiallerContract {
 
     @Override
     protected byte[] beginOfHandshake() {
-        return new byte[] {22, 3, 1, 1, 0, 1}; // of a ClientHello
+        return new byte[] {22, 3, 1, 1, 0, 1}; // the start of a ClientHello
     }
 
     @Override
@@ -48,8 +48,8 @@ class HostileDiallerTest extends HostileDiallerContract {
 
     @Test
     @Override
-    protected void silentConnectionsKeepNobodyOut() throws Exception {
-        super.silentConnectionsKeepNobodyOut();
+    protected void idleConnectionsDoNotLockOutOtherHosts() throws Exception {
+        super.idleConnectionsDoNotLockOutOtherHosts();
         assertThat(threads("bowline-tls-handshake")).isLessThanOrEqualTo(64);
     }
 
@@ -90,14 +90,14 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Test
-    void theCertificateOfAnotherIsRefused() throws Exception {
+    void anotherHostsCertificateIsRefused() throws Exception {
         Identity thief = new BorrowedIdentity(honest.identity.certificate(), new TestIdentity());
 
         assertRefused(context("TLSv1.3", keyManagers(thief)), asking("feed/1"));
     }
 
     @Test
-    void aRemovedMemberIsNotBackByAResumedSession() throws Exception {
+    void aRemovedMemberCannotResumeItsSession() throws Exception {
         SSLContext one = context("TLSv1.3", keyManagers(honest.identity));
         acceptedSession(one);
         target.trust.replace(List.of(target.identity.trusted()), 3);
@@ -109,20 +109,20 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Test
-    void everyConnectionIsASessionOfItsOwn() throws Exception {
+    void everyConnectionHasANewSession() throws Exception {
         SSLContext one = context("TLSv1.3", keyManagers(honest.identity));
         long first = acceptedSession(one).getCreationTime();
         await().until(() -> System.currentTimeMillis() > first);
 
-        assertThat(acceptedSession(one).getCreationTime()).isGreaterThan(first); // a resumed one's is equal
+        assertThat(acceptedSession(one).getCreationTime()).isGreaterThan(first); // a resumed session would have the same time
     }
 
     @Test
-    void datesOfACertificateDoNotDecide() throws Exception {
-        X509Certificate longGone = longGone(honest.identity.certificate());
-        assertThatThrownBy(longGone::checkValidity).isNotNull();
+    void certificateDatesAreIgnored() throws Exception {
+        X509Certificate expired = expired(honest.identity.certificate());
+        assertThatThrownBy(expired::checkValidity).isNotNull();
         TlsTransport outdated = new TlsFactory()
-                .create(new BorrowedIdentity(longGone, honest.identity), new MemoryTrust(), TransportHost.CONFIG);
+                .create(new BorrowedIdentity(expired, honest.identity), new MemoryTrust(), TransportHost.CONFIG);
 
         try (Channel dialled = outdated.open(target.endpoint(), target.id(), "feed/1", TransportHost.LIMIT);
                 Channel accepted = target.accepted()) {
@@ -151,7 +151,7 @@ class HostileDiallerTest extends HostileDiallerContract {
     private SSLSocket connect(SSLContext context, SSLParameters parameters) throws IOException {
         int port = target.transport.port();
         Socket raw = new Socket("127.0.0.1", port);
-        opened.add(raw); // closed there: an SSLSocket's close would wait for the other side
+        opened.add(raw); // close the raw socket: closing an SSLSocket would wait for the peer
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(raw, "127.0.0.1", port, true);
         socket.setSSLParameters(parameters);
         socket.setSoTimeout((int) TransportHost.LIMIT.toMillis());
@@ -177,8 +177,8 @@ class HostileDiallerTest extends HostileDiallerContract {
                 .count();
     }
 
-    /** The same certificate, but its time was over in 2001; its seal is broken, as nobody looks. */
-    private static X509Certificate longGone(X509Certificate certificate) throws Exception {
+    /** Returns the certificate with an expiry in 2001. This breaks its signature, which is never checked. */
+    private static X509Certificate expired(X509Certificate certificate) throws Exception {
         String der = new String(certificate.getEncoded(), StandardCharsets.ISO_8859_1);
         byte[] changed = der.replace("99991231235959Z", "20010101000000Z").getBytes(StandardCharsets.ISO_8859_1);
         return (X509Certificate)

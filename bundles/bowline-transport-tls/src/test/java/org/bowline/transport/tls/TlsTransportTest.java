@@ -26,7 +26,7 @@ class TlsTransportTest extends TransportContract {
     }
 
     @Test
-    void bothSidesLookWhetherASilentPeerIsStillThere() throws Exception {
+    void bothSidesEnableKeepAlive() throws Exception {
         try (Channel dialled = left.dial(right, "raft/1");
                 Channel accepted = right.accepted()) {
             for (Channel channel : List.of(dialled, accepted)) {
@@ -38,12 +38,12 @@ class TlsTransportTest extends TransportContract {
     }
 
     @Test
-    void whoDialsKnowsHowLongTcpTook() throws Exception {
+    void theClientReportsTheTcpConnectTime() throws Exception {
         assertTellsConnectTime();
     }
 
     @Test
-    void aHandshakeThatGetsNoThreadKeepsNobodyOut() throws Exception {
+    void aFailureToStartAThreadDoesNotBlockLaterConnections() throws Exception {
         try (TransportHost busy = new TransportHost(new TlsFactory(), Map.of("connections_per_source", 1))) {
             TransportHost.link(left, busy);
             ((TlsListener) busy.listener).handshakes.setThreadFactory(failingOnce());
@@ -55,7 +55,7 @@ class TlsTransportTest extends TransportContract {
         }
     }
 
-    /** Its first thread does not start, as on a machine that allows no more threads. */
+    /** Returns a factory whose first thread fails to start, as on a machine at its thread limit. */
     private static ThreadFactory failingOnce() {
         AtomicBoolean failed = new AtomicBoolean();
         return work -> new Thread(work) {
