@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * parser must return a result or throw an {@link IOException}. The test fails on any other exception, on memory use out
  * of proportion to the input, on excessive CPU time, and on text that cannot be encoded.
  *
- * <p>Each run uses the same 1000 messages. {@code -Dfuzz.seed=5} selects different ones and {@code
- * -Dfuzz.rounds=10000000} more of them. A failure prints the values that reproduce it.
+ * <p>Each run uses the same 1000 messages. {@code -Dfuzz.seed=5} selects different ones and
+ * {@code -Dfuzz.rounds=10000000} more of them. A failure prints the values that reproduce it.
  */
 public final class Fuzz {
     private static final long SEED = Long.getLong("fuzz.seed", 1);

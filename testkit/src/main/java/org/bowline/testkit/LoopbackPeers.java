@@ -77,7 +77,7 @@ public final class LoopbackPeers implements Peers, Closeable {
             channel.readTimeout(AwaitDefaults.LIMIT); // the byte arrives or the channel closes
             int greeting = channel.input().read();
             if (greeting != ACCEPTED) {
-                throw new IOException(expected + " does not serve " + protocol + " now");
+                throw new IOException(expected + " is not currently serving " + protocol);
             }
             channel.readTimeout(Duration.ZERO);
             keep(channel);

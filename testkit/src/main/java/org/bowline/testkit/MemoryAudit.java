@@ -33,21 +33,21 @@ public final class MemoryAudit implements Audit {
 
     /** All entries have the same timestamp, so {@code before} excludes either all or none. */
     @Override
-    public AuditPage own(int limit, Optional<Instant> before) {
+    public AuditPage own(int maxEntries, Optional<Instant> before) {
         List<AuditEvent> all = acts();
         List<AuditLine> lines = all.stream()
                 .map(event -> new AuditLine(self, all.indexOf(event) + 1L, time(), event, hash()))
                 .sorted((one, other) -> Long.compare(other.number(), one.number()))
                 .filter(line ->
                         before.filter(limit -> !line.time().isBefore(limit)).isEmpty())
-                .limit(limit)
+                .limit(maxEntries)
                 .toList();
         return new AuditPage(lines, Optional.empty(), Map.of());
     }
 
     @Override
-    public AuditPage merged(int limit, Optional<Instant> before) {
-        return own(limit, before);
+    public AuditPage merged(int maxEntries, Optional<Instant> before) {
+        return own(maxEntries, before);
     }
 
     @Override

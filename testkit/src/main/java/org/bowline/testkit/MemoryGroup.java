@@ -194,11 +194,11 @@ public final class MemoryGroup implements Group {
             throw new RefusedException(Refusal.USE_THE_LEADER, "This host follows " + now.leader());
         }
         if (heedsClaims && challenge.isPresent()) {
-            throw new RefusedException(Refusal.SUPERSEDED, challenge.get().by() + " took over");
+            throw new RefusedException(Refusal.SUPERSEDED, challenge.get().by() + " has taken over this group");
         }
         long revision = now.commit(commit, self.id());
         if (revision == 0) {
-            throw new RefusedException(Refusal.STALE_REVISION, "A precondition did not hold");
+            throw new RefusedException(Refusal.STALE_REVISION, "The data was changed by someone else in the meantime");
         }
         now.watchers.forEach(Runnable::run);
         return revision;
@@ -236,10 +236,10 @@ public final class MemoryGroup implements Group {
     @Override
     public void follow(Invitation invitation) throws IOException {
         if (!view().voter()) {
-            throw new RefusedException(Refusal.ALREADY_FOLLOWER, "Linked to " + state.leader());
+            throw new RefusedException(Refusal.ALREADY_FOLLOWER, "This host already follows a leader");
         }
         if (!view().alone()) {
-            throw new RefusedException(Refusal.HAS_FOLLOWERS, "This host has followers");
+            throw new RefusedException(Refusal.HAS_FOLLOWERS, "Other hosts are linked to this one");
         }
         moveTo(world.states.get(invitation.groupId()));
     }

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the registered {@link BackupPart}s. Every part that was ever registered is recorded in {@code
- * data/backup/parts.json}, so that backups stay complete while a module is being replaced. Thread-safe.
+ * Tracks the registered {@link BackupPart}s. Every part that was ever registered is recorded in
+ * {@code data/backup/parts.json}, so that backups stay complete while a module is being replaced. Thread-safe.
  */
 final class BackupParts {
     /** The rules for the operator's files. */

@@ -37,11 +37,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Backs up this host, and restores a backup onto this machine. A backup is a {@code .tar.gz} with the
- * host's private key, its users, its settings, its audit log, its group's state, and its content. It is
- * not encrypted. Thread-safe; callers close the streams.
+ * Backs up this host, and restores a backup onto this machine. A backup is a {@code .tar.gz} with the host's private
+ * key, its users, its settings, its audit log, its group's state, and its content. It is not encrypted. Thread-safe;
+ * callers close the streams.
  *
- * <p>A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher moves the files into place while no module is running.
+ * <p>A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher moves the files into place
+ * while no module is running.
  *
  * <pre>
  * staged/files/   the unpacked backup
@@ -282,7 +283,8 @@ public final class Backups {
     }
 
     private void stage(Path files, List<BackupPart> included) throws IOException {
-        Path configuration = files.resolve("etc/bowline.yaml"); // keep the local file, which has this machine's addresses
+        Path configuration =
+                files.resolve("etc/bowline.yaml"); // keep the local file, which has this machine's addresses
         if (Files.exists(configuration)) {
             Files.move(configuration, files.resolve("etc/bowline.yaml.restored"));
         }

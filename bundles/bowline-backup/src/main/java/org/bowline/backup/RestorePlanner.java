@@ -53,8 +53,7 @@ final class RestorePlanner {
     Optional<Reason> refusal(BackupManifest backup, List<BackupPart> parts) throws IOException {
         GroupView view = group.view();
         if (!canRestart) {
-            return reason(
-                    Backups.RESTORE_FAILED, "In a custom Karaf, unpack the backup manually; see docs/backup.md");
+            return reason(Backups.RESTORE_FAILED, "In a custom Karaf, unpack the backup manually; see docs/backup.md");
         }
         if (!view.alone()) {
             Refusal linked = view.voter() ? Refusal.HAS_FOLLOWERS : Refusal.ALREADY_FOLLOWER;
@@ -110,8 +109,8 @@ final class RestorePlanner {
         effects.add(inGroup(backup));
         parts.stream()
                 .filter(BackupParts.Absent.class::isInstance)
-                .forEach(part ->
-                        effects.add("The module that owns data/%s is not running here. Its files are restored unchecked."
+                .forEach(part -> effects.add(
+                        "The module that owns data/%s is not running here. Its files are restored unchecked."
                                 .formatted(part.directory())));
         if (!backup.content()) {
             effects.add("The backup has no content. The host fetches it from other hosts, if available.");
@@ -128,7 +127,7 @@ final class RestorePlanner {
 
     private static String inGroup(BackupManifest backup) {
         if (backup.others() == 0) {
-            return "The host was standalone and will be again. Hosts that were linked after the backup are unknown to it.";
+            return "The host was standalone and will be again. It will not know hosts that were linked later.";
         }
         return backup.onlyLeader()
                 ? "The host was the only leader. Unless another host has taken over, you must take over afterwards."

@@ -279,7 +279,8 @@ public final class JoinTokens implements TokenAuthority {
         switch (state(token)) {
             case VALID -> {}
             case EXPIRED -> throw refused("The join token expired at " + end + now);
-            case NOT_YET_VALID -> throw refused("The join token is not valid before " + Instant.ofEpochSecond(token.createdAt()) + now);
+            case NOT_YET_VALID ->
+                throw refused("The join token is not valid before " + Instant.ofEpochSecond(token.createdAt()) + now);
             case USED_UP -> {
                 if (!retry) {
                     throw refused("The join token has no uses left");

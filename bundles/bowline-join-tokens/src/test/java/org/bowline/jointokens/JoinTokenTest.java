@@ -163,7 +163,8 @@ class JoinTokenTest {
 
         now = now.plusSeconds(1);
 
-        assertThat(refusalDetail(link(new Agent("c"), join))).startsWith("The join token expired at 2026-11-24T13:00:00Z");
+        assertThat(refusalDetail(link(new Agent("c"), join)))
+                .startsWith("The join token expired at 2026-11-24T13:00:00Z");
     }
 
     @Test

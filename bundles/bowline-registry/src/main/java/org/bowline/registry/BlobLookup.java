@@ -93,7 +93,8 @@ final class BlobLookup {
 
     private boolean awaitAny(List<CatalogItem> syncing, Duration limit) throws IOException {
         if (!waiting.tryAcquire()) {
-            throw new RegistryException(429, "TOOMANYREQUESTS", "Too many requests are waiting for images that are syncing.");
+            throw new RegistryException(
+                    429, "TOOMANYREQUESTS", "Too many requests are waiting for images that are syncing.");
         }
         try {
             return ConditionWait.until(watch::apply, () -> syncing.stream().anyMatch(this::isHere), limit);

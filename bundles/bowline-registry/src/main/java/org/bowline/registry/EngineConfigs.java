@@ -65,7 +65,8 @@ final class EngineConfigs {
                 "podman",
                 "/etc/containers/registries.conf.d/90-bowline.conf",
                 marked(text),
-                "This file overrides your own settings for the registries it lists." + " Write it again after you upload an image from another registry.");
+                "This file overrides your own settings for the registries it lists."
+                        + " Write it again after you upload an image from another registry.");
     }
 
     private static Mirror containerd(String address) {
@@ -80,7 +81,8 @@ final class EngineConfigs {
                 "/etc/containerd/certs.d/_default/hosts.toml",
                 marked(text.formatted(address)),
                 "The section of the CRI registry in /etc/containerd/config.toml needs"
-                        + " config_path = \"/etc/containerd/certs.d\"." + " Registries without their own directory there are no longer contacted.");
+                        + " config_path = \"/etc/containerd/certs.d\"."
+                        + " Registries without their own directory there are no longer contacted.");
     }
 
     private static Mirror rancher(String engine, String address) {

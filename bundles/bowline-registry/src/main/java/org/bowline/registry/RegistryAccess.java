@@ -38,7 +38,8 @@ final class RegistryAccess {
             return;
         }
         if (!request.getConnectionMetaData().isSecure()) {
-            throw new RegistryException(403, "DENIED", "Plain HTTP is allowed only on 127.0.0.1. Use HTTPS on this port.");
+            throw new RegistryException(
+                    403, "DENIED", "Plain HTTP is allowed only on 127.0.0.1. Use HTTPS on this port.");
         }
         List<TokenCheck> now = checks.get();
         if (now.isEmpty()) {

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Command(
         scope = "host",
         name = "backup",
-        description = "Writes a backup of this host and its group's state."
-                + " It contains the host's private key.")
+        description = "Writes a backup of this host and its group's state." + " It contains the host's private key.")
 public final class HostBackupCommand extends BowlineCommand {
     @Option(name = "--no-content", description = "Omits the content; a restored host fetches it from other hosts.")
     boolean noContent;

@@ -37,8 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends alerts to the receivers configured in {@code bowline.alerts}. Thread-safe. Owns the thread {@code
- * bowline-alerts}, which checks once a second if a receiver is configured, and otherwise only when the group changes.
+ * Sends alerts to the receivers configured in {@code bowline.alerts}. Thread-safe. Owns the thread
+ * {@code bowline-alerts}, which checks once a second if a receiver is configured, and otherwise only when the group
+ * changes.
  */
 @Component(
         service = {Alerts.class, Routes.class},
@@ -175,9 +176,11 @@ public final class Alerts implements Routes {
         GroupView view = group.view();
         List<AlertReceiver> receivers = receivers();
         if (receivers.isEmpty()) {
-            throw new RefusedException(NO_ALERT_RECEIVER, "The setting " + PID + " has neither a webhook nor a command");
+            throw new RefusedException(
+                    NO_ALERT_RECEIVER, "The setting " + PID + " has neither a webhook nor a command");
         }
-        Alert test = Alert.firing("test", view.self().value(), "Test alert sent by " + actor.name(), "", "Nothing is wrong.");
+        Alert test = Alert.firing(
+                "test", view.self().value(), "Test alert sent by " + actor.name(), "", "Nothing is wrong.");
         AlertMessage message = AlertMessage.of(view, List.of(test));
         return receivers.stream()
                 .map(receiver -> test(receiver, message, actor))

@@ -66,7 +66,8 @@ public final class AlertsForm implements SettingsForm {
     /** A URL without a password; its path and its query may contain <code>{token}</code>. */
     private static boolean isWebhook(String text) {
         try {
-            URI uri = new URI(text.replace("{token}", "%20")); // invalid in a host name, so the token cannot appear there
+            URI uri =
+                    new URI(text.replace("{token}", "%20")); // invalid in a host name, so the token cannot appear there
             return List.of("http", "https").contains(String.valueOf(uri.getScheme()))
                     && uri.getHost() != null
                     && uri.getUserInfo() == null

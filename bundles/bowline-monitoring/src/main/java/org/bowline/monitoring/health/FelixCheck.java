@@ -88,7 +88,9 @@ final class FelixCheck implements HealthCheck {
         long now = nanos.getAsLong();
         CompletableFuture<Optional<Complaint>> run = newest;
         if (run != null && !run.isDone()) {
-            return now - started < HANGS.toNanos() ? last : failure("the check did not finish within " + HANGS.toSeconds() + " s");
+            return now - started < HANGS.toNanos()
+                    ? last
+                    : failure("the check did not finish within " + HANGS.toSeconds() + " s");
         }
         if (run != null) {
             last = run.join();

@@ -36,7 +36,10 @@ public final class HealthChecks {
     }
 
     private static final RefusalType HEALTH_TAG_UNKNOWN = RefusalType.of(
-            "health-tag-unknown", 404, "No health check has that tag", "Use one of the listed tags, or * for all checks.");
+            "health-tag-unknown",
+            404,
+            "No health check has that tag",
+            "Use one of the listed tags, or * for all checks.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthChecks.class);
 

@@ -57,8 +57,7 @@ public final class CoreMetrics {
                     "version",
                     view.member(view.self()).map(self -> self.facts().version()).orElse(""));
             out.gauge("bowline_group_generation", "Increases with each takeover.", view.generation());
-            out.gauge(
-                    "bowline_raft_applied_revision", "The latest revision applied by this host.", view.revision());
+            out.gauge("bowline_raft_applied_revision", "The latest revision applied by this host.", view.revision());
             flag(out, "bowline_raft_is_voter", "Whether this host takes part in Raft.", view.voter());
             flag(out, "bowline_raft_is_leader", "Whether this host is the Raft leader.", view.leads());
             out.gauge(
@@ -149,8 +148,7 @@ public final class CoreMetrics {
                             .filter(item -> held.contains(item.digest()))
                             .mapToLong(CatalogItem::size)
                             .sum());
-            out.counter(
-                    "bowline_content_received_bytes_total", "Bytes received from other hosts.", traffic.received());
+            out.counter("bowline_content_received_bytes_total", "Bytes received from other hosts.", traffic.received());
             out.counter("bowline_content_sent_bytes_total", "Bytes sent to other hosts.", traffic.sent());
         }
     }

@@ -42,12 +42,7 @@ final class JvmMetrics {
         Map.of("heap", memory.getHeapMemoryUsage(), "nonheap", memory.getNonHeapMemoryUsage())
                 .forEach((area, use) -> {
                     out.gauge("jvm_memory_used_bytes", "Memory in use.", use.getUsed(), "area", area);
-                    out.gauge(
-                            "jvm_memory_max_bytes",
-                            "Maximum memory; -1 if unlimited.",
-                            use.getMax(),
-                            "area",
-                            area);
+                    out.gauge("jvm_memory_max_bytes", "Maximum memory; -1 if unlimited.", use.getMax(), "area", area);
                 });
     }
 

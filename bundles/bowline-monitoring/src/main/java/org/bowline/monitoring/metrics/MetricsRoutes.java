@@ -84,8 +84,8 @@ public final class MetricsRoutes implements Routes {
         Map<String, Integer> up = new TreeMap<>();
         sources.forEach((source, module) -> up.merge(module, collect(source, all) ? 1 : 0, Math::min));
         declared.get().forEach(module -> up.putIfAbsent(module, 0));
-        up.forEach((module, value) ->
-                all.gauge("bowline_module_up", "Whether the module responded to this scrape.", value, "module", module));
+        up.forEach((module, value) -> all.gauge(
+                "bowline_module_up", "Whether the module responded to this scrape.", value, "module", module));
         JvmMetrics.write(all);
         return all.toString();
     }

@@ -36,8 +36,8 @@ import org.osgi.service.component.annotations.Reference;
  * Reads the logs and state of hosts. Each host masks its secrets before responding. A leader may read any host, a
  * follower only itself.
  *
- * <p>Thread-safe. Any call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}. Owns the {@code
- * bowline-support} threads while writing a support bundle.
+ * <p>Thread-safe. Any call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}. Owns the
+ * {@code bowline-support} threads while writing a support bundle.
  */
 @Component(service = Diagnostics.class)
 public final class Diagnostics {
@@ -45,8 +45,8 @@ public final class Diagnostics {
     private static final int MAX_CURSOR = 64; // characters
     private static final String PRIVACY =
             "Private keys, passwords and their hashes, tokens, the setup code and the secrets of"
-                    + " settings are removed, and no content is included. Names of hosts, users and content, and IP addresses"
-                    + " are included.";
+                    + " settings are removed, and no content is included. Names of hosts, users and content,"
+                    + " and IP addresses are included.";
 
     private final Group group;
     private final Peers peers;

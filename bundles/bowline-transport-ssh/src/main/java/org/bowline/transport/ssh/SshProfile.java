@@ -93,7 +93,8 @@ final class SshProfile {
         CoreModuleProperties.WINDOW_SIZE.set(side, WINDOW);
         CoreModuleProperties.MAX_PACKET_SIZE.set(side, PACKET);
         CoreModuleProperties.REKEY_BYTES_LIMIT.set(side, bytesPerKey);
-        CoreModuleProperties.AUTH_TIMEOUT.set(side, Duration.ZERO); // ConnectionDeadlines enforces this without the wall clock
+        CoreModuleProperties.AUTH_TIMEOUT.set(
+                side, Duration.ZERO); // ConnectionDeadlines enforces this without the wall clock
         CoreModuleProperties.IDLE_TIMEOUT.set(side, Duration.ZERO);
         CoreModuleProperties.NIO2_READ_TIMEOUT.set(side, Duration.ZERO);
         CoreModuleProperties.TCP_NODELAY.set(side, true);

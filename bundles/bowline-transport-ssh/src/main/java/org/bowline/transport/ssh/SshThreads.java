@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that MINA uses, shared by server and client: {@code bowline-ssh-io} (one per processor) reads, decrypts
- * and performs handshakes; {@code bowline-ssh-connect} (one per pending connection) blocks while connecting; and {@code
- * bowline-ssh-deadline} enforces timeouts. The I/O threads are all started on first use, because the JDK's polling
- * thread dies permanently if it fails to create one.
+ * and performs handshakes; {@code bowline-ssh-connect} (one per pending connection) blocks while connecting; and
+ * {@code bowline-ssh-deadline} enforces timeouts. The I/O threads are all started on first use, because the JDK's
+ * polling thread dies permanently if it fails to create one.
  */
 final class SshThreads {
     /** How long a closed connection may keep sending pending data. */

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the listening port and all incoming connections, the thread {@code bowline-tls-accept}, and one {@code
- * bowline-tls-handshake} thread per handshake in progress.
+ * Owns the listening port and all incoming connections, the thread {@code bowline-tls-accept}, and one
+ * {@code bowline-tls-handshake} thread per handshake in progress.
  */
 final class TlsListener implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TlsListener.class);

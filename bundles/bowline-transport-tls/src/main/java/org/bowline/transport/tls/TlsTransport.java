@@ -51,9 +51,7 @@ public final class TlsTransport implements Transport {
         @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
         int port();
 
-        @AttributeDefinition(
-                name = "Listen address",
-                description = "An IP address, not a host name; 0.0.0.0 for all.")
+        @AttributeDefinition(name = "Listen address", description = "An IP address, not a host name; 0.0.0.0 for all.")
         String bind() default "0.0.0.0";
 
         @AttributeDefinition(

@@ -114,7 +114,8 @@ class HostileDiallerTest extends HostileDiallerContract {
         long first = acceptedSession(one).getCreationTime();
         await().until(() -> System.currentTimeMillis() > first);
 
-        assertThat(acceptedSession(one).getCreationTime()).isGreaterThan(first); // a resumed session would have the same time
+        assertThat(acceptedSession(one).getCreationTime())
+                .isGreaterThan(first); // a resumed session would have the same time
     }
 
     @Test
