@@ -98,9 +98,9 @@ final class BackupParts {
     }
 
     /**
-     * The parts of a new backup, in the order in which they are written.
+     * Returns the parts of a new backup, in the order in which they are written.
      *
-     * @throws RefusedException {@code BEING_UPDATED} if one cannot be copied without its module
+     * @throws RefusedException {@code BEING_UPDATED} if a part needs its module, which is unavailable
      */
     synchronized List<BackupPart> toWrite(boolean content) throws RefusedException {
         Map<String, BackupPart> parts = new TreeMap<>();

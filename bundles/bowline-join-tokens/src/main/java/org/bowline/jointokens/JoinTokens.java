@@ -293,7 +293,7 @@ public final class JoinTokens implements TokenAuthority {
                 new Commit(List.of(count), List.of(tokens.unchanged(name, entry)), Actor.SYSTEM));
     }
 
-    private static RefusedException refused(String why) {
-        return new RefusedException(Refusal.JOIN_TOKEN_REFUSED, why);
+    private static RefusedException refused(String detail) {
+        return new RefusedException(Refusal.JOIN_TOKEN_REFUSED, detail);
     }
 }

@@ -45,8 +45,8 @@ public final class JoinTokensRoutes implements Routes {
     }
 
     private void create(Exchange exchange) throws IOException {
-        WantedJoinToken wanted = exchange.body(WantedJoinToken.class);
-        exchange.respond(201, tokens.create(wanted.name(), wanted.hours(), wanted.uses(), exchange.actor()));
+        WantedJoinToken request = exchange.body(WantedJoinToken.class);
+        exchange.respond(201, tokens.create(request.name(), request.hours(), request.uses(), exchange.actor()));
     }
 
     private void revoke(Exchange exchange) throws IOException {

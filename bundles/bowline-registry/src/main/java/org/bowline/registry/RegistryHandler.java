@@ -139,13 +139,13 @@ final class RegistryHandler extends Handler.Abstract {
     /** Several ranges are answered with the whole blob, as RFC 9110 allows. */
     private void blob(Response response, BlobLookup.Found found) throws IOException {
         long size = found.blob().size();
-        String asked = response.getRequest().getHeaders().get(HttpHeader.RANGE);
+        String rangeHeader = response.getRequest().getHeaders().get(HttpHeader.RANGE);
         response.getHeaders().put(HttpHeader.ACCEPT_RANGES, "bytes");
-        if (asked == null || !asked.startsWith("bytes=") || asked.contains(",")) {
+        if (rangeHeader == null || !rangeHeader.startsWith("bytes=") || rangeHeader.contains(",")) {
             send(response, "application/octet-stream", found, 0, size);
             return;
         }
-        List<ByteRange> ranges = ByteRange.parse(List.of(asked), size);
+        List<ByteRange> ranges = ByteRange.parse(List.of(rangeHeader), size);
         if (ranges.isEmpty()) {
             response.getHeaders().put(HttpHeader.CONTENT_RANGE, ByteRange.toNonSatisfiableHeaderValue(size));
             throw new RegistryException(416, "SIZE_INVALID", "The blob has " + size + " bytes.");

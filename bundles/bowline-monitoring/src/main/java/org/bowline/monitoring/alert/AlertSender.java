@@ -79,15 +79,15 @@ final class AlertSender {
         AlertTracker tracker = ofLostLeader.computeIfAbsent(
                 receiver.name(),
                 name -> new AlertTracker(new SentAlerts.InFile(folder.resolve(name + ".json")), nanos));
-        boolean told = !tracker.owed().isEmpty();
+        boolean notified = !tracker.owed().isEmpty();
         boolean lost = view.leaderLost().isPresent();
         List<Alert> due = lost
                 ? tracker.due(AlertConditions.leaderLost(view), delay.plus(TURN.multipliedBy(rank(view))))
                 : tracker.due(AlertConditions.NONE, delay);
-        if (lost && !told && isClaimedByAnother(view, receiver.name())) {
+        if (lost && !notified && isClaimedByAnother(view, receiver.name())) {
             due = List.of(); // keep the delay running, or a host whose deliveries all fail would keep resetting it
         }
-        claim(receiver.name(), told || !due.isEmpty());
+        claim(receiver.name(), notified || !due.isEmpty());
         send(receiver, tracker, due);
         claim(receiver.name(), !tracker.owed().isEmpty());
     }
@@ -104,7 +104,7 @@ final class AlertSender {
 
     private boolean isClaimedByAnother(GroupView view, String receiver) {
         return others(view).values().stream()
-                .flatMap(said -> said.text(CLAIMS).stream())
+                .flatMap(report -> report.text(CLAIMS).stream())
                 .anyMatch(claims -> List.of(claims.split(" ")).contains(receiver));
     }
 

@@ -56,20 +56,21 @@ public final class HealthChecks {
      */
     public List<CheckResult> run(String tags) throws RefusedException {
         List<HealthCheck> all = checks;
-        List<String> asked = Stream.of(tags.split(",")).map(String::strip).toList();
-        List<String> wanted = asked.stream()
+        List<String> selectors = Stream.of(tags.split(",")).map(String::strip).toList();
+        List<String> included = selectors.stream()
                 .filter(tag -> !tag.isEmpty() && !tag.startsWith("-"))
                 .toList();
         Set<String> known = all.stream().flatMap(HealthChecks::words).collect(Collectors.toCollection(TreeSet::new));
-        for (String tag : wanted) {
+        for (String tag : included) {
             if (!tag.equals("*") && !known.contains(tag)) {
                 throw new RefusedException(HEALTH_TAG_UNKNOWN, tag + " is not one of " + String.join(", ", known));
             }
         }
         return all.stream()
-                .filter(check ->
-                        wanted.isEmpty() || wanted.contains("*") || words(check).anyMatch(wanted::contains))
-                .filter(check -> words(check).noneMatch(word -> asked.contains("-" + word)))
+                .filter(check -> included.isEmpty()
+                        || included.contains("*")
+                        || words(check).anyMatch(included::contains))
+                .filter(check -> words(check).noneMatch(word -> selectors.contains("-" + word)))
                 .map(HealthChecks::result)
                 .sorted(Comparator.comparing(CheckResult::name))
                 .toList();

@@ -29,7 +29,7 @@ public final class AgentLogsCommand extends LogCommand {
         HostId host = named == null
                 ? service(Identity.class).id()
                 : hosts().named(named).id();
-        print(out, (most, after) -> service(Diagnostics.class).logs(host, most, after));
+        print(out, (maxLines, after) -> service(Diagnostics.class).logs(host, maxLines, after));
         return OK;
     }
 }

@@ -121,18 +121,18 @@ public final class Diagnostics {
 
     /** Returns the hosts of a support bundle, sorted by name and partitioned by reachability. */
     private Map<Boolean, List<HostId>> hosts(GroupView view, Optional<HostId> host) throws RefusedException {
-        List<HostId> wanted = host.map(List::of)
+        List<HostId> selected = host.map(List::of)
                 .orElseGet(() -> view.members().stream()
                         .map(Member::id)
                         .sorted(Comparator.comparing(view::name))
                         .toList());
-        for (HostId one : wanted) {
+        for (HostId one : selected) {
             requireReadable(view, one);
         }
-        Map<HostId, PresenceReport> heard = presence.heard();
-        return wanted.stream()
+        Map<HostId, PresenceReport> reports = presence.heard();
+        return selected.stream()
                 .collect(Collectors.partitioningBy(one -> one.equals(view.self())
-                        || heard.containsKey(one) && heard.get(one).reachable()));
+                        || reports.containsKey(one) && reports.get(one).reachable()));
     }
 
     /**
@@ -179,9 +179,9 @@ public final class Diagnostics {
         Map<Boolean, List<HostId>> hosts = hosts(view, host);
         ExecutorService threads = ThreadPools.queued("bowline-support", MAX_CONCURRENT);
         try (SupportArchive archive = new SupportArchive(zip)) {
-            List<Future<?>> asked = new ArrayList<>();
-            hosts.get(true).forEach(one -> asked.add(threads.submit(() -> collect(view, one, archive))));
-            for (Future<?> one : asked) {
+            List<Future<?>> pending = new ArrayList<>();
+            hosts.get(true).forEach(one -> pending.add(threads.submit(() -> collect(view, one, archive))));
+            for (Future<?> one : pending) {
                 one.get();
             }
             return archive.finish(plan(view, hosts), view.name(view.self()));

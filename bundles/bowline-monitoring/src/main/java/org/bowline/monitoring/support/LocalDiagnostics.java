@@ -110,8 +110,8 @@ public final class LocalDiagnostics implements ProtocolHandler {
             return new DiagProtocol.Answer(LogPage.EMPTY, cut, "");
         } catch (IOException | RuntimeException e) {
             LOG.debug("Cannot serve {}; returning the error to the client", question, e);
-            String why = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
-            return new DiagProtocol.Answer(LogPage.EMPTY, "", Redaction.apply(why));
+            String problem = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
+            return new DiagProtocol.Answer(LogPage.EMPTY, "", Redaction.apply(problem));
         }
     }
 

@@ -59,18 +59,18 @@ public final class SupportRoutes implements Routes {
         return id.equals("self") ? identity.id() : Exchange.hostId(id);
     }
 
-    private Optional<HostId> wanted(Exchange exchange) throws RefusedException {
+    private Optional<HostId> requestedHost(Exchange exchange) throws RefusedException {
         String id = exchange.query("host").orElse("self");
         return id.equals("all") ? Optional.empty() : Optional.of(host(id));
     }
 
     private void plan(Exchange exchange) throws IOException {
-        exchange.respond(diagnostics.plan(wanted(exchange)));
+        exchange.respond(diagnostics.plan(requestedHost(exchange)));
     }
 
     /** Streams the archive, so that this works even if the disk is full. */
     private void bundle(Exchange exchange) throws IOException {
-        Optional<HostId> host = wanted(exchange);
+        Optional<HostId> host = requestedHost(exchange);
         diagnostics.plan(host); // refuse before the download headers are set
         exchange.setHeader("Content-Disposition", "attachment; filename=\"bowline-support.zip\"");
         exchange.stream("application/zip", out -> diagnostics.write(host, out, exchange.actor()));

@@ -43,16 +43,16 @@ class PausingServerSocket extends AsynchronousServerSocketChannel {
         });
     }
 
-    private void later(Runnable told) {
+    private void later(Runnable callback) {
         if (socket.isOpen()) {
             try {
-                timer.schedule(told, PAUSE_MS, TimeUnit.MILLISECONDS);
+                timer.schedule(callback, PAUSE_MS, TimeUnit.MILLISECONDS);
                 return;
             } catch (RejectedExecutionException e) {
                 // the transport is stopping; report the failure to MINA immediately
             }
         }
-        told.run();
+        callback.run();
     }
 
     @Override
