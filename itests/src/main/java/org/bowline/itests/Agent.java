@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One packed agent: the process of the product's launcher, and the JVM that it supervises. Several agents share one
- * home, each with a base folder of its own. One thread at a time starts and stops it.
+ * A packaged agent: the launcher process and the JVM that it supervises. Several agents share one installation
+ * directory, and each has its own base directory. Do not start or stop it from several threads at once.
  */
 public final class Agent implements AutoCloseable {
-    private static final Duration READY = Duration.ofMinutes(10); // an agent that ends is reported at once
+    private static final Duration READY = Duration.ofMinutes(10); // an agent that exits is reported immediately
     private static final Duration STOP = Duration.ofMinutes(3);
 
     private static final String JVM_OPTIONS = "BOWLINE_JVM_OPTS";
@@ -37,8 +37,8 @@ public final class Agent implements AutoCloseable {
     private @Nullable Process launcher;
 
     /**
-     * @param home the unpacked product
-     * @param base the agent's own folder, made if need be
+     * @param home the installation directory
+     * @param base the agent's base directory; created if missing
      */
     public Agent(Path home, Path base, AgentFiles files) throws IOException {
         this.home = home;
@@ -52,7 +52,7 @@ public final class Agent implements AutoCloseable {
         return files.name();
     }
 
-    /** Of Local UI and REST. */
+    /** The URL of the Local UI and the REST API. */
     public String url() {
         return "https://" + files.ip() + ":" + files.ui();
     }
@@ -74,51 +74,54 @@ public final class Agent implements AutoCloseable {
         return home;
     }
 
-    /** REST with the API token. */
+    /** A REST client that uses the API token. */
     public Rest rest() {
         return rest;
     }
 
     /** Process id of the JVM, not of the launcher. */
     public long pid() throws IOException {
-        return jvm().orElseThrow(() -> new IOException(name() + " has no JVM now"))
+        return jvm().orElseThrow(() -> new IOException(name() + " has no running JVM"))
                 .pid();
     }
 
-    /** Whether the launcher runs. It may have started another JVM since, after an update that hung. */
+    /** Whether the launcher is running. It may have restarted the JVM after an update hung. */
     public boolean alive() {
         return launcher != null && launcher.isAlive();
     }
 
-    /** Sets a variable of the process's environment from its next start on. */
+    /** Sets an environment variable, effective from the next start. */
     public Agent with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
-    /** Adds an option without spaces to the JVM from its next start on. It overrides those of the environment. */
+    /**
+     * Adds a JVM option, effective from the next start. It must not contain spaces, and overrides options from the
+     * environment.
+     */
     public Agent withJvmOption(String option) {
         jvmOptions.add(option);
         return this;
     }
 
-    /** Sets a timer from the next start on; {@code docs/testing.md} lists the names. */
+    /** Sets a timer, effective from the next start; {@code docs/testing.md} lists the names. */
     public Agent withTimer(String name, Duration length) {
         return withJvmOption("-Dbowline.timer." + name + "=" + length.toSeconds());
     }
 
-    /** Lets a timer that tests usually shorten run in real time from the next start on. */
+    /** Restores the production value of a timer that tests usually shorten, effective from the next start. */
     public Agent withShippedTimer(String name) {
         return withJvmOption("-Dbowline.timer." + name + "=");
     }
 
-    /** Starts the process through another command from now on, such as one that enters a namespace. */
+    /** Sets a wrapper command for future starts, such as one that enters a namespace. */
     public Agent inside(String... command) {
         inside = List.of(command);
         return this;
     }
 
-    /** Does not wait for the module that answers this path, since the product does not contain it. */
+    /** Skips this path in the readiness check, for an agent that does not include the module serving it. */
     public Agent without(String path) {
         modulePaths = modulePaths.stream().filter(other -> !other.equals(path)).toList();
         return this;
@@ -139,15 +142,15 @@ public final class Agent implements AutoCloseable {
         return this;
     }
 
-    /** Waits until {@code /hosts} answers with ready true, and every module answers. */
+    /** Waits until {@code /hosts} reports ready and every module responds. */
     public Agent awaitReady() throws IOException {
         String[] obstacle = {""};
         try {
             Site.await(name() + " ready; its log is in " + base.resolve("log"), READY, () -> {
                 if (!alive()) {
-                    throw new IOException(name() + " ended by itself; see " + base.resolve("log"));
+                    throw new IOException(name() + " exited unexpectedly; see " + base.resolve("log"));
                 }
-                obstacle[0] = whyNotReady();
+                obstacle[0] = notReadyReason();
                 return obstacle[0].isEmpty();
             });
         } catch (IOException e) {
@@ -157,8 +160,8 @@ public final class Agent implements AutoCloseable {
         return this;
     }
 
-    /** Returns no text if the agent is ready. */
-    private String whyNotReady() {
+    /** Returns why the agent is not ready, or an empty string if it is. */
+    private String notReadyReason() {
         try {
             Rest.Answer hosts = rest.send("GET", "/hosts", BodyPublishers.noBody());
             if (hosts.status() != 200 || !hosts.body().path("ready").asBoolean()) {
@@ -176,22 +179,22 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    /** Ends launcher and JVM at once, as a power cut would (SIGKILL). */
+    /** Kills the launcher and the JVM with SIGKILL, to simulate a power cut. */
     public void kill() throws IOException {
         Optional<ProcessHandle> jvm = jvm();
-        end(running().destroyForcibly()); // first, or it could start another JVM
+        end(running().destroyForcibly()); // kill the launcher first, or it could start another JVM
         jvm.ifPresent(ProcessHandle::destroyForcibly);
         awaitEnd(jvm);
     }
 
-    /** As {@link #kill}, and also safe while the launcher is between two JVMs. */
+    /** Like {@link #kill}, but also safe while the launcher is restarting the JVM. */
     public void cutPower() throws IOException {
         close();
         ExternalProgram.run(
                 "flock", "--timeout", "180", base.resolve("run/agent.lock").toString(), "true");
     }
 
-    /** Sends SIGTERM to the launcher, and waits until both processes have ended. */
+    /** Sends SIGTERM to the launcher, and waits until both processes have exited. */
     public void stop() throws IOException {
         Optional<ProcessHandle> jvm = jvm();
         Process ending = running();
@@ -206,7 +209,7 @@ public final class Agent implements AutoCloseable {
         return used.map(Duration::toMillis).orElse(0L) / 1000.0;
     }
 
-    /** The JVM that the pid file names, if it is a child of this launcher. The file may be of an earlier start. */
+    /** The JVM in the PID file, if it is a child of this launcher. The file may be left over from an earlier start. */
     private Optional<ProcessHandle> jvm() {
         Path file = base.resolve("run/agent.pid");
         try {
@@ -221,7 +224,7 @@ public final class Agent implements AutoCloseable {
         try {
             if (!ending.waitFor(STOP.toSeconds(), TimeUnit.SECONDS)) {
                 close();
-                throw new IOException(name() + " did not end in " + STOP);
+                throw new IOException(name() + " did not exit within " + STOP);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -231,7 +234,7 @@ public final class Agent implements AutoCloseable {
 
     private void awaitEnd(Optional<ProcessHandle> jvm) throws IOException {
         if (jvm.isPresent()) {
-            Site.await(name() + "'s JVM ended", STOP, () -> !jvm.get().isAlive());
+            Site.await(name() + "'s JVM has exited", STOP, () -> !jvm.get().isAlive());
         }
     }
 
@@ -242,7 +245,7 @@ public final class Agent implements AutoCloseable {
         return launcher;
     }
 
-    /** Ends launcher and JVM if they still run, at once. */
+    /** Kills the launcher and the JVM if they are still running. */
     @Override
     public void close() {
         if (alive()) {

@@ -12,42 +12,42 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.identity.password.Argon2idPasswords;
 
 /**
- * Writes {@code etc/bowline.yaml} for an agent that is started by a program: linkable, on loopback, with a provisioned
- * admin and an API token.
+ * Writes {@code etc/bowline.yaml} for a test agent that can be linked, listens on loopback, and has a provisioned admin
+ * and an API token.
  *
- * @param name of the host
- * @param ip loopback address to listen on
- * @param ui port of Local UI and REST
- * @param tls port of the TLS transport
- * @param adminHash of the admin's password, Argon2id; empty for none, so that first run asks
+ * @param name the host name
+ * @param ip the loopback address to listen on
+ * @param ui the port of the Local UI and the REST API
+ * @param tls the port of the TLS transport
+ * @param adminHash the Argon2id hash of the admin's password; if empty, the agent asks for first-run setup
  * @param token an API token with the role admin
- * @param more lines of YAML besides
+ * @param more additional lines of YAML
  */
 public record AgentFiles(String name, String ip, int ui, int tls, String adminHash, String token, String more) {
 
     /** Name of the provisioned admin. */
     public static final String ADMIN = "admin";
 
-    /** What agents prefer, unless a test says it itself: {@code -Dbowline.transport=ssh}. */
+    /** The preferred transport unless a test sets one, for example {@code -Dbowline.transport=ssh}. */
     private static final String TRANSPORT = System.getProperty("bowline.transport", "");
 
     private static final Pattern SSH = Pattern.compile("ssh: (\\d+)");
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Default ports on that address if they are free, else others that are. */
+    /** Uses the default ports on the address if they are free, and other free ports otherwise. */
     public static AgentFiles on(String name, String ip, String adminHash) throws IOException {
         boolean free = Ports.isFree(ip, 5080) && Ports.isFree(ip, 5082);
         return new AgentFiles(
                 name, ip, free ? 5080 : Ports.free(ip), free ? 5082 : Ports.free(ip), adminHash, secret(), "");
     }
 
-    /** The same with further lines. */
+    /** Returns a copy with additional lines of YAML. */
     public AgentFiles with(String lines) {
         return new AgentFiles(name, ip, ui, tls, adminHash, token, more + lines + "\n");
     }
 
-    /** Writes the file into the base folder of an agent. */
+    /** Writes the file into an agent's base directory. */
     public void write(Path base) throws IOException {
         Path etc = Files.createDirectories(base.resolve("etc"));
         String admin = adminHash.isEmpty() ? "" : "admin: {name: " + ADMIN + ", passwordHash: \"" + adminHash + "\"}\n";
@@ -63,22 +63,22 @@ public record AgentFiles(String name, String ip, int ui, int tls, String adminHa
         Files.writeString(etc.resolve("bowline.yaml"), yaml);
     }
 
-    /** The port of the SSH transport that was written into that base folder. */
+    /** Reads the SSH transport port from the configuration in a base directory. */
     public int ssh(Path base) throws IOException {
         Matcher port = SSH.matcher(Files.readString(base.resolve("etc/bowline.yaml")));
         if (!port.find()) {
-            throw new IOException(name + " offers no SSH");
+            throw new IOException(name + " has no SSH port");
         }
         return Integer.parseInt(port.group(1));
     }
 
-    /** Its usual port is taken by the first agent of many on one address. */
+    /** When several agents share an address, only the first can use the default port. */
     private String ssh() throws IOException {
-        boolean wanted = TRANSPORT.equals("ssh") || more.contains("ssh");
-        return wanted ? ", ssh: " + Ports.free(ip) : "";
+        boolean enabled = TRANSPORT.equals("ssh") || more.contains("ssh");
+        return enabled ? ", ssh: " + Ports.free(ip) : "";
     }
 
-    /** 32 letters that nobody guesses. */
+    /** Returns a random secret of 32 characters. */
     public static String secret() {
         byte[] bytes = new byte[24];
         RANDOM.nextBytes(bytes);

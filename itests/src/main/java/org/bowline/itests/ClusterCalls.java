@@ -11,32 +11,32 @@ import java.util.TreeSet;
 import java.util.stream.StreamSupport;
 import org.bowline.base.json.Json;
 
-/** A group's cluster as a script makes and watches it, over REST. */
+/** REST helpers that create and observe a group's cluster. */
 public final class ClusterCalls {
 
     private ClusterCalls() {}
 
     /**
-     * Creates one named {@code edge} and waits until all of its nodes run.
+     * Creates a cluster named {@code edge} and waits until all of its nodes are running.
      *
-     * @param by a control-plane node of it
-     * @param provider digest of what it runs; empty for roles alone
+     * @param by the control-plane node that receives the request
+     * @param provider the digest of the provider; empty to assign roles only
      */
     public static void create(Agent by, String provider, List<Agent> leaders, List<Agent> workers) throws IOException {
         submit(by, "/cluster", order(by, provider, leaders, workers));
         awaitRunning(by, leaders.size() + workers.size());
     }
 
-    /** Orders it as soon as nothing is missing: a host may be syncing, or unheard for a moment. */
+    /** Submits a request once its preconditions are met: a host may still be syncing, or briefly unreachable. */
     public static void submit(Agent by, String path, Object order) throws IOException {
-        Site.await("nothing is missing for POST " + path, Site.SOON, () -> {
+        Site.await("the preconditions are met for POST " + path, Site.SOON, () -> {
             Rest.Answer plan = by.rest().send("POST", path + "?dryRun=true", Rest.json(order));
             return plan.status() < 300 && plan.body().path("missing").isEmpty();
         });
         by.rest().post(path, order);
     }
 
-    /** The order for {@link #create}, as JSON. */
+    /** The JSON request body for {@link #create}. */
     public static Map<String, Object> order(Agent by, String provider, List<Agent> leaders, List<Agent> workers)
             throws IOException {
         List<Map<String, String>> nodes = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class ClusterCalls {
         return "process";
     }
 
-    /** One host's part in an order. */
+    /** The entry for one host in a cluster request. */
     public static Map<String, String> node(Agent seenBy, Agent host, String role) throws IOException {
         return Map.of("host", id(seenBy, host), "role", role);
     }
@@ -71,16 +71,16 @@ public final class ClusterCalls {
         return Site.row(seenBy, host.name()).path("id").asText();
     }
 
-    /** Waits until the cluster runs with so many nodes. */
+    /** Waits until the cluster is running with the given number of nodes. */
     public static void awaitRunning(Agent seenBy, int nodes) throws IOException {
-        Site.await("a cluster of " + nodes + " that runs, seen by " + seenBy.name(), Site.SOON, () -> {
+        Site.await("a running cluster of " + nodes + " nodes, seen by " + seenBy.name(), Site.SOON, () -> {
             JsonNode cluster = now(seenBy);
             return cluster.path("state").asText().equals("running")
                     && cluster.path("nodes").size() == nodes;
         });
     }
 
-    /** Waits until that host could get a role. */
+    /** Waits until the host is Ready for a role. */
     public static void awaitReady(Agent seenBy, Agent host) throws IOException {
         Site.await(host.name() + " is Ready, seen by " + seenBy.name(), Site.SOON, () -> {
             JsonNode row = Site.row(seenBy, host.name());
@@ -90,7 +90,7 @@ public final class ClusterCalls {
         });
     }
 
-    /** Waits until there is no cluster any more. */
+    /** Waits until the cluster has been deleted. */
     public static void awaitGone(Agent seenBy) throws IOException {
         Site.await(
                 "no cluster, seen by " + seenBy.name(),
@@ -98,12 +98,12 @@ public final class ClusterCalls {
                 () -> now(seenBy).isNull());
     }
 
-    /** The cluster; null in JSON if there is none. */
+    /** Returns the cluster, or a JSON null if there is none. */
     public static JsonNode now(Agent seenBy) throws IOException {
         return seenBy.rest().get("/cluster").path("cluster");
     }
 
-    /** Number of the process that a host runs for its cluster; zero if there is none. */
+    /** The PID of the host's cluster process, or zero if there is none. */
     public static long process(Agent agent) throws IOException {
         Path note = agent.base().resolve("data/process/run/process.json");
         return Files.exists(note)
@@ -111,7 +111,7 @@ public final class ClusterCalls {
                 : 0;
     }
 
-    /** Names of the hosts that lead, as that one sees it. */
+    /** The names of the leaders, as seen by the given host. */
     public static List<String> leaders(Agent seenBy) throws IOException {
         JsonNode rows = seenBy.rest().get("/hosts").path("items");
         return List.copyOf(new TreeSet<>(StreamSupport.stream(rows.spliterator(), false)
@@ -120,7 +120,7 @@ public final class ClusterCalls {
                 .toList()));
     }
 
-    /** Whether that host shows a token. */
+    /** Whether the host shows a pairing token. */
     public static boolean hasToken(Agent agent) throws IOException {
         return !agent.rest().get("/leader").path("token").isNull();
     }

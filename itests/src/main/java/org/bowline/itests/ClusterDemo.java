@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The second part of the demo: two of the linked hosts become a cluster that serves a page on each node, the third
- * joins, one dies and is removed, and the cluster is deleted. The page comes from a container where this machine can
- * run one, and is upgraded; else from a process.
+ * The second part of the demo. Two linked hosts form a cluster that serves a page on each node, a third host joins, one
+ * node is killed and removed, and the cluster is deleted. If this machine can run containers, a container serves the
+ * page and is also upgraded; otherwise a plain process serves it.
  *
- * @param hosts three of the linked hosts, the leader first
- * @param hostIds their ids
- * @param providers folder of the examples
- * @param folder for their archives
- * @param say prints the progress
+ * @param hosts three linked hosts, the leader first
+ * @param hostIds their IDs
+ * @param providers the directory of the example providers
+ * @param folder the directory for the provider archives
+ * @param progress prints progress messages
  */
-record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path folder, Consumer<String> say) {
+record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path folder, Consumer<String> progress) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     void play() throws IOException {
@@ -30,7 +30,7 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
         Agent worker = hosts.get(1);
         Agent late = hosts.get(2);
         boolean containers = canRunContainers();
-        say.accept(
+        progress.accept(
                 containers
                         ? "The cluster runs containers"
                         : "The cluster runs processes; containers need root, podman and busybox");
@@ -39,9 +39,9 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
                 : upload(leader, ProviderFile.write(folder.resolve("web.provider"), providers.resolve("web")));
         awaitReady(leader);
         ClusterCalls.create(leader, digest, List.of(leader), List.of(worker));
-        say.accept("A cluster of two runs: " + pages(leader));
+        progress.accept("A two-node cluster is running: " + pages(leader));
         add(leader, late);
-        say.accept(late.name() + " has joined: " + page(leader, late.name()));
+        progress.accept(late.name() + " joined the cluster: " + page(leader, late.name()));
         if (containers) {
             upgrade(leader, worker);
         }
@@ -49,7 +49,7 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
         String page = page(leader, worker.name());
         worker.kill();
         read(page, worker.name());
-        say.accept("The agent of " + worker.name() + " was killed; its page answers all the same");
+        progress.accept("Killed the agent on " + worker.name() + "; its page is still served");
         Site.await(
                 worker.name() + " unreachable",
                 LIMIT,
@@ -61,11 +61,11 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
         leader.rest().delete("/cluster/nodes/" + ClusterCalls.id(leader, worker));
         ClusterCalls.awaitRunning(leader, 2);
         worker.start().awaitReady();
-        say.accept(worker.name() + " was let go, has returned, and ends what it ran");
+        progress.accept(worker.name() + " was removed from the cluster; it is back online and stops its workload");
         leader.rest().delete("/cluster");
         ClusterCalls.awaitGone(leader);
         awaitReady(leader);
-        say.accept("The cluster is deleted; all hosts are Ready, and still linked");
+        progress.accept("Deleted the cluster; all hosts are Ready and still linked");
     }
 
     private static boolean canRunContainers() throws IOException {
@@ -73,7 +73,7 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
         return ExternalProgram.run("sh", "-c", script).contains("yes");
     }
 
-    /** Answers the digest of the manifest. */
+    /** Uploads the image and the manifest, and returns the manifest's digest. */
     private String uploadContainers(Agent leader, String version) throws IOException {
         ExternalProgram.run("sh", providers + "/containers/pack.sh", version, folder.toString());
         upload(leader, folder.resolve("hello-" + version + ".tar"));
@@ -91,10 +91,12 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
         ClusterCalls.submit(leader, "/cluster/upgrade", Map.of("content", uploadContainers(leader, "2")));
         ClusterCalls.awaitRunning(leader, 3);
         read(page(leader, worker.name()), "version 2");
-        say.accept("All nodes were upgraded to version 2, one after the other");
+        progress.accept("Upgraded all nodes to version 2, one at a time");
     }
 
-    /** Pods outlive agents that are killed, as these are if the demo is interrupted. */
+    /**
+     * Removes leftover pods. Pods keep running when their agent is killed, which happens if the demo is interrupted.
+     */
     void removePods() throws IOException {
         if (canRunContainers()) {
             for (String id : hostIds) {
@@ -124,7 +126,7 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
         return pages.toString();
     }
 
-    /** Where that node's page is, once it was read. */
+    /** Verifies that the node serves its page, and returns the URL. */
     private static String page(Agent leader, String name) throws IOException {
         for (JsonNode node : ClusterCalls.now(leader).path("nodes")) {
             if (node.path("name").asText().equals(name)) {
@@ -133,13 +135,13 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
                 return page;
             }
         }
-        throw new IOException(name + " is no node");
+        throw new IOException(name + " is not a cluster node");
     }
 
     private static void read(String page, String name) throws IOException {
         try (InputStream in = URI.create(page).toURL().openStream()) {
             if (!new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(name)) {
-                throw new IOException(page + " does not say " + name);
+                throw new IOException(page + " does not contain " + name);
             }
         }
     }

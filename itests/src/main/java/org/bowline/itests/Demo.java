@@ -18,23 +18,23 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 
 /**
- * The main job in one go: agents start, hosts link with tokens, a content bundle is uploaded and reaches all of them.
- * Then everything stays up until Ctrl-C.
+ * Demonstrates the main workflow: starts agents, links them with tokens, uploads a file and waits until it reaches
+ * every host. The agents keep running until Ctrl-C.
  */
 public final class Demo {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final DemoOptions options;
-    private final long began;
+    private final long startNanos;
     private final Path folder;
     private final Site site;
     private final CountDownLatch cleaned = new CountDownLatch(1);
     private volatile Optional<ClusterDemo> cluster = Optional.empty();
-    private volatile boolean failed; // then the folder stays, for its logs
+    private volatile boolean failed; // after a failure the directory is kept for its logs
 
-    private Demo(DemoOptions options, long began) throws IOException {
+    private Demo(DemoOptions options, long startNanos) throws IOException {
         this.options = options;
-        this.began = began;
+        this.startNanos = startNanos;
         this.folder = Files.createTempDirectory("bowline-demo-");
         this.site = new Site(options.home(), folder);
     }
@@ -60,8 +60,8 @@ public final class Demo {
         try {
             demo.run();
         } catch (IOException e) {
-            demo.say("Failed: " + e.getMessage());
-            demo.say("The logs are in " + demo.folder + "/*/log");
+            demo.print("Failed: " + e.getMessage());
+            demo.print("The logs are in " + demo.folder + "/*/log");
             demo.failed = true;
             System.exit(1);
         }
@@ -72,37 +72,37 @@ public final class Demo {
         String password = AgentFiles.secret();
         String hash = AgentFiles.hash(password);
         int all = options.hosts() + options.unlinked();
-        say("Starting " + all + " agents");
+        print("Starting " + all + " agents");
         for (int i = 0; i < all; i++) {
             site.start(AgentFiles.on("edge-" + (i + 1), address(i), hash));
         }
         List<Agent> agents = site.agents();
         for (Agent agent : agents) {
             agent.awaitReady();
-            say(agent.name() + " is ready");
+            print(agent.name() + " is ready");
         }
         List<Agent> linked = agents.subList(0, options.hosts());
         link(linked);
-        Path content = options.content().isPresent() ? options.content().get() : ownProduct();
+        Path content = options.content().isPresent() ? options.content().get() : sampleContent();
         sync(linked, content);
         if (options.cluster()) {
             List<String> ids = linked.get(0).rest().get("/hosts").path("items").findValuesAsText("id");
             ClusterDemo demo = new ClusterDemo(
-                    linked.subList(0, 3), ids, Path.of(System.getProperty("bowline.providers")), folder, this::say);
+                    linked.subList(0, 3), ids, Path.of(System.getProperty("bowline.providers")), folder, this::print);
             cluster = Optional.of(demo);
             demo.play();
         }
         if (options.json().isPresent()) {
             writeJson(options.json().get());
         }
-        sayHowToGoOn(agents, password);
+        printNextSteps(agents, password);
     }
 
     private void link(List<Agent> linked) throws IOException {
         Agent leader = linked.get(0);
         for (Agent follower : linked.subList(1, linked.size())) {
             Site.link(follower, Site.token(leader), LIMIT);
-            say(follower.name() + " is linked to " + leader.name());
+            print(follower.name() + " is linked to " + leader.name());
         }
         for (Agent agent : linked) {
             Site.awaitHosts(agent, linked.size(), row -> true, "all hosts listed", LIMIT);
@@ -111,7 +111,7 @@ public final class Demo {
 
     private void sync(List<Agent> linked, Path content) throws IOException {
         String name = content.getFileName().toString();
-        say("Uploading %s (%.1f MB) on %s"
+        print("Uploading %s (%.1f MB) on %s"
                 .formatted(name, Files.size(content) / 1e6, linked.get(0).name()));
         JsonNode item = linked.get(0).rest().upload(content, name);
         String digest = item.path("digest").asText();
@@ -121,17 +121,17 @@ public final class Demo {
             int percent = percent(rows);
             if (percent / 10 != shown[0] / 10 || shown[0] < 0) {
                 shown[0] = percent;
-                say("Syncing " + percent + " %");
+                print("Syncing " + percent + " %");
             }
             return allSynced(rows);
         });
         for (Agent agent : linked) {
             String held = Site.digestOf(agent, digest);
             if (!held.equals(digest)) {
-                throw new IOException(agent.name() + " holds " + held + ", not " + digest);
+                throw new IOException(agent.name() + " has content with digest " + held + ", expected " + digest);
             }
         }
-        say("All Synced (" + linked.size() + "), each holds " + digest);
+        print("All " + linked.size() + " hosts are Synced; verified digest " + digest);
     }
 
     private static boolean allSynced(JsonNode rows) {
@@ -144,19 +144,19 @@ public final class Demo {
     }
 
     private static int percent(JsonNode rows) {
-        int least = 100;
+        int lowest = 100;
         for (JsonNode row : rows) {
-            least = Math.min(least, row.path("content").path("percent").asInt());
+            lowest = Math.min(lowest, row.path("content").path("percent").asInt());
         }
-        return least;
+        return lowest;
     }
 
-    /** A real bundle is at hand: the largest one of the packed agent itself. */
-    private Path ownProduct() throws IOException {
+    /** Returns sample content: a copy of the largest file in the agent's installation directory. */
+    private Path sampleContent() throws IOException {
         try (Stream<Path> files = Files.walk(options.home().resolve("system"))) {
             Path largest = files.filter(Files::isRegularFile)
                     .max(Comparator.comparingLong(path -> path.toFile().length()))
-                    .orElseThrow(() -> new IOException("the product is empty"));
+                    .orElseThrow(() -> new IOException("the installation directory is empty"));
             return Files.copy(largest, folder.resolve(largest.getFileName()));
         }
     }
@@ -177,8 +177,8 @@ public final class Demo {
         Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private void sayHowToGoOn(List<Agent> agents, String password) {
-        say("Done in " + seconds() + " s");
+    private void printNextSteps(List<Agent> agents, String password) {
+        print("Done in " + seconds() + " s");
         System.out.println();
         for (Agent agent : agents) {
             System.out.println("  " + agent.name());
@@ -187,16 +187,16 @@ public final class Demo {
         }
         System.out.println();
         System.out.println("  Sign in as " + AgentFiles.ADMIN + " with password " + password + " on each host.");
-        System.out.println("  The certificates are the hosts' own: the browser will warn once.");
-        System.out.println("  Ctrl-C ends all agents and removes " + folder);
+        System.out.println("  The certificates are self-signed, so your browser will show a warning.");
+        System.out.println("  Press Ctrl-C to stop all agents and remove " + folder);
     }
 
-    private void say(String line) {
+    private void print(String line) {
         System.out.println(String.format(Locale.ROOT, "%7s s  ", seconds()) + line);
     }
 
     private String seconds() {
-        return String.format(Locale.ROOT, "%.1f", (System.nanoTime() - began) / 1e9);
+        return String.format(Locale.ROOT, "%.1f", (System.nanoTime() - startNanos) / 1e9);
     }
 
     private static String address(int host) {
@@ -215,7 +215,7 @@ public final class Demo {
                 AtomicFiles.deleteTree(folder);
             }
         } catch (IOException e) {
-            System.err.println("bowline-demo: " + folder + " stays: " + e.getMessage());
+            System.err.println("bowline-demo: could not remove " + folder + ": " + e.getMessage());
         }
         cleaned.countDown();
     }

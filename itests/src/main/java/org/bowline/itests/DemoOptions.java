@@ -5,15 +5,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What the demo is asked to do.
+ * The command-line options of the demo.
  *
- * @param home the unpacked product
- * @param hosts linked hosts, the leader included
- * @param unlinked further hosts that are left alone
- * @param content file to upload; empty: the largest file of the product itself
- * @param cluster whether a cluster is created too
- * @param json file that tells scripts where the agents are; empty: none
- * @param help whether only the usage is wanted
+ * @param home the installation directory
+ * @param hosts the number of linked hosts, including the leader
+ * @param unlinked the number of additional standalone hosts
+ * @param content the file to upload; if empty, the largest file in the installation directory
+ * @param cluster whether to create a cluster too
+ * @param json the file to write the agents' addresses to, for scripts
+ * @param help whether to print the usage and exit
  */
 record DemoOptions(
         Path home,
@@ -25,17 +25,17 @@ record DemoOptions(
         boolean help) {
     static final String USAGE = """
             Usage: ./bowline-demo [--hosts N] [--unlinked N] [--content FILE] [--cluster] [--json FILE]
-            Starts a leader and followers on loopback, links them, uploads a content bundle and waits until
-            all hold it. Everything stays up until Ctrl-C.
+            Starts a leader and followers on loopback, links them, uploads a file and waits until
+            every host has it. The agents keep running until Ctrl-C.
 
-              --hosts N       linked hosts, the leader included (default 3)
-              --unlinked N    further hosts that are not linked (default 0)
-              --content FILE  what to upload (default: the largest file of the product)
+              --hosts N       number of linked hosts, including the leader (default 3)
+              --unlinked N    number of additional standalone hosts (default 0)
+              --content FILE  file to upload (default: the largest file in the installation directory)
               --cluster       also create a cluster that serves a page on each host, add a host, lose one,
                               and delete it (needs Linux and port 8080; containers as root with podman and busybox)
-              --json FILE     write {"agents": [{"name", "url", "token", "pid", "base"}]} once all is done""";
+              --json FILE     write {"agents": [{"name", "url", "token", "pid", "base"}]} when finished""";
 
-    private static final int MOST = 40;
+    private static final int MAX_HOSTS = 40;
 
     static DemoOptions parse(String[] args) {
         int hosts = 3;
@@ -65,11 +65,11 @@ record DemoOptions(
                 Path.of(System.getProperty("bowline.home")), hosts, unlinked, content, cluster, json, help);
     }
 
-    private static int number(String[] args, int at, int least) {
+    private static int number(String[] args, int at, int min) {
         String text = value(args, at);
         int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : -1;
-        if (number < least || number > MOST) {
-            throw new IllegalArgumentException(args[at - 1] + " " + text + ": expected " + least + " to " + MOST);
+        if (number < min || number > MAX_HOSTS) {
+            throw new IllegalArgumentException(args[at - 1] + " " + text + ": expected " + min + " to " + MAX_HOSTS);
         }
         return number;
     }

@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs a program of this machine. */
+/** Runs an external program. */
 public final class ExternalProgram {
     private ExternalProgram() {}
 
-    /** Waits until it ends and returns what it printed; fails if its exit code is not zero. */
+    /** Runs the command and returns its output; fails if the exit code is not zero. */
     public static String run(String... command) throws IOException {
         return run(List.of(command));
     }
 
-    /** Waits until it ends and returns what it printed; fails if its exit code is not zero. */
+    /** Runs the command and returns its output; fails if the exit code is not zero. */
     public static String run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

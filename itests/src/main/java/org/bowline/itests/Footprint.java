@@ -13,21 +13,20 @@ import java.util.stream.Collectors;
 import org.bowline.itests.scale.ProcessUsage;
 
 /**
- * Measures what an agent costs: time and CPU until it answers, then memory, threads and CPU at rest, once with TLS
- * alone and once with both transports. For comparison it starts an empty Karaf in the same run: the same product with
- * Karaf, SCR and Jetty alone.
+ * Measures an agent's footprint: time and CPU until it responds, then idle memory, threads and CPU, once with TLS only
+ * and once with both transports. The baseline is an empty Karaf: the same distribution with only Karaf, SCR and Jetty.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.Footprint [rounds]}.
  */
 public final class Footprint {
-    private static final int SETTLE_SECONDS = 20; // until the JVM has compiled what it uses
+    private static final int SETTLE_SECONDS = 20; // lets JIT compilation finish
     private static final int REST_SECONDS = 30;
     private static final String IP = "127.0.0.1";
 
-    /** One start, in seconds: until it answers, and of CPU. */
+    /** The wall-clock and CPU seconds from start until the agent responds. */
     private record Start(double wall, double cpu) {}
 
-    /** What is measured. */
+    /** A configuration under measurement. */
     private record Subject(String name, Path home, String settings, List<Start> first, List<Start> warm) {
         Subject(String name, Path home, String settings) {
             this(name, home, settings, new ArrayList<>(), new ArrayList<>());
@@ -44,7 +43,7 @@ public final class Footprint {
         this.emptyKaraf = new Subject("empty-karaf", emptyHome(home), "");
     }
 
-    /** Measures and prints. */
+    /** Runs the measurements and prints the results. */
     public static void main(String[] args) throws Exception {
         int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 3;
         Path home = Path.of(System.getProperty("bowline.home"));
@@ -65,7 +64,7 @@ public final class Footprint {
         }
     }
 
-    /** Measures a first start and, after a clean stop, a warm start, for which the JVM has kept its classes. */
+    /** Measures a first start and, after a clean stop, a warm start that uses the class data archive. */
     private void measure(Subject subject, int round, boolean atRest) throws Exception {
         int port = subject == emptyKaraf ? emptyPort : Ports.free(IP);
         AgentFiles files = new AgentFiles("edge", IP, port, Ports.free(IP), "", AgentFiles.secret(), subject.settings);
@@ -84,7 +83,7 @@ public final class Footprint {
         long began = System.nanoTime();
         agent.start();
         if (subject == emptyKaraf) {
-            Site.await("the empty Karaf answers", Site.SOON, () -> answers(agent));
+            Site.await("the empty Karaf responds", Site.SOON, () -> answers(agent));
         } else {
             agent.awaitReady();
         }
@@ -95,7 +94,7 @@ public final class Footprint {
         try {
             return agent.rest().send("GET", "/", BodyPublishers.noBody()).status() > 0;
         } catch (IOException e) {
-            return false; // nobody listens yet
+            return false; // not listening yet
         }
     }
 
@@ -137,7 +136,7 @@ public final class Footprint {
                 .orElseThrow();
     }
 
-    /** Copies the product without Bowline's modules. Its Jetty listens with HTTPS and a new key. */
+    /** Copies the distribution without Bowline's modules, and configures Jetty for HTTPS with a new key. */
     private Path emptyHome(Path product) throws IOException {
         Path home = folder.resolve("empty-home");
         ExternalProgram.run("cp", "-a", product.toString(), home.toString());

@@ -12,16 +12,16 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Gives out TCP ports to agents, to each its own. Safe for use by any thread. */
+/** Allocates unique TCP ports to agents. Thread-safe. */
 public final class Ports {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int FIRST = 16_384;
-    private static final int FIRST_OF_THE_SYSTEM = 32_768; // Linux gives out those from here on
+    private static final int FIRST_EPHEMERAL = 32_768; // the start of Linux's ephemeral port range
 
-    /** Shared by all JVMs of this user; each locks the bytes of the ports that it gave out. */
+    /** A lock file shared by all JVMs of this user. Each JVM locks one byte per port that it has allocated. */
     private static final FileChannel CLAIMS = claims();
 
-    private static final Map<Integer, FileLock> GIVEN = new HashMap<>(); // guarded by this class
+    private static final Map<Integer, FileLock> ALLOCATED = new HashMap<>(); // guarded by this class
 
     private Ports() {}
 
@@ -36,22 +36,22 @@ public final class Ports {
     }
 
     /**
-     * One that nobody listens on now, and that nobody else was given. The system gives it to no connection that goes
-     * out either, so it is still free when an agent that was killed starts again.
+     * Returns a free port that has not been allocated before. It is outside the ephemeral range, so it is still free
+     * when a killed agent restarts.
      */
     public static synchronized int free(String ip) {
-        return RANDOM.ints(FIRST, FIRST_OF_THE_SYSTEM)
-                .filter(port -> !GIVEN.containsKey(port) && claim(port) && isFree(ip, port))
+        return RANDOM.ints(FIRST, FIRST_EPHEMERAL)
+                .filter(port -> !ALLOCATED.containsKey(port) && claim(port) && isFree(ip, port))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** Whether no other JVM, such as that of the next test, gave out that port. */
+    /** Tries to reserve the port; fails if another JVM, such as a parallel test, has allocated it. */
     private static boolean claim(int port) {
         try {
             FileLock lock = CLAIMS.tryLock(port, 1, false);
             if (lock != null) {
-                GIVEN.put(port, lock);
+                ALLOCATED.put(port, lock);
             }
             return lock != null;
         } catch (IOException e) {
@@ -59,7 +59,7 @@ public final class Ports {
         }
     }
 
-    /** Whether nobody listens there now. */
+    /** Whether the port is currently free. */
     static boolean isFree(String ip, int port) {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(ip))) {
             return socket.isBound();

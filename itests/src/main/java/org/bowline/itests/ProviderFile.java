@@ -14,9 +14,9 @@ public final class ProviderFile {
     private ProviderFile() {}
 
     /**
-     * Writes the archive and waits until it is written.
+     * Writes the archive, and blocks until it is complete.
      *
-     * @param folder contains {@code provider.yaml}, which must be the first file of the archive
+     * @param folder contains {@code provider.yaml}, which must be the first file in the archive
      */
     public static Path write(Path file, Path folder) throws IOException {
         List<String> command = new ArrayList<>(List.of("tar", "-C", folder + "", "-cf", file + "", MANIFEST));

@@ -6,17 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.random.RandomGenerator;
 
-/** Content that no compression makes smaller and that shares no chunk with any other. */
+/** Generates incompressible content that shares no chunks with other content. */
 public final class RandomFile {
     private static final int BLOCK = 1 << 20; // bytes
 
     private RandomFile() {}
 
     /**
-     * Writes a file, a block at a time; waits for the disk.
+     * Writes a file block by block. Blocks on disk I/O.
      *
-     * @param size in bytes
-     * @param random gives the bytes: the same seed makes the same file
+     * @param size the size in bytes
+     * @param random the source of the bytes; the same seed produces the same file
      */
     public static Path write(Path file, long size, RandomGenerator random) throws IOException {
         byte[] block = new byte[BLOCK];

@@ -21,10 +21,10 @@ import org.bowline.base.connection.AcceptAnyCertificate;
 import org.bowline.base.json.Json;
 
 /**
- * One agent's REST interface as a script sees it, with an API token. Trusts whatever key answers: for agents that this
- * process started itself.
+ * A client for one agent's REST API that authenticates with an API token. It trusts any certificate, so use it only for
+ * agents that this process started.
  *
- * <p>Safe for use by any thread. Every call waits for the answer, at most two minutes unless told otherwise.
+ * <p>Thread-safe. Every call blocks until the response arrives, for at most two minutes by default.
  */
 public final class Rest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -35,7 +35,7 @@ public final class Rest {
     private final Duration limit;
 
     /**
-     * @param url of the agent, such as {@code https://127.0.0.1:5080}
+     * @param url the agent's URL, such as {@code https://127.0.0.1:5080}
      * @param token an API token; empty for none
      */
     public Rest(String url, String token) {
@@ -43,9 +43,9 @@ public final class Rest {
     }
 
     /**
-     * The same with another limit.
+     * Returns a client with a different timeout.
      *
-     * @param limit for each answer
+     * @param limit the timeout for each response
      */
     public Rest(String url, String token, Duration limit) {
         this.base = URI.create(url + "/api/v1");
@@ -57,15 +57,15 @@ public final class Rest {
                 .build();
     }
 
-    /** An answer as it came. */
+    /** A raw response. */
     public record Answer(int status, JsonNode body, java.net.http.HttpHeaders headers) {
-        /** The named cause of a refusal, such as {@code token-expired}; empty if it is none. */
+        /** The refusal code, such as {@code token-expired}; empty if the request was not refused. */
         public String refusal() {
             return body.path("type").asText().replace("urn:bowline:problem:", "");
         }
     }
 
-    /** The agent answered with a refusal. */
+    /** Thrown when the agent refuses a request. */
     public static final class RefusedAnswer extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -76,12 +76,12 @@ public final class Rest {
             this.refusal = answer.refusal();
         }
 
-        /** The named cause, such as {@code use-the-leader}. */
+        /** The refusal code, such as {@code use-the-leader}. */
         public String refusal() {
             return refusal;
         }
 
-        /** Whether the module is only away for a moment, since it is being replaced. */
+        /** Whether the module is temporarily unavailable because it is being replaced. */
         public boolean isPassing() {
             return refusal.equals("being-updated") || refusal.equals("starting");
         }
@@ -99,17 +99,17 @@ public final class Rest {
         return ok("DELETE", path, BodyPublishers.noBody());
     }
 
-    /** Uploads a file in one go, streamed. */
+    /** Streams a file to the agent in a single request. */
     public JsonNode upload(Path file, String name) throws IOException {
         return ok("PUT", "/uploads/" + name, BodyPublishers.ofFile(file));
     }
 
-    /** Opens the bytes of a content bundle; the caller closes them. */
+    /** Opens a content item for reading. The caller must close the stream. */
     public InputStream download(String digest) throws IOException {
         return open("/content/" + digest + "/data");
     }
 
-    /** Opens an answer that is no JSON; the caller closes it. */
+    /** Opens a non-JSON response. The caller must close the stream. */
     public InputStream open(String path) throws IOException {
         HttpResponse<InputStream> response =
                 exchange(request("GET", path, BodyPublishers.noBody()), BodyHandlers.ofInputStream());
@@ -121,16 +121,16 @@ public final class Rest {
         return response.body();
     }
 
-    /** Sends a request and returns the answer, also if it is a refusal. */
+    /** Sends a request and returns the response, even if it is a refusal. */
     public Answer send(String method, String path, BodyPublisher body) throws IOException {
         HttpResponse<byte[]> response = exchange(request(method, path, body), BodyHandlers.ofByteArray());
         return new Answer(response.statusCode(), read(response.body()), response.headers());
     }
 
     /**
-     * Changes something with an ETag, and returns the answer, also if it is a refusal.
+     * Sends a conditional request and returns the response, even if it is a refusal.
      *
-     * @param match its ETag as it was read, or {@code *} for any
+     * @param match the expected ETag, or {@code *} for any
      */
     public Answer change(String path, String match, Object body) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(request("PUT", path, json(body)), (name, value) -> true)
@@ -140,7 +140,7 @@ public final class Rest {
         return new Answer(response.statusCode(), read(response.body()), response.headers());
     }
 
-    /** Announces a resumable upload of so many bytes, and sends none of them. */
+    /** Starts a resumable upload of the given size without sending any data. */
     public void beginUpload(String name, long length) throws IOException {
         String encoded = Base64.getEncoder().encodeToString(name.getBytes(StandardCharsets.UTF_8));
         HttpRequest request = HttpRequest.newBuilder(
@@ -155,11 +155,11 @@ public final class Rest {
                 .build();
         HttpResponse<String> response = exchange(request, BodyHandlers.ofString());
         if (response.statusCode() != 201) {
-            throw new IOException("the upload did not begin: " + response.body());
+            throw new IOException("the upload did not start: " + response.body());
         }
     }
 
-    /** A body of JSON. */
+    /** Creates a JSON request body. */
     public static BodyPublisher json(Object body) throws IOException {
         return BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(body));
     }
@@ -209,14 +209,14 @@ public final class Rest {
         }
     }
 
-    /** Accepts any key: for agents that this process started itself. */
+    /** Trusts any certificate. Use it only for agents that this process started. */
     public static SSLContext trusting() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new AcceptAnyCertificate()}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 }

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.bowline.base.hash.Sha256;
 
-/** Several packed agents on this machine, and what an operator does with them through REST. */
+/** A set of packaged agents on this machine, with helpers for common operator tasks over REST. */
 public class Site implements AutoCloseable {
-    /** Limit for what must happen. It is long, since a machine with many agents is slow. */
+    /** The default timeout. It is generous because a machine that runs many agents is slow. */
     public static final Duration SOON = Duration.ofMinutes(5);
 
-    /** What a fresh token must have left of its two minutes, so that a slow machine can still use it. */
-    static final Duration LIFE_LEFT = Duration.ofSeconds(40);
+    /** The minimum remaining lifetime of a fresh token, so that a slow machine can still use it. */
+    static final Duration MIN_TOKEN_LIFETIME = Duration.ofSeconds(40);
 
     private static final Set<String> UNREACHED = Set.of("leader-unreachable", "follower-unreachable");
 
@@ -30,8 +30,8 @@ public class Site implements AutoCloseable {
     private final List<Setup> setups = new ArrayList<>();
 
     /**
-     * @param home the unpacked product
-     * @param folder gets a base folder for each agent
+     * @param home the installation directory
+     * @param folder the parent of the agents' base directories
      */
     public Site(Path home, Path folder) {
         this.home = home;
@@ -48,12 +48,12 @@ public class Site implements AutoCloseable {
         setups.add(setup);
     }
 
-    /** Starts one more agent; does not wait. */
+    /** Adds and starts an agent without waiting for it. */
     public Agent start(AgentFiles files) throws IOException {
         return add(files).start();
     }
 
-    /** Makes one more agent that is not started yet. */
+    /** Adds an agent without starting it. */
     public Agent add(AgentFiles files) throws IOException {
         Agent agent = new Agent(home, folder.resolve(files.name()), files);
         agents.add(agent);
@@ -67,7 +67,7 @@ public class Site implements AutoCloseable {
         return List.copyOf(agents);
     }
 
-    /** The agent of that name. */
+    /** Returns the agent with the given name. */
     public Agent agent(String name) {
         return agents.stream()
                 .filter(agent -> agent.name().equals(name))
@@ -82,7 +82,7 @@ public class Site implements AutoCloseable {
         }
     }
 
-    /** Links a host that is ready to the first one. */
+    /** Links a ready host to the first host. */
     public void link(Agent follower) throws IOException {
         link(follower, token(agents.get(0)), SOON);
     }
@@ -102,20 +102,20 @@ public class Site implements AutoCloseable {
         }
     }
 
-    /** Makes a host lead if it does not yet; returns a token that is valid for a while. */
+    /** Makes a host the leader if necessary, and returns a token with enough lifetime left. */
     public static String token(Agent leader) throws IOException {
         JsonNode[] token = new JsonNode[1];
-        await(leader.name() + " shows a fresh token", LIFE_LEFT.multipliedBy(2), () -> {
+        await(leader.name() + " shows a fresh token", MIN_TOKEN_LIFETIME.multipliedBy(2), () -> {
             token[0] = leader.rest().post("/leader", Map.of()).path("token");
-            return token[0].path("leftSeconds").asDouble() > LIFE_LEFT.toSeconds();
+            return token[0].path("leftSeconds").asDouble() > MIN_TOKEN_LIFETIME.toSeconds();
         });
         return token[0].path("text").asText();
     }
 
     /**
-     * Links a host and waits until that is Completed. If one host did not reach the other in time, the token is still
-     * valid and is used again, as an operator would do. The module that links may be replaced meanwhile, when the host
-     * updates itself to the group's release.
+     * Links a host and waits until the link is Completed. If one host did not reach the other in time, retries with the
+     * same token, as an operator would. Tolerates the pairing module being replaced while the host updates itself to
+     * the group's release.
      */
     public static void link(Agent follower, String token, Duration limit) throws IOException {
         follower.rest().post("/link", Map.of("token", token));
@@ -134,7 +134,7 @@ public class Site implements AutoCloseable {
     private static boolean isLinked(Agent follower, String token) throws IOException {
         JsonNode link = follower.rest().get("/link");
         JsonNode last = link.path("last");
-        if (last.isNull()) { // the module was replaced, and does not know the last link
+        if (last.isNull()) { // the module was replaced and has no record of the last link
             return link.path("follower").asBoolean();
         }
         if (UNREACHED.contains(last.at("/reason/code").asText())) {
@@ -145,15 +145,15 @@ public class Site implements AutoCloseable {
         return last.path("status").asText().equals("completed");
     }
 
-    /** Waits until that host has left its group and can be linked. */
-    public static void awaitAlone(Agent agent) throws IOException {
+    /** Waits until the host has left its group and can be linked again. */
+    public static void awaitStandalone(Agent agent) throws IOException {
         await(
                 agent.name() + " can be linked",
                 SOON,
                 () -> agent.rest().get("/link").path("cannotLink").isNull());
     }
 
-    /** Tries to link a host; returns the code of the reason for which that fails. */
+    /** Attempts a link that is expected to fail, and returns the refusal code. */
     public static String failure(Agent agent, String token, Duration limit) throws IOException {
         Rest.Answer answer = agent.rest().send("POST", "/link", Rest.json(Map.of("token", token)));
         if (answer.status() >= 400) {
@@ -168,7 +168,7 @@ public class Site implements AutoCloseable {
         return cause[0];
     }
 
-    /** Waits until every host of the table on that agent satisfies the condition. */
+    /** Waits until every row in the agent's host table satisfies the condition. */
     public static void awaitHosts(Agent agent, int count, Predicate<JsonNode> each, String what, Duration limit)
             throws IOException {
         await(what + " on " + agent.name(), limit, () -> {
@@ -184,14 +184,14 @@ public class Site implements AutoCloseable {
     /** Waits until a follower has the same replicated state as its leader. */
     public static void awaitSame(Agent leader, Agent follower) throws IOException {
         await(
-                follower.name() + " has what " + leader.name() + " wrote",
+                follower.name() + " has caught up with " + leader.name(),
                 SOON,
                 () -> state(follower).path("slices").equals(state(leader).path("slices")));
     }
 
     /**
-     * The replicated state as that host has it. Waits for the group's first entry, which a host without a group writes
-     * a moment after it is ready or was unlinked.
+     * Returns the host's copy of the replicated state. Waits for the group's first entry, which a standalone host
+     * writes shortly after it becomes ready or is unlinked.
      */
     public static JsonNode state(Agent agent) throws IOException {
         JsonNode[] state = new JsonNode[1];
@@ -202,7 +202,7 @@ public class Site implements AutoCloseable {
         return state[0];
     }
 
-    /** The row of that name in the table of an agent. */
+    /** Returns the named row of an agent's host table. */
     public static JsonNode row(Agent agent, String name) throws IOException {
         for (JsonNode row : agent.rest().get("/hosts").path("items")) {
             if (row.path("name").asText().equals(name)) {
@@ -212,12 +212,12 @@ public class Site implements AutoCloseable {
         throw new IOException(agent.name() + " lists no host " + name);
     }
 
-    /** Whether a row of Linked Edge Hosts says Synced. */
+    /** Whether a row of Linked Edge Hosts shows Synced. */
     public static boolean synced(JsonNode row) {
         return row.path("content").path("state").asText().equals("synced");
     }
 
-    /** Downloads a content bundle from that agent and returns its SHA-256. */
+    /** Downloads a content item from the agent and returns its SHA-256. */
     public static String digestOf(Agent agent, String digest) throws IOException {
         try (InputStream in = agent.rest().download(digest)) {
             return sha256(in);
@@ -235,14 +235,14 @@ public class Site implements AutoCloseable {
     }
 
     /**
-     * Waits until the condition holds. Checks it ten times a second at first, and then less often, since most checks
-     * cost an agent CPU time.
+     * Waits until the condition holds. Polls ten times a second at first and then backs off, because most checks cost
+     * the agent CPU time.
      */
     public static void await(String what, Duration limit, Condition condition) throws IOException {
         long deadline = System.nanoTime() + limit.toNanos();
         for (int checks = 1; !condition.holds(); checks++) {
             if (System.nanoTime() > deadline) {
-                throw new IOException("not within " + limit.toSeconds() + " s: " + what);
+                throw new IOException("Timed out after " + limit.toSeconds() + " s waiting for: " + what);
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(checks < 20 ? 100 : 300);
@@ -253,7 +253,7 @@ public class Site implements AutoCloseable {
         }
     }
 
-    /** Ends all agents at once. */
+    /** Kills all agents. */
     @Override
     public void close() {
         agents.forEach(Agent::close);

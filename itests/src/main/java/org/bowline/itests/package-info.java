@@ -1,4 +1,4 @@
-/** Starts packed agents and uses them from outside, as a user or a script would. */
+/** Starts packaged agents and uses them from outside, as a user or a script would. */
 @NullMarked
 package org.bowline.itests;
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two hosts are updated to another agent and back, with power cuts on the way. The profiles {@code long} and
- * {@code previous} test the same in more variants. The tests run in order.
+ * Updates two hosts to a new agent version and rolls them back, with power cuts along the way. The profiles
+ * {@code long} and {@code previous} cover more variants. The tests run in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AgentUpdateSlowIT {
@@ -107,7 +107,7 @@ class AgentUpdateSlowIT {
 
     @Test
     @Order(4)
-    void theLeaderFollowsAndKeepsTheNewAgentAfterAMinute() throws Exception {
+    void theLeaderUpdatesLastAndKeepsTheNewAgentAfterAMinute() throws Exception {
         leader.rest().post("/updates/" + rollout + "/resume", Map.of());
 
         Rollouts.done(rollouts.ended(rollout));
@@ -154,7 +154,7 @@ class AgentUpdateSlowIT {
         return ProductCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + version), version);
     }
 
-    /** One of the files through which agent and launcher agree on the release; see {@code bin/bowline-agent}. */
+    /** A marker file that the agent and the launcher use to agree on the release; see {@code bin/bowline-agent}. */
     private static Path releaseFile(Agent agent, String name) {
         return agent.base().resolve("data/releases").resolve(name);
     }

@@ -25,14 +25,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the architecture, checked on the bundles as they were built. */
+/** Checks the architecture rules against the built OSGi bundles. */
 class ArchitectureTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /** A package of bowline-api, or one that a module exports itself. The group that matches is the owner. */
+    /**
+     * Matches a package of bowline-api, or one that a module exports itself. The matching group is the owning module.
+     */
     private static final Pattern API = Pattern.compile("org\\.bowline\\.(?:api\\.(\\w+).*|(\\w+)\\.api)");
 
-    private static final int LONGEST_FILE = 400;
+    private static final int MAX_FILE_LINES = 400;
 
     /** A module calls modules of lower layers only. */
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
@@ -60,13 +62,12 @@ class ArchitectureTest {
 
     /** Packages of the same or a higher layer that a module may still use, each with the reason. */
     private static final Map<String, String> ALLOWED = Map.of(
-            "content -> pairing", "LinkParticipant: pairing asks the modules what a host brings",
+            "content -> pairing", "LinkParticipant: pairing asks the modules what data a joining host has",
             "content -> settings", "SettingsForm: the transfer limit is a setting",
-            "pairing -> cluster", "Cluster: the table of hosts shows who is in use, and by what role",
-            "pairing -> content", "ContentReport: the table of hosts reads what each host says",
-            "rest -> shell", "RemoteShell: REST signs in who runs a command from another machine",
-            "shell -> rest",
-                    "Accounts, SiteCertificate: REST owns who may use it, and the shell is the way in when nobody can sign in");
+            "pairing -> cluster", "Cluster: the host table shows which hosts are in use, and their roles",
+            "pairing -> content", "ContentReport: the host table shows each host's sync state",
+            "rest -> shell", "RemoteShell: REST authenticates users who run remote commands",
+            "shell -> rest", "Accounts, SiteCertificate: REST owns the accounts, and the shell restores lost access");
 
     /** Large libraries, each of which only one module may use. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(
@@ -76,8 +77,8 @@ class ArchitectureTest {
             "org.apache.felix.hc", "monitoring",
             "com.github.luben.zstd", "content");
 
-    /** Pictures that were names in early code, and the terms to use instead. */
-    private static final Map<String, String> PICTURES = Map.ofEntries(
+    /** Metaphors that must not be used as names, and the terms to use instead. */
+    private static final Map<String, String> METAPHORS = Map.ofEntries(
             Map.entry("room", "module"),
             Map.entry("house", "framework, agent"),
             Map.entry("floor", "layer, minimum"),
@@ -87,35 +88,35 @@ class ArchitectureTest {
             Map.entry("desk", "commands, service"),
             Map.entry("crew", "hosts"),
             Map.entry("judge", "verifier, check"),
-            Map.entry("soak", "time for which the first host is watched"),
+            Map.entry("soak", "canary observation period"),
             Map.entry("wish", "request"),
             Map.entry("deed", "action"),
             Map.entry("bench", "fixture"),
-            Map.entry("likewise", "say it again"));
+            Map.entry("likewise", "repeat the statement"));
 
-    /** Names of the JDK that contain such a word. */
-    private static final Pattern NO_PICTURES = Pattern.compile("Math\\.floor|floor(Key|Entry|Mod|Div)");
+    /** JDK names that contain a banned word. */
+    private static final Pattern ALLOWED_JDK_NAMES = Pattern.compile("Math\\.floor|floor(Key|Entry|Mod|Div)");
 
-    /** The words in text and in CamelCase names. */
+    /** Matches words in text and in CamelCase names. */
     private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]+|[A-Z]+(?![a-z])");
 
     @Test
-    void namesAndTextsUseTermsNotPictures() throws IOException {
+    void namesAndTextAvoidMetaphors() throws IOException {
         List<Path> files = files("", ".java", ".ts", ".tsx", ".css", ".md", ".xml", ".yaml", ".cfg", ".properties");
         files.remove(ROOT.resolve("itests/src/test/java/org/bowline/itests/ArchitectureTest.java"));
         Set<String> found = new TreeSet<>();
         for (Path file : files) {
-            String text = NO_PICTURES.matcher(Files.readString(file)).replaceAll("");
+            String text = ALLOWED_JDK_NAMES.matcher(Files.readString(file)).replaceAll("");
             Matcher words = WORD.matcher(ROOT.relativize(file) + "\n" + text);
             while (words.find()) {
                 String word = words.group().toLowerCase(Locale.ROOT).replaceFirst("s$", "");
-                if (PICTURES.containsKey(word)) {
-                    found.add(ROOT.relativize(file) + ": " + words.group() + ", use " + PICTURES.get(word));
+                if (METAPHORS.containsKey(word)) {
+                    found.add(ROOT.relativize(file) + ": " + words.group() + ", use " + METAPHORS.get(word));
                 }
             }
         }
 
-        assertThat(found).as("pictures in names and texts").isEmpty();
+        assertThat(found).as("metaphors in names and text").isEmpty();
     }
 
     @Test
@@ -140,7 +141,7 @@ class ArchitectureTest {
                 if (!module.equals("api") && api.matches()) {
                     String owner = api.group(1) != null ? api.group(1) : api.group(2);
                     assertThat(mayUse(module, owner))
-                            .as(module + " uses " + imported + ", which is not below it")
+                            .as(module + " uses " + imported + ", which is not in a lower layer")
                             .isTrue();
                 }
             }
@@ -165,7 +166,9 @@ class ArchitectureTest {
             for (String imported : packages(manifest(bundle, "Import-Package"))) {
                 LIBRARY_USERS.forEach((library, user) -> {
                     if (imported.startsWith(library)) {
-                        assertThat(module(bundle)).as("who sees " + imported).isEqualTo(user);
+                        assertThat(module(bundle))
+                                .as("the module that imports " + imported)
+                                .isEqualTo(user);
                     }
                 });
             }
@@ -177,7 +180,7 @@ class ArchitectureTest {
     void theInstallerUsesNoClassOfAnotherModule() {
         Path installer = ROOT.resolve("bundles/bowline-installer");
         assertThat(packages(manifest(installer, "Import-Package")))
-                .as("what the installer imports")
+                .as("the installer's imports")
                 .isNotEmpty()
                 .allMatch(imported -> Stream.of(
                                 "java.",
@@ -185,7 +188,7 @@ class ArchitectureTest {
                                 "org.osgi.framework",
                                 "org.osgi.service.cm",
                                 "org.osgi.service.component.runtime",
-                                "org.osgi.util.promise", // what that answers with
+                                "org.osgi.util.promise", // the return type of its methods
                                 "org.apache.karaf.features",
                                 "org.slf4j",
                                 "org.jspecify")
@@ -203,19 +206,19 @@ class ArchitectureTest {
     }
 
     @Test
-    void noSourceFileIsLong() throws IOException {
+    void noSourceFileExceedsTheLineLimit() throws IOException {
         List<String> tooLong = new ArrayList<>();
         for (Path file : files("", ".java", ".ts", ".tsx", ".css")) {
             long lines = Files.readString(file).lines().count();
-            if (lines > LONGEST_FILE) {
+            if (lines > MAX_FILE_LINES) {
                 tooLong.add(ROOT.relativize(file) + ": " + lines);
             }
         }
-        assertThat(tooLong).as("files over " + LONGEST_FILE + " lines").isEmpty();
+        assertThat(tooLong).as("files over " + MAX_FILE_LINES + " lines").isEmpty();
     }
 
     @Test
-    void theDocumentsShowThePluginThatIsTested() throws IOException {
+    void documentedPluginCodeMatchesTheTestedExample() throws IOException {
         StringBuilder plugin = new StringBuilder();
         for (Path file : files("examples/hello/src", ".java", ".js")) {
             plugin.append(Files.readString(file).replaceAll("\\s+", " "));
@@ -229,9 +232,9 @@ class ArchitectureTest {
                         .toList());
     }
 
-    /** The plug-in is copied by others, so it has no parent and must repeat versions. */
+    /** Users copy the example plug-in, so its pom has no parent and must repeat the versions. */
     @Test
-    void thePluginNamesTheVersionsOfTheParent() throws IOException {
+    void theExamplePluginUsesTheSameVersionsAsTheParentPom() throws IOException {
         String plugin = Files.readString(ROOT.resolve("examples/hello/pom.xml"));
         Map<String, String> own = versions(plugin);
         own.remove("hello");
@@ -243,7 +246,7 @@ class ArchitectureTest {
         assertThat(ROOT.resolve("docs/plugins.md")).content().contains("-Dversion=" + parent.get("bowline"));
     }
 
-    /** The versions in a pom by artifact or formatter, with the values of properties in their place. */
+    /** The versions in a pom by artifact or formatter, with properties resolved. */
     private static Map<String, String> versions(String pom) {
         Map<String, String> versions = new HashMap<>();
         Matcher named = Pattern.compile("([\\w.-]+)(?:</artifactId)?>\\s*<version>(?:\\$\\{(.+)}|(.+))</version>")
@@ -271,9 +274,9 @@ class ArchitectureTest {
                 .allMatch(bundle -> pom.contains("<artifactId>" + bundle.group(1) + "<"));
     }
 
-    /** Documents and the Local UI name only commands that exist. */
+    /** The documentation and the Local UI must mention only commands that exist. */
     @Test
-    void commandsThatAreNamedExist() throws IOException {
+    void documentedCommandsExist() throws IOException {
         Pattern declared = Pattern.compile("scope = \"([a-z]+)\",\\s+name = \"([a-z-]+)\"");
         Set<String> commands = new HashSet<>();
         for (Path file : files("bundles", "Command.java", "Commands.java")) {
@@ -285,11 +288,11 @@ class ArchitectureTest {
         List<Path> texts = files("bundles", ".ts", ".tsx");
         texts.addAll(files("", ".md"));
         for (Path text : texts) {
-            List<String> told = named.matcher(Files.readString(text))
+            List<String> mentioned = named.matcher(Files.readString(text))
                     .results()
                     .map(MatchResult::group)
                     .toList();
-            assertThat(commands).as("commands that %s names", text).containsAll(told);
+            assertThat(commands).as("commands that %s names", text).containsAll(mentioned);
         }
     }
 
@@ -298,7 +301,7 @@ class ArchitectureTest {
         assertThat(bundles()).hasSizeGreaterThan(9);
     }
 
-    /** The files below a folder of the project whose names end in one of these ways, without what builds wrote. */
+    /** Lists the project's files under a directory that have one of the given suffixes, excluding build output. */
     private static List<Path> files(String folder, String... endings) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(ROOT.resolve(folder), new SimpleFileVisitor<>() {
@@ -319,7 +322,9 @@ class ArchitectureTest {
         return found;
     }
 
-    /** All but bowline-base, which is no bundle: each has copies of what it needs of it. */
+    /**
+     * All modules except bowline-base, which is not an OSGi bundle: each module embeds the classes it needs from it.
+     */
     private static List<Path> bundles() {
         try (Stream<Path> all = Files.list(ROOT.resolve("bundles"))) {
             return all.filter(path -> Files.exists(path.resolve("pom.xml")) && !path.endsWith("bowline-base"))

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Three control-plane nodes lose one machine, and later all. New machines take their places. The tests run in order.
+ * A three-node control plane loses one machine, and later all of them. The hosts are restored on new machines. The
+ * tests run in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupSlowIT {
@@ -59,7 +60,7 @@ class BackupSlowIT {
                 .output()
                 .strip();
 
-        ofBeta = files.resolve("beta.tar.gz"); // from before it is a voter
+        ofBeta = files.resolve("beta.tar.gz"); // taken before beta is a voter
         assertThat(Shell.run(b, "", "host:backup", "--no-content", "-o", ofBeta.toString())
                         .exitCode())
                 .isZero();
@@ -95,7 +96,7 @@ class BackupSlowIT {
 
     @Test
     @Order(1)
-    void aRestoreIsRefusedBesideTheOriginalAndOnALinkedHost() throws Exception {
+    void restoreIsRefusedWhileTheOriginalRunsOrTheHostIsLinked() throws Exception {
         String before = id(newB);
 
         Shell.Outcome beside = Shell.run(newB, "", "host:restore", ofBeta.toString(), "-y");
@@ -108,7 +109,7 @@ class BackupSlowIT {
 
     @Test
     @Order(1)
-    void aBackupThatFailsHalfWayIsNoSuccess() throws Exception {
+    void anInterruptedBackupIsReportedAsFailed() throws Exception {
         Path folder = Files.createDirectories(a.base().resolve("data/store/chunks/ff"));
         Path loop = Files.createSymbolicLink(folder.resolve("f".repeat(64)), Path.of("f".repeat(64)));
 
@@ -183,7 +184,7 @@ class BackupSlowIT {
 
     @Test
     @Order(3)
-    void aLostGroupComesBackFromOneBackupAsTheNextGeneration() throws Exception {
+    void aLostGroupIsRestoredFromOneBackupAsTheNextGeneration() throws Exception {
         a.kill();
         newB.kill();
         Agent newA = spare.add(TestAgents.agent("alpha"))

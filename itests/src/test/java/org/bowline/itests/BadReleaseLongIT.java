@@ -20,8 +20,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Releases with each kind of fault. The first host goes back by itself, no other host installs the release, all hosts
- * show the reason, and the group works during and after the rollout.
+ * Rolls out a release with each kind of fault. The canary rolls back automatically, no other host installs the release,
+ * all hosts show the reason, and the group works during and after the rollout.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BadReleaseLongIT {
@@ -29,7 +29,7 @@ class BadReleaseLongIT {
     private static final String CONTENT = "bowline-content";
     private static final String TRANSPORT = TestAgents.transportFeature();
 
-    /** What the group comes back to: not what the product brought. */
+    /** The version that the group rolls back to. It deliberately differs from the originally installed version. */
     private static final String GOOD = "0.1.1";
 
     @TempDir
@@ -59,40 +59,40 @@ class BadReleaseLongIT {
     @Test
     @Order(1)
     void aBundleThatDoesNotResolve() throws Exception {
-        returns(CONTENT, Fault.DOES_NOT_RESOLVE, 2, "org.bowline.nowhere");
+        assertRolledBack(CONTENT, Fault.DOES_NOT_RESOLVE, 2, "org.bowline.nowhere");
     }
 
     @Test
     @Order(2)
     void aComponentThatThrowsWhenItIsActivated() throws Exception {
-        returns("bowline-pairing", Fault.THROWS, 3, "bad on purpose");
+        assertRolledBack("bowline-pairing", Fault.THROWS, 3, "bad on purpose");
     }
 
     @Test
     @Order(3)
     void aBundleThatStopsAfterTwentySeconds() throws Exception {
-        returns(TRANSPORT, Fault.DIES, 4, TestAgents.transportBundle() + " 0.1.4 is not started");
+        assertRolledBack(TRANSPORT, Fault.DIES, 4, TestAgents.transportBundle() + " 0.1.4 is not started");
     }
 
     @Test
     @Order(4)
     void aComponentThatHangsWhenItIsActivated() throws Exception {
-        returns(TRANSPORT, Fault.HANGS, 5, "hangs while starting or stopping");
+        assertRolledBack(TRANSPORT, Fault.HANGS, 5, "hangs while starting or stopping");
     }
 
-    /** Hosts that prefer SSH offer TLS besides, and go on over that. */
+    /** Hosts that prefer SSH also offer TLS, and fall back to it. */
     @Test
     @Order(5)
     void aTransportThatCannotConnect() throws Exception {
         assumeThat(TestAgents.transport()).isEqualTo("tls");
-        returns(TRANSPORT, Fault.BREAKS_TRANSPORT, 6, "previously reachable hosts");
+        assertRolledBack(TRANSPORT, Fault.BREAKS_TRANSPORT, 6, "previously reachable hosts");
     }
 
-    private static void returns(String feature, Fault fault, int number, String reason) throws IOException {
+    private static void assertRolledBack(String feature, Fault fault, int number, String reason) throws IOException {
         Path bad = releases.bad(feature, "0.1." + number, number, fault, Duration.ofSeconds(20));
-        ClusterCalls.awaitReady(site.leader(), canary); // or another one is the first
+        ClusterCalls.awaitReady(site.leader(), canary); // otherwise another host becomes the canary
         String id = rollouts.order(rollouts.upload(bad));
-        site.uploadReaches(other, "meanwhile-" + fault);
+        site.uploadReaches(other, "during-rollout-" + fault);
 
         JsonNode rollout = rollouts.ended(id);
 
@@ -103,25 +103,25 @@ class BadReleaseLongIT {
         assertThat(rollout.path("lanes").findValuesAsText("name")).containsExactly("beta", "gamma", "alpha");
         assertThat(rollout.path("lanes").findValuesAsText("state")).containsExactly("returned", "waiting", "waiting");
         assertThat(rollout.path("lanes").path(0).path("reason").asText()).contains(reason);
-        JsonNode why = rollout.path("reason");
-        Site.await("it is known elsewhere", Site.SOON, () -> elsewhere("/rollout/reason", why));
-        Site.await("so it is later", Site.SOON, () -> elsewhere("/history/0/outcome", why));
-        theGroupIsAsItWas();
-        theGroupWorks("after-" + fault);
+        JsonNode shown = rollout.path("reason");
+        Site.await("another host shows the reason", Site.SOON, () -> elsewhere("/rollout/reason", shown));
+        Site.await("the history shows the reason", Site.SOON, () -> elsewhere("/history/0/outcome", shown));
+        assertGroupUnchanged();
+        assertGroupWorks("after-" + fault);
     }
 
     private static boolean elsewhere(String pointer, JsonNode text) throws IOException {
         return other.rest().get("/updates").at(pointer).equals(text);
     }
 
-    private static void theGroupIsAsItWas() throws IOException {
+    private static void assertGroupUnchanged() throws IOException {
         assertThat(site.notEverywhere("org.bowline.content", GOOD)).isEmpty();
         for (String bundle : new String[] {"org.bowline.pairing", TestAgents.transportBundle()}) {
             assertThat(site.notEverywhere(bundle, TestAgents.product())).isEmpty();
         }
     }
 
-    private static void theGroupWorks(String name) throws IOException {
+    private static void assertGroupWorks(String name) throws IOException {
         site.uploadReachesAll(name);
         site.link(stranger);
         site.awaitSynced(canary);

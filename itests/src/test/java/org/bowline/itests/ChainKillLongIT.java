@@ -15,21 +15,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * While an upload goes down the chain, one host is killed: the leader, one that passes chunks on, or the last one.
- * Afterwards every host has what was accepted, and all that is listed is whole.
+ * Kills one host while an upload is relayed along the chain: the leader, a relaying host, or the last host. Afterwards
+ * every host must have all accepted uploads, and every item in the catalog must be complete.
  *
- * <p>{@code -Dchain.kills=30} for more kills, {@code -Dchain.seed=7} for others.
+ * <p>Use {@code -Dchain.kills=30} for more kills, and {@code -Dchain.seed=7} for a different sequence.
  */
 class ChainKillLongIT {
     private static final int KILLS = Integer.getInteger("chain.kills", 6);
     private static final long SEED = Long.getLong("chain.seed", 1);
-    private static final int SIZE = 24 << 20; // bytes; large enough to travel while it is uploaded
+    private static final int SIZE = 24 << 20; // bytes; large enough to be relayed while the upload is still running
 
     @TempDir
     Path files;
 
     @Test
-    void whatWasAcceptedReachesAllWhoeverIsKilled() throws Exception {
+    void acceptedUploadsReachAllHostsWhicheverHostIsKilled() throws Exception {
         Random random = new Random(SEED);
         try (Site site = TestAgents.site("chain-kills")) {
             for (String name : List.of("alpha", "beta", "gamma", "delta")) {
@@ -48,13 +48,13 @@ class ChainKillLongIT {
                 System.out.printf(
                         "seed %d, round %d: %s died when %s had %d bytes; accepted: %s%n",
                         SEED, round, killed.name(), watched.name(), bytes, accepted.isPresent());
-                assertWholeEverywhere(site, accepted);
+                assertCompleteOnAllHosts(site, accepted);
                 clear(site);
             }
         }
     }
 
-    /** Answers the digest if the leader has accepted the upload. */
+    /** Returns the digest if the leader accepted the upload. */
     private static Optional<String> uploadAndKill(Site site, Path file, Agent killed, Agent watched, int bytes)
             throws Exception {
         FutureTask<Optional<String>> upload =
@@ -79,7 +79,7 @@ class ChainKillLongIT {
         return size(agent.base().resolve("data/store/chunks").toFile());
     }
 
-    /** Files may come and go meanwhile. */
+    /** Tolerates files being created and deleted concurrently. */
     private static long size(File file) {
         return file.isFile()
                 ? file.length()
@@ -89,7 +89,7 @@ class ChainKillLongIT {
                         .sum();
     }
 
-    private static void assertWholeEverywhere(Site site, Optional<String> accepted) throws IOException {
+    private static void assertCompleteOnAllHosts(Site site, Optional<String> accepted) throws IOException {
         List<String> listed =
                 site.agents().get(0).rest().get("/content").path("items").findValuesAsText("digest");
         assertThat(listed).containsAll(accepted.stream().toList());
@@ -101,7 +101,7 @@ class ChainKillLongIT {
         }
     }
 
-    /** Also the chunks of an upload that was never listed have to go, which takes a minute. */
+    /** The chunks of an upload that never reached the catalog must be deleted too, which takes a minute. */
     private static void clear(Site site) throws IOException {
         Rest leader = site.agents().get(0).rest();
         for (JsonNode upload : leader.get("/uploads").path("items")) {

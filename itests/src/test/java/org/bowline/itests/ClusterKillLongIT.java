@@ -14,12 +14,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * A power cut of the host that creates a cluster, and of the one that deletes it, after each change that this makes to
- * what the group agrees on: the cluster is there and complete afterwards, or gone, and one host leads. Takes about a
- * minute a change; {@code -Dkill.from=5} begins with the fifth.
+ * Cuts the power of the host that creates or deletes a cluster, after each change that the operation makes to the
+ * replicated state. Afterwards the cluster must be either complete, or deleted with exactly one leader left. Takes
+ * about a minute per change; {@code -Dkill.from=5} starts with the fifth.
  *
- * <p>Then power cuts of any hosts at any moment of both: {@code -Dkill.cuts=40} for more of them, {@code -Dkill.seed=7}
- * for the same again.
+ * <p>A second test cuts the power of random hosts at random times during both operations. Use {@code -Dkill.cuts=40}
+ * for more power cuts, and {@code -Dkill.seed=7} to reproduce a run.
  */
 class ClusterKillLongIT {
     @AutoClose
@@ -38,7 +38,7 @@ class ClusterKillLongIT {
         Agent active = all.get(0);
         boolean killed = true;
         for (int changes = Integer.getInteger("kill.from", 0); killed; changes++) {
-            System.out.println("kill.from=" + changes); // where a run that failed goes on
+            System.out.println("kill.from=" + changes); // the option that resumes a failed run
             for (Agent host : all) {
                 ClusterCalls.awaitReady(active, host);
             }
@@ -57,15 +57,15 @@ class ClusterKillLongIT {
             }
             String last = active.name();
             Site.await(
-                    last + " alone leads",
+                    last + " is the only leader",
                     Site.SOON,
                     () -> ClusterCalls.leaders(all.get(3)).equals(List.of(last)));
-            assertThat(changes).as("a cluster takes few changes").isLessThan(60);
+            assertThat(changes).as("the number of changes for a cluster").isLessThan(60);
         }
     }
 
     @Test
-    void anyHostsAreKilledAtAnyMoment() throws Exception {
+    void randomHostsAreKilledAtRandomTimes() throws Exception {
         long seed = Long.getLong("kill.seed", System.nanoTime());
         System.out.println("kill.seed=" + seed);
         Random random = new Random(seed);
@@ -91,7 +91,7 @@ class ClusterKillLongIT {
         }
     }
 
-    /** The host that leads since the last cluster was deleted. */
+    /** The host that became the leader when the last cluster was deleted. */
     private static Agent leader() throws IOException {
         List<String> names = ClusterCalls.leaders(all.get(0));
         return all.stream()
@@ -122,7 +122,7 @@ class ClusterKillLongIT {
         Site.await(agent.name() + " leads", Site.SOON, () -> ClusterCalls.hasToken(agent));
     }
 
-    /** Returns whether the host was killed: the work may end before there were so many changes. */
+    /** Returns whether the host was killed. The operation may finish before that many changes occur. */
     private static boolean killAfter(int changes, Agent active, String ended) throws Exception {
         JsonNode seen = Site.state(active);
         for (int left = changes; left > 0; ) {

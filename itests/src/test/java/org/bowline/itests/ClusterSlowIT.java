@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** One story of five hosts and a sixth: everybody in the control plane leads, and nobody else. */
+/** A cluster scenario with five hosts and a sixth that joins later. Exactly the control-plane nodes must be leaders. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterSlowIT {
     @AutoClose
@@ -164,7 +164,10 @@ class ClusterSlowIT {
                 .isEqualTo("gamma");
         assertThat(set(e, own, "name", "epsilon")).isEqualTo(200);
         for (Agent agent : site.agents()) {
-            Site.await("it is epsilon again", Site.SOON, () -> hosts(agent).contains("epsilon"));
+            Site.await(
+                    "the name is reverted to epsilon",
+                    Site.SOON,
+                    () -> hosts(agent).contains("epsilon"));
         }
     }
 
@@ -181,7 +184,7 @@ class ClusterSlowIT {
     /** One leader gives a host a role while another one unlinks it. */
     @Test
     @Order(5)
-    void conflictingOrdersOfTwoLeadersHaveOneOrder() throws Exception {
+    void conflictingRequestsOnTwoLeadersAreSerialised() throws Exception {
         String id = ClusterCalls.id(a, e);
         Map<String, Object> role = Map.of("nodes", List.of(ClusterCalls.node(a, e, "worker")));
         CompletableFuture<Rest.Answer> added =
@@ -198,7 +201,7 @@ class ClusterSlowIT {
             ClusterCalls.awaitRunning(a, 4);
         } else {
             assertThat(added.get().refusal()).isEqualTo("host-unknown");
-            Site.awaitAlone(e);
+            Site.awaitStandalone(e);
             Site.link(e, Site.token(c), Site.SOON);
         }
         ClusterCalls.awaitReady(a, e);
@@ -221,7 +224,7 @@ class ClusterSlowIT {
         assertThat(refused(b, "DELETE", "/leader")).isEqualTo("in-use");
 
         c.rest().delete("/hosts/" + ClusterCalls.id(c, e));
-        Site.awaitAlone(e);
+        Site.awaitStandalone(e);
         Site.link(e, Site.token(c), Site.SOON);
         e.rest().delete("/link");
 
@@ -249,7 +252,7 @@ class ClusterSlowIT {
     void aLostControlPlaneNodeIsReplaced() throws Exception {
         a.kill();
         Site.await(
-                "alpha is away",
+                "alpha is unreachable",
                 Site.SOON,
                 () -> Site.row(b, "alpha").path("health").path("state").asText().equals("unreachable"));
 
@@ -261,7 +264,7 @@ class ClusterSlowIT {
         ClusterCalls.awaitRunning(c, 3);
         Site.await("zeta has a token", Site.SOON, () -> ClusterCalls.hasToken(f));
         a.start().awaitReady();
-        Site.await("alpha leads no more", Site.SOON, () -> !ClusterCalls.hasToken(a));
+        Site.await("alpha is no longer a leader", Site.SOON, () -> !ClusterCalls.hasToken(a));
         ClusterCalls.awaitReady(a, a);
         ClusterCalls.awaitReady(b, a);
     }
@@ -281,7 +284,7 @@ class ClusterSlowIT {
         for (Agent agent : List.of(b, c, f)) {
             ClusterCalls.awaitGone(agent);
         }
-        // gamma, or who succeeded it if it took longer than a lost host has to return
+        // gamma, or its successor if gamma was down long enough to be replaced
         Site.await("one host leads, seen by all", Site.SOON, () -> {
             List<String> leaders = ClusterCalls.leaders(b);
             return leaders.size() == 1
@@ -302,7 +305,7 @@ class ClusterSlowIT {
         }
     }
 
-    /** Names of those that generate tokens. */
+    /** The names of the hosts that generate tokens. */
     private static List<String> withToken(Agent... agents) throws IOException {
         List<String> names = new ArrayList<>();
         for (Agent agent : agents) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two orders that exclude each other, given at about the same moment: one of them holds, the other is refused for that
- * cause. {@code -Drace.rounds=50} for more moments.
+ * Sends two conflicting requests at about the same time. One must succeed, and the other must be refused because of the
+ * conflict. Use {@code -Drace.rounds=50} to try more timings.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConflictingOrdersLongIT {
@@ -45,13 +45,13 @@ class ConflictingOrdersLongIT {
         b = site.agent("beta");
     }
 
-    /** Something that an operator orders. */
+    /** An operator's request. */
     private interface Action {
-        /** Empty, or why it was refused. */
+        /** Returns the refusal code, or an empty string on success. */
         String refusal() throws IOException;
     }
 
-    /** The refusals of both, of which the second is given so much later. */
+    /** Sends both requests, the second after the given delay, and returns their refusal codes. */
     private static List<String> atOnce(Action first, Action second, int milliseconds) throws Exception {
         Executor later = CompletableFuture.delayedExecutor(milliseconds, TimeUnit.MILLISECONDS);
         CompletableFuture<String> other = CompletableFuture.supplyAsync(
@@ -67,7 +67,7 @@ class ConflictingOrdersLongIT {
         return List.of(refused, other.get());
     }
 
-    /** From at once in the first round to so much later in the last. */
+    /** The delay grows from zero in the first round to the given maximum in the last. */
     private static int later(int round, int most) {
         return most * round / Math.max(1, ROUNDS - 1);
     }
@@ -94,8 +94,8 @@ class ConflictingOrdersLongIT {
                 assertThat(refused.get(1)).isEqualTo("has-followers");
                 b.rest().delete("/link");
             }
-            Site.awaitHosts(a, 1, row -> true, "alpha alone", Site.SOON);
-            Site.awaitAlone(b);
+            Site.awaitHosts(a, 1, row -> true, "alpha is the only host", Site.SOON);
+            Site.awaitStandalone(b);
         }
     }
 
@@ -105,7 +105,7 @@ class ConflictingOrdersLongIT {
             return refused;
         }
         JsonNode[] last = new JsonNode[1];
-        Site.await("the link ends", Site.SOON, () -> {
+        Site.await("the link attempt finishes", Site.SOON, () -> {
             last[0] = b.rest().get("/link").path("last");
             return List.of("completed", "failed")
                     .contains(last[0].path("status").asText());
@@ -135,7 +135,7 @@ class ConflictingOrdersLongIT {
             } else {
                 assertThat(refused.get(0)).isEqualTo("host-unknown");
             }
-            Site.awaitAlone(b);
+            Site.awaitStandalone(b);
         }
     }
 

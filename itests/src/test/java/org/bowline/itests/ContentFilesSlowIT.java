@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Content as files on a follower: by the setting, and by {@code content:get}. The tests run in order. */
+/** Exports content as files on a follower, through the setting and with {@code content:get}. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContentFilesSlowIT {
     private static final String SETTING = "/config/bowline.files";
@@ -59,7 +59,7 @@ class ContentFilesSlowIT {
         assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
     }
 
-    /** Waits until the leader shows a host in that state, for a reason with that text. */
+    /** Waits until the leader shows the host in the given state, with a reason that contains the text. */
     private static void awaitState(Agent host, String state, String reason) throws IOException {
         Site.await(host.name() + " is " + state + ": " + reason, Site.SOON, () -> {
             for (JsonNode row : leader.rest().get(SETTING).path("hosts")) {
@@ -84,7 +84,7 @@ class ContentFilesSlowIT {
 
     @Test
     @Order(1)
-    void chosenContentBecomesFilesWhereTheOperatorAllowsIt() throws Exception {
+    void selectedContentIsWrittenToFilesWhereAllowed() throws Exception {
         upload("maps/north.txt", "one");
         upload("other.txt", "other");
 
@@ -101,7 +101,7 @@ class ContentFilesSlowIT {
 
     @Test
     @Order(2)
-    void aFileFollowsItsContent() throws Exception {
+    void aFileIsUpdatedWhenItsContentChanges() throws Exception {
         String two = upload("maps/north.txt", "two");
         String south = upload("maps/south.txt", "south");
         awaitFile("maps/north.txt", "two");
@@ -137,7 +137,7 @@ class ContentFilesSlowIT {
 
     @Test
     @Order(4)
-    void aHostThatIsKilledWhileItWritesLeavesNoPartOfAFile() throws Exception {
+    void aHostKilledWhileWritingLeavesNoPartialFile() throws Exception {
         Path large = RandomFile.write(files.resolve("large"), 32 << 20, new SplittableRandom(1));
         assertThat(Shell.run(leader, "", "content:add", large.toString(), "--name", "large.bin")
                         .exitCode())
@@ -145,7 +145,7 @@ class ContentFilesSlowIT {
         assertThat(Shell.run(leader, "", "content:sync", "--wait", "300").exitCode())
                 .isZero();
         set("names", "maps/", "*.bin");
-        Site.await("it is being written", Site.SOON, () -> folder.toFile().list().length > 1);
+        Site.await("the file is being written", Site.SOON, () -> folder.toFile().list().length > 1);
 
         follower.kill();
         Path copy = folder.resolve("large.bin");
@@ -160,7 +160,7 @@ class ContentFilesSlowIT {
 
     @Test
     @Order(5)
-    void contentGetChangesNoByte() throws Exception {
+    void contentGetReturnsTheExactBytes() throws Exception {
         Path file = files.resolve("got");
         Path piped = files.resolve("piped");
         String get = "\"$0\"/bin/bowline --base \"$1\" content:get large.bin >\"$2\"";
@@ -177,7 +177,7 @@ class ContentFilesSlowIT {
 
     @Test
     @Order(6)
-    void onlyBowlinesFilesGoWithTheSetting() throws Exception {
+    void clearingTheSettingDeletesOnlyFilesThatBowlineWrote() throws Exception {
         Files.writeString(folder.resolve("own.bin"), "mine");
         upload("own.bin", "theirs");
         awaitState(follower, "failed", "/srv/bowline/own.bin was not written by Bowline");

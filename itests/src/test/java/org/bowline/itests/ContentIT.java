@@ -29,7 +29,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Content on packed agents: full disks, a power cut during a transfer, a host that joins late. The tests run in order.
+ * Tests content sync on packaged agents: full disks, a power cut during a transfer, and a host that joins late. The
+ * tests run in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContentIT {
@@ -61,7 +62,7 @@ class ContentIT {
         Path file = random("large.bin", 11 << 20);
 
         var known = c.rest().send("PUT", "/uploads/large.bin", BodyPublishers.ofFile(file));
-        var unknown = c.rest().send("PUT", "/uploads/large.bin", ofUnknownLength(file));
+        var unknown = c.rest().send("PUT", "/uploads/large.bin", withUnknownLength(file));
 
         assertThat(List.of(known.refusal(), unknown.refusal())).containsOnly("store-full");
         assertThat(known.body().path("detail").asText()).matches(".* needs .* free");
@@ -74,7 +75,7 @@ class ContentIT {
         c.rest().delete("/content/" + sha256(fits));
     }
 
-    private static java.net.http.HttpRequest.BodyPublisher ofUnknownLength(Path file) {
+    private static java.net.http.HttpRequest.BodyPublisher withUnknownLength(Path file) {
         return BodyPublishers.ofInputStream(() -> {
             try {
                 return Files.newInputStream(file);
@@ -109,7 +110,7 @@ class ContentIT {
         a.rest().delete("/content/" + digest + "?name=same.bin");
     }
 
-    /** Gamma is off when the content arrives, beta dies while it fetches it, and alpha dies last. */
+    /** Gamma is off when the content arrives, beta is killed while fetching it, and alpha is killed last. */
     @Test
     @Order(3)
     void aPowerCutDuringATransferLosesNothing() throws Exception {
@@ -117,7 +118,7 @@ class ContentIT {
         for (Agent agent : site.agents()) {
             groups.add(Site.state(agent).path("group"));
         }
-        fetchAtMost("1"); // or beta could be done before it is killed
+        fetchAtMost("1"); // otherwise beta could finish before it is killed
         Site.await("the limit applies on all hosts", SOON, ContentIT::isLimited);
 
         c.kill();
@@ -143,7 +144,7 @@ class ContentIT {
         }
     }
 
-    /** Downloads all three bundles from an agent and checks their digests. */
+    /** Downloads all three content items from an agent and checks their digests. */
     private static void assertHoldsAll(Agent agent) throws IOException {
         JsonNode items = agent.rest().get("/content").path("items");
         assertThat(items.findValuesAsText("name")).contains("first.bin", "second.bin", "last.bin");
@@ -188,7 +189,7 @@ class ContentIT {
                 .isEqualTo("checksum-mismatch");
         RawHttps.sendHalf(a, "/api/v1/uploads/half.bin", 1_000_000, new byte[1000]);
         Site.await(
-                "the half upload is kept",
+                "the partial upload is kept",
                 SOON,
                 () -> a.rest().get("/uploads").at("/items/0/offset").asInt() == 1000);
         assertThat(a.rest().get("/content").path("items")).hasSize(before);
@@ -206,9 +207,9 @@ class ContentIT {
         assertThat(taken.path("noSpaceOn").findValuesAsText("name")).containsExactly("gamma");
         String digest = taken.path("digest").asText();
 
-        Site.await("beta has it", SOON, () -> Site.synced(Site.row(a, "beta")));
+        Site.await("beta has the change", SOON, () -> Site.synced(Site.row(a, "beta")));
         assertThat(Site.digestOf(b, digest)).isEqualTo(digest);
-        Site.await("gamma reports what it needs", SOON, () -> {
+        Site.await("gamma reports the space it needs", SOON, () -> {
             JsonNode cell = Site.row(a, "gamma").path("content");
             return cell.path("state").asText().equals("not-synced")
                     && cell.path("reason").asText().contains("needs");
@@ -224,7 +225,7 @@ class ContentIT {
 
     @Test
     @Order(7)
-    void aThousandSmallFilesReachEveryHostInOneAct() throws Exception {
+    void aThousandSmallFilesReachEveryHostInOneOperation() throws Exception {
         ByteArrayOutputStream tar = new ByteArrayOutputStream();
         for (int i = 0; i < 1000; i++) {
             byte[] bytes = ("file " + i).getBytes(StandardCharsets.US_ASCII);
@@ -232,7 +233,7 @@ class ContentIT {
             tar.writeBytes(Arrays.copyOf(bytes, TarHeader.BLOCK));
         }
         int before = a.rest().get("/content").path("items").size();
-        assertThat(unpack(tar).refusal()).as("without its end").isEqualTo("archive-invalid");
+        assertThat(unpack(tar).refusal()).as("truncated archive").isEqualTo("archive-invalid");
         assertThat(a.rest().get("/content").path("items")).hasSize(before);
         tar.writeBytes(new byte[2 * TarHeader.BLOCK]);
 
@@ -247,7 +248,7 @@ class ContentIT {
 
     @Test
     @Order(8)
-    void aFolderIsRemovedFromEveryHostInOneAct() throws Exception {
+    void aFolderIsRemovedFromEveryHostInOneOperation() throws Exception {
         int before = a.rest().get("/content").path("items").size();
         assertThat(code("DELETE", "/content")).isEqualTo("request-invalid");
         assertThat(code("DELETE", "/content?folder=map")).isEqualTo("content-unknown");
@@ -258,7 +259,7 @@ class ContentIT {
         assertThat(a.rest().get("/audit").findValuesAsText("subject")).containsOnlyOnce("maps/");
         for (Agent agent : site.agents()) {
             File references = agent.base().resolve("data/store/refs").toFile();
-            Site.await(agent.name() + " has removed it", SOON, () -> references.list().length == before - 1000);
+            Site.await(agent.name() + " has removed the folder", SOON, () -> references.list().length == before - 1000);
         }
     }
 
@@ -286,7 +287,7 @@ class ContentIT {
         Site.await("beta has the archive", SOON, () -> Files.exists(store.resolve("refs/" + hex)));
         Path chunk = store.resolve("chunks/" + hex.substring(0, 2) + "/" + hex);
         ExternalProgram.run("sh", "-c", "mkfifo \"$0.pipe\" && mv \"$0.pipe\" \"$0\"", chunk.toString());
-        new Thread(new FutureTask<>(() -> b.rest().get("/images/" + digest))).start(); // is never answered
+        new Thread(new FutureTask<>(() -> b.rest().get("/images/" + digest))).start(); // blocks until the crash
         Site.await("beta parses the archive", SOON, () -> Files.exists(store.resolve("parsing/" + hex)));
 
         ExternalProgram.run("sh", "-c", "kill -ABRT " + b.pid());
@@ -326,7 +327,7 @@ class ContentIT {
             try (var all = Files.walk(chunks, 2)) {
                 bytes = all.mapToLong(path -> path.toFile().length()).sum();
             } catch (UncheckedIOException e) {
-                return 0; // a file was deleted meanwhile: the caller tries again
+                return 0; // a file was deleted concurrently; the caller retries
             }
         }
         return bytes;

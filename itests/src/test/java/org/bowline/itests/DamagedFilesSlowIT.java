@@ -13,19 +13,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** An agent that runs as a user of its own, from a home that this user may not write. */
+/** Runs an agent as a dedicated user that cannot write to the installation directory. */
 class DamagedFilesSlowIT {
     private static final String NOBODY = "65534";
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rw-------");
     private static final String[] AS_NOBODY = {"setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"};
 
-    /** As after a disk that lost what it had promised, and an agent that was run as root once. */
+    /** Simulates a disk that lost synced writes, and files left by running the agent as root once. */
     @Test
-    void anAgentStartsWithDamagedFilesAndNamesTheOneItNeeds() throws Exception {
+    void anAgentStartsWithDamagedFilesAndReportsTheOneItNeeds() throws Exception {
         try (Site site = TestAgents.site("start")) {
             Agent agent = site.add(TestAgents.agent("alpha"));
-            if (Files.getAttribute(agent.base(), "unix:uid").equals(0) && nobodyMayLookHere()) {
-                giveAway(agent);
+            if (Files.getAttribute(agent.base(), "unix:uid").equals(0) && isReadableByUserNobody()) {
+                runAsUserNobody(agent);
             }
             agent.start().awaitReady();
             Site.await("healthy", Site.SOON, () -> health(agent).equals("healthy"));
@@ -37,13 +37,16 @@ class DamagedFilesSlowIT {
             byte[] whole = Files.readAllBytes(key);
             empty(key, Path.of(key + ".copy"));
             empty(data.resolve("group/current"), keyStore(data));
-            takeAway(data.resolve("identity/members.json"));
+            makeUnreadable(data.resolve("identity/members.json"));
             agent.start();
-            Site.await("the key is named", Site.SOON, () -> reason(agent).contains(key.toString()));
-            Shell.Outcome told = Shell.run(agent, "", "link:status");
+            Site.await(
+                    "the health reason names the key file",
+                    Site.SOON,
+                    () -> reason(agent).contains(key.toString()));
+            Shell.Outcome result = Shell.run(agent, "", "link:status");
 
-            assertThat(told.exitCode()).isEqualTo(7);
-            assertThat(told.errors()).contains(key.toString());
+            assertThat(result.exitCode()).isEqualTo(7);
+            assertThat(result.errors()).contains(key.toString());
             assertThat(agent.base().resolve("log/console.log")).content().contains(key + " is");
             assertThat(agent.base().resolve("log/bowline.log")).content().contains(key + " is");
 
@@ -55,15 +58,15 @@ class DamagedFilesSlowIT {
         }
     }
 
-    /** A clone may lie in a folder that only root may enter; then root runs the agent. */
-    private static boolean nobodyMayLookHere() throws Exception {
+    /** If only root can access the checkout's directory, the agent runs as root. */
+    private static boolean isReadableByUserNobody() throws Exception {
         List<String> look = new ArrayList<>(List.of(AS_NOBODY));
         look.addAll(List.of(
                 "test", "-x", TestAgents.home().resolve("bin/bowline-agent").toString()));
         return new ProcessBuilder(look).start().waitFor() == 0;
     }
 
-    private static void giveAway(Agent agent) throws Exception {
+    private static void runAsUserNobody(Agent agent) throws Exception {
         Files.createDirectories(agent.base().resolve("log"));
         String folder = String.valueOf(agent.base().getParent());
         Process given = new ProcessBuilder("chown", "-R", NOBODY, folder).start();
@@ -77,8 +80,8 @@ class DamagedFilesSlowIT {
         }
     }
 
-    /** The agent's user may not read it then, if root runs this test. */
-    private static void takeAway(Path file) throws IOException {
+    /** If this test runs as root, the agent's user cannot read the file afterwards. */
+    private static void makeUnreadable(Path file) throws IOException {
         byte[] whole = Files.readAllBytes(file);
         Files.delete(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER));
@@ -101,7 +104,7 @@ class DamagedFilesSlowIT {
         try {
             return agent.rest().get("/health").path("reason").asText();
         } catch (IOException e) {
-            return ""; // nobody listens yet
+            return ""; // not listening yet
         }
     }
 }

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** A script in the place of {@code systemd-run}. An agent with this {@code system.root} cannot reach the real one. */
+/** A script that replaces {@code systemd-run}. An agent with this {@code system.root} cannot reach the real one. */
 public final class FakeSystemd {
     private final Path script;
     private final Path calls;
 
-    /** Installs one that accepts. */
+    /** Installs a script that accepts every call. */
     public FakeSystemd(Path root) throws IOException {
         script = Files.createDirectories(root.resolve("usr/bin")).resolve("systemd-run");
         calls = Files.createFile(root.resolve("usr/bin/systemd-run.calls"));
@@ -26,7 +26,7 @@ public final class FakeSystemd {
         write("echo '" + message + "' >&2; exit 1");
     }
 
-    /** The arguments of each call that it has accepted. */
+    /** The arguments of each accepted call. */
     public List<String> calls() throws IOException {
         return Files.readAllLines(calls);
     }

@@ -3,7 +3,7 @@ package org.bowline.itests;
 import java.io.IOException;
 import java.util.Map;
 
-/** Makes users and join tokens of a group on one host, and uses them on another. */
+/** Creates a group's users and join tokens on one host, and uses them on another. */
 final class GroupAccess {
     private static final String PASSWORD = "a password of the group";
 
@@ -31,7 +31,7 @@ final class GroupAccess {
                 .replaceAll("(?s).*token: (\\S+).*", "$1");
     }
 
-    /** The lines of {@code bowline.yaml} with which a new host brings a join token to that leader, and to no other. */
+    /** The {@code bowline.yaml} lines that make a new host present a join token to this leader only. */
     static String joinLines(String token, Agent leader) throws IOException {
         return "join: {token: %s, leaders: [{address: \"%s\", port: %d, pin: %s}]}\n"
                 .formatted(token, leader.files().ip(), leader.files().tls(), ClusterCalls.id(leader, leader));

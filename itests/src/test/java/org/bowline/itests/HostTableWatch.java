@@ -9,34 +9,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Reads the table of hosts on every host, some ten times a second, until it is closed. Notes if a host is missing in
- * one, or if a host has the wrong role. Owns one thread.
+ * Polls the host table on every host about ten times a second until closed, and records missing hosts and wrong roles.
+ * Owns one thread.
  */
 final class HostTableWatch implements AutoCloseable {
     private final List<Agent> agents;
-    private final Set<String> noted = new ConcurrentSkipListSet<>();
-    private final AtomicInteger looks = new AtomicInteger();
+    private final Set<String> problems = new ConcurrentSkipListSet<>();
+    private final AtomicInteger polls = new AtomicInteger();
     private final AtomicInteger syncing = new AtomicInteger();
     private final Thread thread = new Thread(this::run, "host-table-watch");
     private volatile boolean closed;
 
-    /** @param agents linked with each other and nobody else, the leader first */
+    /** @param agents all members of one group, the leader first */
     HostTableWatch(List<Agent> agents) {
         this.agents = agents;
         thread.start();
     }
 
-    /** What was not as it should be, each once. */
-    Set<String> noted() {
-        return noted;
+    /** The distinct problems that were observed. */
+    Set<String> problems() {
+        return problems;
     }
 
-    /** How many tables were seen. */
-    int looks() {
-        return looks.get();
+    /** The number of tables read. */
+    int polls() {
+        return polls.get();
     }
 
-    /** How many of the tables showed that content was on its way. */
+    /** The number of tables that showed a sync in progress. */
     int syncing() {
         return syncing.get();
     }
@@ -45,18 +45,18 @@ final class HostTableWatch implements AutoCloseable {
         try {
             while (!closed) {
                 for (Agent agent : agents) {
-                    look(agent);
+                    poll(agent);
                 }
                 TimeUnit.MILLISECONDS.sleep(50);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            noted.add("could not look: " + e);
+            problems.add("could not read the host table: " + e);
         }
     }
 
-    private void look(Agent agent) throws IOException {
+    private void poll(Agent agent) throws IOException {
         JsonNode table;
         boolean follows;
         try {
@@ -66,21 +66,21 @@ final class HostTableWatch implements AutoCloseable {
             if (!e.isPassing()) {
                 throw e;
             }
-            return; // that module is on its way back, and shows nothing meanwhile
+            return; // the module is restarting, so there is no table
         }
-        looks.incrementAndGet();
+        polls.incrementAndGet();
         if (table.findValuesAsText("state").contains("syncing")) {
             syncing.incrementAndGet();
         }
         if (table.size() != agents.size()) {
-            noted.add(agent.name() + " shows " + table.size() + " hosts");
+            problems.add(agent.name() + " shows " + table.size() + " hosts");
         }
         if (follows == (agent == agents.get(0))) {
-            noted.add(agent.name() + " thinks that it " + (follows ? "follows" : "is alone"));
+            problems.add(agent.name() + " thinks that it " + (follows ? "follows" : "is alone"));
         }
     }
 
-    /** Waits until the last look has ended. */
+    /** Waits for the last poll to finish. */
     @Override
     public void close() throws InterruptedException {
         closed = true;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** New hosts link themselves by the lines that a leader has printed for their {@code bowline.yaml}. */
+/** New hosts link automatically, using the {@code bowline.yaml} lines that a leader printed. */
 class JoinTokenSlowIT {
     @Test
     void twoHostsLinkAtTheirFirstStartAndForgetTheSecret() throws Exception {

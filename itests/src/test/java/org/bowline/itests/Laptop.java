@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A folder that has only the client, and runs it as a script would. Each call checks the exit code. */
+/** Runs the client from a directory that contains nothing else, as a script would. Each call checks the exit code. */
 public final class Laptop {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -27,8 +27,8 @@ public final class Laptop {
         install("lib/bowline/bowline-cli.jar");
     }
 
-    /** Copies a file or a folder of the product. */
-    void install(String part) throws IOException {
+    /** Copies a file or directory from the installation directory. */
+    public void install(String part) throws IOException {
         try (Stream<Path> all = Files.walk(TestAgents.home().resolve(part))) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 Path copy = folder.resolve(TestAgents.home().relativize(file));
@@ -38,7 +38,7 @@ public final class Laptop {
         }
     }
 
-    /** Runs the client with that standard input. */
+    /** Runs the client with the given standard input. */
     public Shell.Outcome run(int exitCode, String input, String... words) throws Exception {
         ProcessBuilder client = new ProcessBuilder(folder.resolve("bin/bowline").toString());
         client.command().addAll(List.of(words));
@@ -52,7 +52,7 @@ public final class Laptop {
         return outcome;
     }
 
-    /** Runs a command on that host. */
+    /** Runs a command on the given host. */
     public Shell.Outcome on(int exitCode, String host, String... command) throws Exception {
         return run(
                 exitCode,
@@ -60,16 +60,16 @@ public final class Laptop {
                 Stream.concat(Stream.of("--host", host), Stream.of(command)).toArray(String[]::new));
     }
 
-    /** Runs a command on that host, and lets the shell write its output into a file. */
+    /** Runs a command on the given host, and redirects its output to a file. */
     void save(String file, String host, String command) throws Exception {
         String line = "bin/bowline --host %s %s >%s".formatted(host, command, file);
         run(0, "", new ProcessBuilder("sh", "-c", line));
     }
 
     /**
-     * Runs a command on that host with {@code -o json}, and checks that it prints one JSON object and nothing else.
+     * Runs a command on the given host with {@code -o json}, and checks that it prints exactly one JSON object.
      *
-     * @param line the command's words, separated by blanks
+     * @param line the command and its arguments, separated by spaces
      */
     JsonNode json(int exitCode, String host, String line) throws Exception {
         String[] command = (line + " -o json").split(" ");

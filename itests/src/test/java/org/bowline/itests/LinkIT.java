@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Three packed agents, from the first token to the last unlink. The tests run in order. */
+/** Tests linking with three packaged agents, from the first token to the last unlink. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LinkIT {
     private static final Duration SOON = Site.SOON;
@@ -64,7 +64,7 @@ class LinkIT {
 
     @Test
     @Order(2)
-    void aMalformedTokenIsRefusedByNameAndChangesNothing() throws Exception {
+    void aMalformedTokenIsRefusedWithItsCodeAndChangesNothing() throws Exception {
         JsonNode before = Site.state(b);
 
         assertThat(refusal(b, "")).isEqualTo("token-empty");
@@ -78,7 +78,7 @@ class LinkIT {
 
     @Test
     @Order(3)
-    void theOwnTokenAndAnUnreachableLeaderAreRefused() throws Exception {
+    void linkingToItselfOrToAnUnreachableLeaderIsRefused() throws Exception {
         JsonNode before = Site.state(b);
 
         assertThat(refusal(a, Site.token(a))).isIn("token-own", "is-leader");
@@ -128,7 +128,7 @@ class LinkIT {
 
     @Test
     @Order(6)
-    void aFollowerTakesNoUploadAndNoSecondLinkAndItsLeaderCannotStop() throws Exception {
+    void aFollowerRefusesUploadsAndASecondLinkAndItsLeaderCannotStop() throws Exception {
         assertThat(refusal(c, Site.token(a))).isEqualTo("already-follower");
 
         Rest.Answer upload = b.rest().send("PUT", "/uploads/x.bin", BodyPublishers.ofString("bytes"));
@@ -169,7 +169,7 @@ class LinkIT {
 
     @Test
     @Order(9)
-    void theShellDoesTheSameWithoutATerminal() throws Exception {
+    void linkingWorksFromTheShellWithoutATerminal() throws Exception {
         Shell.Outcome hosts = Shell.run(c, "", "link:hosts", "-o", "json");
         assertThat(hosts.exitCode()).as(hosts.errors()).isZero();
         JsonNode rows = Json.MAPPER.readTree(hosts.output()).path("items");
@@ -210,11 +210,11 @@ class LinkIT {
 
     @Test
     @Order(11)
-    void agentsNeverWriteIntoTheHomeThatTheyShare() throws Exception {
+    void agentsNeverWriteToTheSharedInstallationDirectory() throws Exception {
         assertThat(written(TestAgents.home())).isEqualTo(home);
     }
 
-    /** When each file of a folder was last written. */
+    /** The modification time of each file in a directory. */
     private static Map<Path, Object> written(Path folder) throws IOException {
         Map<Path, Object> times = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder)) {

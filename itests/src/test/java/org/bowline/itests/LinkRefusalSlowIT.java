@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Each reason in a host's configuration for which a link is refused. Both hosts show it, and nothing changes. */
+/** Tests each configuration problem that makes a link fail. Both hosts must show the reason, and nothing may change. */
 class LinkRefusalSlowIT {
     private static final Duration SOON = Site.SOON;
 
@@ -70,7 +70,7 @@ class LinkRefusalSlowIT {
     }
 
     @Test
-    void aHostThatCannotBeReachedBackIsRefusedWithTheAddressAndTheError() throws Exception {
+    void aHostThatTheLeaderCannotReachIsRefusedWithTheAddressAndTheError() throws Exception {
         String nowhere = "127.0.0.99";
         restart(plain.with("osRelease: %s\nbind: 127.0.0.1\naddresses: [%s]".formatted(debian, nowhere)));
 
@@ -100,10 +100,10 @@ class LinkRefusalSlowIT {
         Site.link(host, Site.token(leader), SOON);
         Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", SOON);
         host.rest().delete("/link");
-        Site.awaitHosts(leader, 1, row -> true, "the leader alone", SOON);
+        Site.awaitHosts(leader, 1, row -> true, "the leader is the only host", SOON);
     }
 
-    /** Restarts the host with that configuration and without its group. */
+    /** Restarts the host with the given configuration and without its group state. */
     private static void restart(AgentFiles files) throws IOException {
         if (host.alive()) {
             host.kill();
@@ -113,13 +113,13 @@ class LinkRefusalSlowIT {
         host.start().awaitReady();
     }
 
-    /** Preview and link are refused with that cause on both hosts, and both are as they were. */
+    /** Asserts that preview and link are refused with the given code on both hosts, and that neither host changes. */
     private static JsonNode assertRefused(String cause) throws IOException {
         String token = Site.token(leader);
         long shown = System.nanoTime();
         List<JsonNode> before = states();
 
-        await() // the leader has three seconds to dial the host back
+        await() // the leader has three seconds to connect back to the host
                 .atMost(SOON)
                 .untilAsserted(() -> {
                     JsonNode preview = host.rest().post("/link/preview", Map.of("token", token));
@@ -128,7 +128,7 @@ class LinkRefusalSlowIT {
                 });
         assertThat(Site.failure(host, token, SOON)).isEqualTo(cause);
 
-        Site.await( // it says so to the host first
+        Site.await( // the leader responds to the host before it records the refusal
                 "the leader records " + cause, SOON, () -> lastRefusal(leader).equals("link.admit " + cause));
         JsonNode joining = leader.rest().get("/leader").path("joining").path(0);
         assertThat(joining.path("status").asText()).isEqualTo("failed");
@@ -136,7 +136,7 @@ class LinkRefusalSlowIT {
         assertThat(joining.path("reason").path("fix").asText()).isNotEmpty();
         assertThat(states()).isEqualTo(before);
         String next = leader.rest().get("/leader").path("token").path("text").asText();
-        if (System.nanoTime() - shown < Site.LIFE_LEFT.toNanos()) { // else it may have expired
+        if (System.nanoTime() - shown < Site.MIN_TOKEN_LIFETIME.toNanos()) { // otherwise the token may have expired
             assertThat(next).as("the token was not consumed").isEqualTo(token);
         }
         assertThat(lastRefusal(host)).isEqualTo("link.join " + cause);
@@ -169,7 +169,7 @@ class LinkRefusalSlowIT {
         return line.at("/event/action").asText() + " " + line.at("/event/cause").asText();
     }
 
-    /** Addresses are changed on the host alone, and never through Bowline. */
+    /** An address can be changed only in the host's operating system, never through Bowline. */
     @Test
     void anAddressIsNotChangedThroughBowline() throws Exception {
         restart(plain.with("osRelease: " + debian));
@@ -188,6 +188,6 @@ class LinkRefusalSlowIT {
 
         assertThat(states()).isEqualTo(before);
         host.rest().send("DELETE", "/link", BodyPublishers.noBody());
-        Site.awaitHosts(leader, 1, row -> true, "the leader alone", SOON);
+        Site.awaitHosts(leader, 1, row -> true, "the leader is the only host", SOON);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A release replaces a module on the whole group by an OSGi bundle of another name with the same services, and a
+ * A release replaces a module on all hosts with a differently named OSGi bundle that provides the same services, and a
  * rollback restores the module.
  */
 class ModuleReplacementLongIT {
@@ -56,7 +56,7 @@ class ModuleReplacementLongIT {
     void pairing() throws Exception {
         swapped("bowline-pairing", (when, bundle, version) -> {
             site.link(stranger);
-            ReleaseSite.awaitVersion(stranger, bundle, version, ROLLOUT); // as the group
+            ReleaseSite.awaitVersion(stranger, bundle, version, ROLLOUT); // the new host catches up with the group
             site.uploadReachesAll("pairing-" + when);
             site.unlink(stranger);
         });
@@ -116,7 +116,7 @@ class ModuleReplacementLongIT {
         assertThat(shell("update:history")).contains("Rolled back", "rollback of " + swap.title());
     }
 
-    /** The digest by which commands name a release. Waits until the host has verified it. */
+    /** Returns the digest that identifies a release in commands, after the host has verified the release. */
     private static String digest(String version) throws Exception {
         String[] digest = {""};
         Site.await("a release " + version + " in update:list", ROLLOUT, () -> {
@@ -157,7 +157,7 @@ class ModuleReplacementLongIT {
         }
     }
 
-    /** One bundle that takes the place of a module's. */
+    /** An OSGi bundle that replaces a module. */
     private record Swap(String feature, int number) {
         Path release() throws IOException {
             return releases.swap(feature, other(), version(), number);

@@ -39,12 +39,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator uses to watch three linked hosts. The tests run in order. */
+/** Tests metrics, health checks, logs, alerts and support bundles on three linked hosts. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MonitoringSlowIT {
     private static final Path DOCS = Path.of("../bundles/bowline-monitoring/docs");
 
-    /** What the webhook got: authorization, sender, kind and status of each alert. */
+    /** The alerts that the webhook received, each as authorization, sender, kind and status. */
     private static final List<String> ALERTS = new CopyOnWriteArrayList<>();
 
     @TempDir
@@ -54,7 +54,7 @@ class MonitoringSlowIT {
     private static Site site;
 
     private static HttpsServer webhook;
-    private static String certificate; // of the webhook, as PEM
+    private static String certificate; // the webhook's certificate, as PEM
     private static Agent leader;
     private static Agent beta;
     private static Agent gamma;
@@ -179,7 +179,7 @@ class MonitoringSlowIT {
 
     @Test
     @Order(2)
-    void aDamagedFileFailsTheChecksOfItsTagAlone() throws Exception {
+    void aDamagedFileFailsOnlyTheChecksWithItsTag() throws Exception {
         Path damaged = Files.writeString(beta.base().resolve("data/identity/name.damaged"), "");
 
         Rest.Answer storage = beta.rest().send("GET", "/health/checks?tags=storage", BodyPublishers.noBody());
@@ -222,7 +222,7 @@ class MonitoringSlowIT {
 
     @Test
     @Order(4)
-    void aTestReachesTheWebhookAndRunsTheCommandOnlyUnderSystemApply() throws Exception {
+    void aTestAlertReachesTheWebhookAndRunsTheCommandOnlyWithSystemApply() throws Exception {
         assertThat(Shell.run(leader, "", "diag:test-alert").errors()).contains("No alert receiver is configured");
         Path program = Files.writeString(files.resolve("page"), "#!/bin/sh\ncat >" + files.resolve("paged"));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
@@ -275,7 +275,7 @@ class MonitoringSlowIT {
 
     @Test
     @Order(5)
-    void aFollowerTellsOfALostLeaderAndOfItsReturn() throws Exception {
+    void aFollowerAlertsWhenItsLeaderIsLostAndWhenItReturns() throws Exception {
         setAlerts(Map.of("command", List.of(), "delaySeconds", List.of("1")));
         for (Agent follower : List.of(beta, gamma)) {
             await().atMost(Site.SOON)
@@ -293,7 +293,7 @@ class MonitoringSlowIT {
         awaitAlert("leader-lost resolved");
     }
 
-    /** The files of a support bundle, by their paths without the ids of the hosts. */
+    /** The files of a support bundle, keyed by path with the host IDs removed. */
     private static Map<String, String> unzip(Path archive) throws IOException {
         Map<String, String> texts = new TreeMap<>();
         try (ZipFile zip = new ZipFile(archive.toFile())) {
@@ -308,7 +308,7 @@ class MonitoringSlowIT {
 
     @Test
     @Order(6)
-    void aSupportBundleHasNoSecretAndNamesTheHostThatIsOff() throws Exception {
+    void aSupportBundleContainsNoSecretsAndListsUnreachableHosts() throws Exception {
         Map<String, ?> proxy = Map.of("user", List.of("ann"), "password", List.of("hunter2-hunter2"));
         assertThat(leader.rest()
                         .change("/config/bowline.proxy", "*", Map.of("values", proxy))
@@ -341,7 +341,7 @@ class MonitoringSlowIT {
 
     @Test
     @Order(7)
-    void theLeaderTellsOfTheHostThatIsOff() throws Exception {
+    void theLeaderAlertsAboutAnUnreachableHost() throws Exception {
         await().atMost(Site.SOON)
                 .until(() -> leader.rest().get("/audit?action=alert.send").findValuesAsText("detail").stream()
                         .filter(sent -> sent.contains("gamma is unreachable"))

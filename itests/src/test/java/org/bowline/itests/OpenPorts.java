@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** TCP ports that a process listens on, as Linux tells it under {@code /proc} (proc_net(5)). */
+/** Reads a process's listening TCP ports from {@code /proc}; see proc_net(5). */
 public final class OpenPorts {
     private static final String LISTEN = "0A";
 
@@ -43,7 +43,7 @@ public final class OpenPorts {
                 }
             }
         } catch (java.nio.file.NoSuchFileException e) {
-            return sockets(pid); // one was closed while it was looked at: look again
+            return sockets(pid); // a descriptor was closed concurrently; retry
         }
         return inodes;
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plug-ins from outside the project: built against the api, signed, delivered, taken back. */
+/** Tests third-party plug-ins: building against the API, signing, deploying and removing. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PluginSlowIT {
     private static final Path JAR = Path.of(System.getProperty("bowline.plugin"));
@@ -85,7 +85,7 @@ class PluginSlowIT {
 
     @Test
     @Order(2)
-    void aPluginIsDeployedByOneCommandAndAnswersOnEveryHost() throws Exception {
+    void aPluginIsDeployedWithOneCommandAndRespondsOnEveryHost() throws Exception {
         addEarlier("hello");
 
         deploy("--name", "hello", JAR.toString());
@@ -99,7 +99,7 @@ class PluginSlowIT {
         assertItsHealthCheckCounts();
     }
 
-    /** It is a Felix health check, which asks one of Bowline's. */
+    /** The plug-in registers a Felix health check that depends on one of Bowline's. */
     private static void assertItsHealthCheckCounts() throws Exception {
         assertThat(b.rest().get("/health/checks?tags=example").findValuesAsText("name"))
                 .containsExactly("hello");
@@ -117,7 +117,7 @@ class PluginSlowIT {
 
     @Test
     @Order(3)
-    void aClusterRunsOnItsDriver() throws Exception {
+    void aClusterRunsOnADriverFromAPlugin() throws Exception {
         await().atMost(Site.SOON).until(() -> drivers(a).contains("hello"));
         site.awaitSynced(a);
 
@@ -142,7 +142,7 @@ class PluginSlowIT {
 
     @Test
     @Order(5)
-    void aPluginThatIsRemovedIsGone() throws Exception {
+    void aPluginCanBeRemoved() throws Exception {
         run("update:remove hello --wait 600 -y".split(" "));
 
         assertThat(Rollouts.versions(a, NAME)).isEmpty();
@@ -170,7 +170,7 @@ class PluginSlowIT {
 
     @Test
     @Order(20)
-    void importersFollowTheApiOfAnotherPluginAndOfTheSpiWithoutARestartOfTheAgent() throws Exception {
+    void importersAreRewiredToAnUpdatedPluginApiOrSpiWithoutAnAgentRestart() throws Exception {
         List<Long> pids = List.of(a.pid(), b.pid());
         Path seen = b.base().resolve("log/motto");
         Path provider = provider("1.0.0");
@@ -231,7 +231,7 @@ class PluginSlowIT {
         return TinyPlugin.build(files, "com.example.motto.Motto", version, source, exports);
     }
 
-    /** Adds an earlier release of that name by the single commands, without ordering it. */
+    /** Uploads an earlier release of that name with the individual commands, without rolling it out. */
     private static void addEarlier(String name) throws Exception {
         String release = files.resolve(name + ".release").toString();
         run("release", "--name", name, "--version", "0.9.0", "--sequence", "4", "-o", release, JAR.toString());
@@ -246,7 +246,7 @@ class PluginSlowIT {
         run(Stream.of(command, what).flatMap(Stream::of).toArray(String[]::new));
     }
 
-    /** On the leader, as docs/plugins.md says. */
+    /** Runs on the leader, as described in docs/plugins.md. */
     private static void run(String... command) throws Exception {
         Shell.Outcome outcome = Shell.run(a, "", command);
         assertThat(outcome.exitCode()).as("%s", outcome).isZero();
@@ -256,7 +256,7 @@ class PluginSlowIT {
         return agent.rest().get("/cluster").path("providers").findValuesAsText("driver");
     }
 
-    /** It dials the other host once for each call, and not for long. */
+    /** Retries, because the plug-in makes only one short connection attempt per call. */
     private static void awaitHello(Agent agent, String host) {
         await().atMost(Site.SOON)
                 .until(() -> hello(agent, host).body().path("text").asText().equals("hello from " + host));

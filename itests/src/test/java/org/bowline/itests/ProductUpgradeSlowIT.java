@@ -9,13 +9,13 @@ import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator unpacks a newer product in the place of the old one, and starts the agent again. */
+/** An operator unpacks a newer agent over the old installation directory and restarts it. */
 class ProductUpgradeSlowIT {
     @TempDir
     private Path files;
 
     @Test
-    void aNewerProductInTheSamePlaceKeepsTheData() throws Exception {
+    void anInPlaceUpgradeKeepsTheData() throws Exception {
         Path home = files.resolve("bowline-agent");
         ProductCopy.of(TestAgents.home(), home, "0.1.5");
         try (Site site = new Site(home, TestAgents.fresh("upgrade"))) {

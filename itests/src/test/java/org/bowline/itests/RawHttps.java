@@ -5,11 +5,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLSocket;
 
-/** HTTP as no well-behaved client would send it. */
+/** Sends malformed HTTP requests. */
 final class RawHttps {
     private RawHttps() {}
 
-    /** Announces more bytes than it sends, then is gone without a word. */
+    /** Sends fewer bytes than announced, then drops the connection. */
     static void sendHalf(Agent agent, String path, long announced, byte[] sent) throws IOException {
         String head = "PUT %s HTTP/1.1\r\nHost: %s:%d\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n"
                 .formatted(path, agent.files().ip(), agent.files().ui(), agent.token(), announced);

@@ -69,7 +69,7 @@ class RegistrySlowIT {
         address = follower.rest().get("/registry").path("address").asText();
     }
 
-    /** Returns once the follower lists it. */
+    /** Returns once the upload is in the follower's catalog. */
     private static String upload(String name, byte[] bytes) throws IOException {
         String digest = leader.rest()
                 .upload(Files.write(files.resolve(name), bytes), name)
@@ -88,7 +88,7 @@ class RegistrySlowIT {
         return HTTP.send((headers.length > 0 ? request.headers(headers) : request).build(), BodyHandlers.ofByteArray());
     }
 
-    /** The digest of what a path answers. */
+    /** The digest of the response body for a path. */
     private static String served(String path) throws IOException {
         try (InputStream in = URI.create("http://" + address + path).toURL().openStream()) {
             return Site.sha256(in);
@@ -133,7 +133,7 @@ class RegistrySlowIT {
     }
 
     @Test
-    void whatIsNotThereIsAnErrorWithTheCodeOfTheSpecification() throws Exception {
+    void missingResourcesReturnTheSpecifiedErrorCodes() throws Exception {
         assertError("GET", APP + "/blobs/" + UNKNOWN, 404, "BLOB_UNKNOWN");
         assertError("GET", APP + "/manifests/" + UNKNOWN, 404, "MANIFEST_UNKNOWN");
         assertError("GET", APP + "/manifests/.INVALID_MANIFEST_NAME", 404, "MANIFEST_UNKNOWN");
@@ -205,7 +205,7 @@ class RegistrySlowIT {
     }
 
     @Test
-    void aTagStandsForTheLastUploadAndThatIsWaitedFor() throws Exception {
+    void aTagResolvesToTheLatestUploadAndPullsWaitForIt() throws Exception {
         TestImages old = new TestImages();
         String before = old.list("moving:latest", old.image("amd64", LAYER));
         upload("old.tar", old.tar());
@@ -215,7 +215,7 @@ class RegistrySlowIT {
         assertThat(leader.rest().change("/config/bowline.transfer", "*", limit).status())
                 .isEqualTo(200);
         Site.await(
-                "the limit holds",
+                "the transfer limit applies",
                 Site.SOON,
                 () -> leader.rest()
                         .get("/config/bowline.transfer")
@@ -233,18 +233,18 @@ class RegistrySlowIT {
                 .isEqualTo(after);
         upload("old.tar", old.tar());
         Site.await(
-                "the tag moves back",
+                "the tag resolves to the previous image",
                 Site.SOON,
                 () -> served("/v2/moving/manifests/latest").equals(before));
         upload("next.tar", next.tar());
         Site.await(
-                "the tag moves on",
+                "the tag resolves to the new image",
                 Site.SOON,
                 () -> served("/v2/moving/manifests/latest").equals(after));
 
         leader.rest().delete("/content/" + digest);
         Site.await(
-                "it is retired",
+                "the archive is retired",
                 Site.SOON,
                 () -> !follower.rest().get("/content").toString().contains(digest));
         assertThat(TestImages.digest(send("GET", "/v2/moving/manifests/latest").body()))
@@ -252,7 +252,7 @@ class RegistrySlowIT {
     }
 
     @Test
-    void restAndTheShellShowWhatIsInside() throws Exception {
+    void restAndTheShellListTheImagesInAnArchive() throws Exception {
         json(APP + "/manifests/a"); // waits for the archive
 
         assertThat(follower.rest()
@@ -266,7 +266,7 @@ class RegistrySlowIT {
     }
 
     @Test
-    void theFileOfAnEngineIsWrittenOnlyWhereAllowedAndNeverOverThatOfTheOperator() throws Exception {
+    void engineConfigIsWrittenOnlyWhereAllowedAndNeverOverwritesTheOperatorsFile() throws Exception {
         Path own = Files.createDirectories(files.resolve("root/etc/docker")).resolve("daemon.json");
         Files.writeString(own, "{\"debug\": true}");
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole tour on two agents, only through {@code bowline --host}, from a folder that has nothing but the client.
- * Every exit code is checked, and so is the JSON of every command that has {@code -o json}.
+ * Runs every command against two agents through {@code bowline --host}, from a directory that contains only the client.
+ * Checks every exit code, and the JSON of every command that supports {@code -o json}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RemoteShellSlowIT {
@@ -40,7 +40,7 @@ class RemoteShellSlowIT {
     @BeforeAll
     static void twoHostsAndAClient() throws IOException {
         site = TestAgents.site("remote-shell");
-        // The provider web takes port 8080 on the address of each node.
+        // The web provider uses port 8080 on each node's address.
         alpha = site.start(AgentFiles.on("alpha", "127.0.19.1", ""));
         beta = site.start(AgentFiles.on("beta", "127.0.19.2", ""));
         site.awaitReady();
@@ -89,7 +89,7 @@ class RemoteShellSlowIT {
 
     @Test
     @Order(3)
-    void aFileOfTheClientIsSharedAndRemoved() throws Exception {
+    void aClientFileIsUploadedAndRemoved() throws Exception {
         String text = "a line of the client's file\n".repeat(20_000);
         Files.writeString(files.resolve("notes.txt"), text);
 
@@ -206,7 +206,7 @@ class RemoteShellSlowIT {
         assertThat(items("alpha", "link:hosts")).hasSize(1);
     }
 
-    /** The agents have no {@code system.apply}, so they refuse to take the machine down. */
+    /** The agents run without {@code system.apply}, so they refuse to reboot the machine. */
     @Test
     @Order(9)
     void aRebootAndARestoreArePlanned() throws Exception {
@@ -221,7 +221,7 @@ class RemoteShellSlowIT {
 
     @Test
     @Order(10)
-    void aPluginIsDeployedWithAKeyOfTheClient() throws Exception {
+    void aPluginIsDeployedWithAKeyStoredOnTheClient() throws Exception {
         laptop.install("system/com/fasterxml/jackson/core");
         laptop.run(0, "", "keygen", "acme");
         String[] deploy = {"deploy", "--key", "acme.key", "-y", System.getProperty("bowline.plugin")};
@@ -244,14 +244,14 @@ class RemoteShellSlowIT {
 
     @Test
     @Order(11)
-    void theTourHasValidatedEveryCommandThatPrintsJson() throws Exception {
+    void everyCommandThatPrintsJsonWasValidated() throws Exception {
         // Every command in the help, including that of the example plug-in.
         List<String> all = Pattern.compile("(?m)(?<=^  )[a-z]+:[a-z-]+")
                 .matcher(laptop.on(0, "alpha", "help").output())
                 .results()
                 .map(MatchResult::group)
                 .toList();
-        // One script on the host itself, since a call for each command would take a minute.
+        // Run a single script on the host, because one remote call per command would take a minute.
         String script = all.stream().map(command -> command + " --help").collect(Collectors.joining("\n"));
         List<String> printing = Stream.of(Shell.run(alpha, script).output().split("DESCRIPTION"))
                 .filter(Pattern.compile("--output\\s[^-]*json").asPredicate())
@@ -263,7 +263,7 @@ class RemoteShellSlowIT {
 
     @Test
     @Order(12)
-    void neitherKarafsLanguageNorTheHostsFilesCanBeReached() throws Exception {
+    void remoteCommandsCannotUseKarafScriptingOrHostFiles() throws Exception {
         Path written = alpha.base().resolve("written");
         laptop.on(2, "alpha", "link:hosts > " + written);
         laptop.on(
@@ -284,7 +284,7 @@ class RemoteShellSlowIT {
 
     @Test
     @Order(13)
-    void anotherCertificateAndAStoppedAgentAreNamed() throws Exception {
+    void aChangedCertificateAndAStoppedAgentAreReported() throws Exception {
         Files.writeString(saved("alpha"), Files.readString(saved("alpha")).replace(alpha.url(), beta.url()));
 
         assertThat(laptop.on(3, "alpha", "link:hosts").errors()).contains("has changed", "token was not sent");

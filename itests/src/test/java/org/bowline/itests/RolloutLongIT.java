@@ -23,8 +23,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Operators hold rollouts up, let them go on, and lose a leader meanwhile, in a group that three hosts lead: one story,
- * told in order by commands.
+ * Freezes, pauses and resumes rollouts with shell commands in a group with three leaders, one of which is lost along
+ * the way. The tests run in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RolloutLongIT {
@@ -46,7 +46,7 @@ class RolloutLongIT {
     private static Releases releases;
 
     @BeforeAll
-    static void threeThatLeadAndAWorker() throws Exception {
+    static void startThreeLeadersAndAWorker() throws Exception {
         site = TestAgents.releaseSite("rollout", files, "alpha", "beta", "gamma", "delta");
         releases = site.releases();
         a = site.agent("alpha");
@@ -61,10 +61,10 @@ class RolloutLongIT {
 
     @Test
     @Order(1)
-    void frozenUpdatesCannotBeOrdered() throws Exception {
+    void aRolloutIsRefusedWhileUpdatesAreFrozen() throws Exception {
         upload("0.1.1", 1);
         done(b, "update:freeze shift change");
-        Site.await("alpha knows of it", Site.SOON, () -> frozen(a));
+        Site.await("alpha shows the freeze", Site.SOON, () -> frozen(a));
 
         Shell.Outcome refused = run(a, "update:apply bowline 0.1.1 -y");
 
@@ -72,16 +72,16 @@ class RolloutLongIT {
         assertThat(refused.errors()).contains("Frozen by").contains("shift change");
         assertThat(a.rest().get("/updates").path("rollout").isNull()).isTrue();
         done(c, "update:unfreeze");
-        Site.await("beta knows of it", Site.SOON, () -> !frozen(b));
+        Site.await("beta shows that the freeze is lifted", Site.SOON, () -> !frozen(b));
     }
 
     @Test
     @Order(2)
     void aPausedRolloutStopsAfterTheFirstHost() throws Exception {
         done(b, "update:apply bowline 0.1.1 -y");
-        Site.await("delta begins", ROLLOUT, () -> !state(c, "delta").matches("|waiting"));
+        Site.await("delta starts updating", ROLLOUT, () -> !state(c, "delta").matches("|waiting"));
         done(c, "update:pause");
-        Site.await("delta has it", ROLLOUT, () -> state(a, "delta").equals("done"));
+        Site.await("delta is updated", ROLLOUT, () -> state(a, "delta").equals("done"));
         List<String> held = List.of("done", "waiting", "waiting", "waiting");
         await().atMost(ROLLOUT)
                 .during(LONGER_THAN_THE_CANARY)
@@ -92,14 +92,14 @@ class RolloutLongIT {
         assertThat(site.notEverywhere(BUNDLE, "0.1.1")).isEmpty();
     }
 
-    /** With one leader dead, the second one that ended would leave a single one of three. */
+    /** With one leader down, restarting a second one would lose the quorum. */
     @Test
     @Order(3)
-    void aRolloutContinuesWithoutItsLeaderAndKeepsTheMajority() throws Exception {
+    void aRolloutContinuesWithoutItsLeaderAndPreservesTheQuorum() throws Exception {
         upload("0.1.2", 2);
         done(a, "update:apply bowline 0.1.2 -y");
         Site.await(
-                "delta has it",
+                "delta is updated",
                 ROLLOUT,
                 () -> rollout(b).path("title").asText().equals("bowline 0.1.2")
                         && state(b, "delta").equals("done"));
@@ -107,7 +107,7 @@ class RolloutLongIT {
 
         Site.await("a leader is held back", ROLLOUT, () -> reasons(b).contains("quorum"));
         assertThat(states(b)).filteredOn("done"::equals).hasSize(1);
-        done(c, "content:add " + site.random("meanwhile.bin", 1000));
+        done(c, "content:add " + site.random("concurrent.bin", 1000));
         a.start().awaitReady();
 
         done(b, "update:status --wait 300");
@@ -154,7 +154,7 @@ class RolloutLongIT {
         }
     }
 
-    /** Output of a command that must not fail. */
+    /** Runs a command that must succeed, and returns its output. */
     private static String done(Agent agent, String command) throws Exception {
         Shell.Outcome outcome = run(agent, command);
         assertThat(outcome.exitCode()).as("%s: %s", command, outcome).isZero();

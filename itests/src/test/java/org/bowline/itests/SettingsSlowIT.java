@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings of the group and of single hosts, on packed agents. The tests run in order. */
+/** Tests group and per-host settings on packaged agents. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SettingsSlowIT {
     private static final Duration SOON = Site.SOON;
@@ -48,7 +48,7 @@ class SettingsSlowIT {
         site.awaitReady();
     }
 
-    /** A host whose operating system the group's settings may change: a folder of this test. */
+    /** A host that applies settings to its operating system, with a test directory as the system root. */
     private static AgentFiles withSystem(String name) throws IOException {
         Path root = Files.createDirectories(systems.resolve(name).resolve("etc"));
         Files.writeString(root.resolve("debian_version"), "12.5\n");
@@ -75,7 +75,7 @@ class SettingsSlowIT {
     @Order(1)
     void theGroupsSettingsReplaceThoseOfAJoiningHost() throws Exception {
         assertThat(set(b, NTP, "\"0\"", "servers", "198.51.100.1").status()).isEqualTo(200);
-        Site.await("beta applies it", SOON, () -> timeServers(b).contains("198.51.100.1"));
+        Site.await("beta applies the setting", SOON, () -> timeServers(b).contains("198.51.100.1"));
 
         String token = Site.token(a);
         JsonNode preview = b.rest().post("/link/preview", Map.of("token", token));
@@ -83,7 +83,7 @@ class SettingsSlowIT {
         Site.link(b, token, SOON);
         Site.link(c, Site.token(a), SOON);
 
-        Site.await("beta gives it up", SOON, () -> timeServers(b).isEmpty());
+        Site.await("beta drops its own setting", SOON, () -> timeServers(b).isEmpty());
         assertThat(a.rest().get(NTP).at("/values/servers")).isEmpty();
     }
 
@@ -106,7 +106,7 @@ class SettingsSlowIT {
         assertThat(changed.status()).as("%s", changed.body()).isEqualTo(200);
         for (Agent agent : List.of(b, c)) {
             Site.await(
-                    agent.name() + " applies it",
+                    agent.name() + " applies the setting",
                     SOON,
                     () -> timeServers(agent).equals("[Time]\nNTP=192.0.2.1 192.0.2.2\n"));
         }
@@ -150,21 +150,21 @@ class SettingsSlowIT {
         String tag = "\"" + a.rest().get(NTP).path("revision").asLong() + "\"";
 
         assertThat(set(a, NTP, tag, "servers", "192.0.2.9").status()).isEqualTo(200);
-        Site.await("beta has it", SOON, () -> timeServers(b).contains("192.0.2.9"));
-        Site.await("gamma is awaited", SOON, () -> states(a, NTP).contains("gamma pending"));
+        Site.await("beta has the change", SOON, () -> timeServers(b).contains("192.0.2.9"));
+        Site.await("gamma is shown as pending", SOON, () -> states(a, NTP).contains("gamma pending"));
         assertThat(timeServers(c)).doesNotContain("192.0.2.9");
 
         c.start().awaitReady();
-        Site.await("gamma has it", SOON, () -> timeServers(c).contains("192.0.2.9"));
-        Site.await("alpha is told", SOON, () -> states(a, NTP).contains("gamma applied"));
+        Site.await("gamma has the change", SOON, () -> timeServers(c).contains("192.0.2.9"));
+        Site.await("alpha shows gamma as applied", SOON, () -> states(a, NTP).contains("gamma applied"));
     }
 
     @Test
     @Order(5)
-    void aHostsOwnNameIsShownByAll() throws Exception {
+    void aRenamedHostIsShownWithItsNewNameEverywhere() throws Exception {
         assertThat(set(b, HOST, "\"0\"", "name", "gate-7").status()).isEqualTo(200);
 
-        Site.await("alpha lists it", SOON, () -> hasRow(a, "gate-7") && hasRow(b, "gate-7"));
+        Site.await("both hosts show the new name", SOON, () -> hasRow(a, "gate-7") && hasRow(b, "gate-7"));
         assertThat(a.rest().get(HOST).at("/values/name/0").asText()).isEqualTo("alpha");
         assertThat(b.rest().get(HOST).at("/hosts/0/state").asText()).isEqualTo("applied");
         assertThat(journal(b)).first().isEqualTo("bowline.host on gate-7");
@@ -194,7 +194,7 @@ class SettingsSlowIT {
         assertThat(set.exitCode()).as(set.errors()).isZero();
         String log = "/config/bowline.log";
         Site.await(
-                "all hosts log more",
+                "all hosts apply the log level",
                 SOON,
                 () -> states(a, log).equals("alpha applied, gamma applied, gate-7 applied"));
         assertThat(Shell.run(b, "", "log:get", "org.bowline").output()).contains("DEBUG");
@@ -208,7 +208,7 @@ class SettingsSlowIT {
                 .isEqualTo(5);
     }
 
-    /** If the shell's server restarted, it would end all sessions. */
+    /** A restart of the shell server would close all sessions. */
     @Test
     @Order(7)
     void aChangedBannerRestartsNothing() throws Exception {
@@ -216,9 +216,9 @@ class SettingsSlowIT {
 
         assertThat(set(a, banner, "*", "text", "Authorized staff only.").status())
                 .isEqualTo(200);
-        Site.await("beta shows it", SOON, () -> banner(b).equals("Authorized staff only."));
+        Site.await("beta shows the banner", SOON, () -> banner(b).equals("Authorized staff only."));
         assertThat(set(a, banner, "*", "text", List.of()).status()).isEqualTo(200);
-        Site.await("beta forgets it", SOON, () -> banner(b).isEmpty());
+        Site.await("beta clears the banner", SOON, () -> banner(b).isEmpty());
 
         assertThat(text(b.base().resolve("log/bowline.log"))).containsOnlyOnce("The shell is listening");
     }

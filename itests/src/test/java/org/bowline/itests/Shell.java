@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** {@code bin/bowline} with one command, as a script without a terminal runs it. */
+/** Runs one command with {@code bin/bowline} without a terminal, as a script would. */
 public final class Shell {
-    /** What came back. */
+    /** The exit code and output of a command. */
     public record Outcome(int exitCode, String output, String errors) {}
 
     private Shell() {}
@@ -23,7 +23,7 @@ public final class Shell {
         return run(new ProcessBuilder(line), input);
     }
 
-    /** Runs a client as the builder says. */
+    /** Runs the client process that the builder describes. */
     public static Outcome run(ProcessBuilder builder, String input) throws IOException, InterruptedException {
         Path typed = Files.writeString(Files.createTempFile("bowline-in", ".txt"), input);
         Path output = Files.createTempFile("bowline-out", ".txt");
@@ -36,7 +36,7 @@ public final class Shell {
         Files.delete(typed); // the process holds it open
         if (!process.waitFor(10, TimeUnit.MINUTES)) {
             process.destroyForcibly();
-            throw new IOException(builder.command() + " did not end in 10 min");
+            throw new IOException(builder.command() + " did not exit within 10 min");
         }
         return new Outcome(process.exitValue(), text(output), text(errors));
     }

@@ -37,7 +37,7 @@ class SshLongIT {
     private static final Duration ROLLOUT = Duration.ofSeconds(180);
     private static final Duration OUT = Duration.ofSeconds(2);
     private static final int LARGE = 100 << 20;
-    private static final int MOST_UPLOADS = 30;
+    private static final int MAX_UPLOADS = 30;
 
     @TempDir
     private static Path files;
@@ -51,7 +51,7 @@ class SshLongIT {
     private static Releases releases;
 
     @BeforeAll
-    static void oneThatPrefersSshOneThatOffersBothAndOneThatOffersTlsAlone() throws Exception {
+    static void startHostsWithMixedTransports() throws Exception {
         site = TestAgents.releaseSite("ssh", files);
         releases = site.releases();
         a = start("alpha", "transports: [tls, ssh]\ntransport: ssh\n");
@@ -83,8 +83,8 @@ class SshLongIT {
 
     @Test
     @Order(2)
-    void twoHostsLinkAndSyncOverSshAlone() throws Exception {
-        Site.link(b, overSshAlone(Site.token(a)), SOON);
+    void twoHostsLinkAndSyncUsingOnlySsh() throws Exception {
+        Site.link(b, sshOnly(Site.token(a)), SOON);
         String digest = upload("first.bin", 16 << 20);
 
         awaitSynced(a, b);
@@ -111,27 +111,29 @@ class SshLongIT {
     @Test
     @Order(4)
     void changingTheTransportUnderLoadLosesNothing() throws Exception {
-        Uploads load = new Uploads(MOST_UPLOADS);
+        Uploads load = new Uploads(MAX_UPLOADS);
         try (HostTableWatch watch = new HostTableWatch(site.agents())) {
-            Site.await("content is on its way", SOON, () -> watch.syncing() > 0);
+            Site.await("a sync is in progress", SOON, () -> watch.syncing() > 0);
             for (String next : List.of("tls", "ssh")) {
                 int before = watch.syncing();
                 prefer(a, next);
                 prefer(b, next);
                 awaitOver(a, b, next);
                 awaitOver(b, a, next);
-                assertThat(watch.syncing()).as("the change came under load").isGreaterThan(before);
+                assertThat(watch.syncing())
+                        .as("syncs during the transport change")
+                        .isGreaterThan(before);
             }
             List<String> digests = load.end();
             awaitSynced(a, b, c);
 
-            assertThat(digests).as("uploads").hasSizeBetween(1, MOST_UPLOADS - 1);
+            assertThat(digests).as("uploads").hasSizeBetween(1, MAX_UPLOADS - 1);
             for (String digest : digests) {
                 assertThat(Site.digestOf(b, digest)).isEqualTo(digest);
                 assertThat(Site.digestOf(c, digest)).isEqualTo(digest);
             }
-            assertThat(watch.looks()).as("tables seen").isGreaterThan(20);
-            assertThat(watch.noted()).isEmpty();
+            assertThat(watch.polls()).as("tables seen").isGreaterThan(20);
+            assertThat(watch.problems()).isEmpty();
         } finally {
             load.retire();
         }
@@ -144,7 +146,7 @@ class SshLongIT {
         String update = rollouts.upload(releases.next("bowline-transport-ssh", "0.1.1", 1));
         Uploads load = new Uploads(4);
         try (HostTableWatch watch = new HostTableWatch(site.agents())) {
-            Site.await("content is on its way", SOON, () -> watch.syncing() > 0);
+            Site.await("a sync is in progress", SOON, () -> watch.syncing() > 0);
             Rollouts.done(rollouts.ended(rollouts.order(update)));
             List<String> digests = load.end();
             awaitSynced(a, b, c);
@@ -157,7 +159,7 @@ class SshLongIT {
                 assertThat(Site.digestOf(b, digest)).isEqualTo(digest);
             }
             awaitBackOverSsh();
-            assertThat(watch.noted()).isEmpty();
+            assertThat(watch.problems()).isEmpty();
         } finally {
             load.retire();
         }
@@ -172,7 +174,10 @@ class SshLongIT {
 
         a.rest().delete("/hosts/" + id);
 
-        Site.await("alpha has no channel with beta", SOON, () -> overTo(a, id).isEmpty());
+        Site.await(
+                "alpha has no channel with beta",
+                SOON,
+                () -> transportsTo(a, id).isEmpty());
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(OUT);
         Site.awaitHosts(b, 1, row -> row.path("self").asBoolean(), "alone", SOON);
         Site.awaitHosts(a, 2, Site::synced, "two Synced hosts", SOON);
@@ -184,12 +189,12 @@ class SshLongIT {
         assertThat(answer.body().path("preferred").asText()).isEqualTo(transport);
     }
 
-    /** Over what that agent has channels with the other one now. */
+    /** The transports over which an agent currently has channels to another host. */
     private static Set<String> over(Agent agent, Agent other) throws IOException {
-        return overTo(agent, id(other));
+        return transportsTo(agent, id(other));
     }
 
-    private static Set<String> overTo(Agent agent, String other) throws IOException {
+    private static Set<String> transportsTo(Agent agent, String other) throws IOException {
         Set<String> over = new TreeSet<>();
         for (JsonNode host : agent.rest().get("/link/transport").path("hosts")) {
             if (host.path("host").asText().equals(other)) {
@@ -204,13 +209,16 @@ class SshLongIT {
         Site.await(
                 agent.name() + " and " + other.name() + " over " + transport + " alone",
                 SOON,
-                () -> overTo(agent, id).equals(Set.of(transport)));
+                () -> transportsTo(agent, id).equals(Set.of(transport)));
     }
 
-    /** While the transport was away hosts dialled over the other one. */
+    /** While the transport was unavailable, the hosts connected over the other one. */
     private static void awaitBackOverSsh() throws IOException {
         String id = id(b);
-        Site.await("alpha and beta over SSH again", ROLLOUT, () -> overTo(a, id).equals(Set.of("ssh")));
+        Site.await(
+                "alpha and beta over SSH again",
+                ROLLOUT,
+                () -> transportsTo(a, id).equals(Set.of("ssh")));
     }
 
     private static String id(Agent agent) throws IOException {
@@ -232,8 +240,8 @@ class SshLongIT {
         return actions;
     }
 
-    /** The same token without any port but that of SSH. */
-    private static String overSshAlone(String token) throws IOException {
+    /** Returns a copy of the token with only the SSH port. */
+    private static String sshOnly(String token) throws IOException {
         ObjectNode content =
                 (ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(token));
         ((ObjectNode) content.path("port")).retain("ssh");
@@ -254,7 +262,7 @@ class SshLongIT {
         return RandomFile.write(files.resolve(name), size, new Random(name.hashCode()));
     }
 
-    /** Uploads one large content bundle after the other on the leader. */
+    /** Continuously uploads large content items on the leader. */
     private static final class Uploads {
         private final List<String> digests = new ArrayList<>();
         private final CompletableFuture<Void> uploading;
@@ -277,14 +285,14 @@ class SshLongIT {
             }
         }
 
-        /** Stops; returns the digests of all uploads. */
+        /** Stops uploading and returns the digests of all uploads. */
         List<String> end() {
             enough = true;
             uploading.join();
             return digests;
         }
 
-        /** Deletes the content, which would fill the disk. */
+        /** Deletes the uploads, so that they do not fill the disk. */
         void retire() throws IOException {
             for (String digest : end()) {
                 a.rest().delete("/content/" + digest);

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The feature {@code bowline} in Apache Karaf as it is downloaded, installed the way that the documents say. */
+/** Installs the {@code bowline} feature into an unmodified Apache Karaf, following the documentation. */
 class StockKarafSlowIT {
     @Test
     void theFeatureMakesKarafAHostOfAGroup() throws Exception {
@@ -53,7 +53,7 @@ class StockKarafSlowIT {
         }
     }
 
-    /** In the packed agent, and without a terminal, as a script runs them. */
+    /** Runs the commands in the packaged agent without a terminal, as a script would. */
     private static void assertKarafsCommandsDoNotThrow(Agent agent) throws IOException, InterruptedException {
         assertThat(Shell.run(agent, "", "help").output()).contains("link:hosts").doesNotContain("bundle:list");
         assertThat(Shell.run(agent, "", "help", "--all").output()).contains("link:hosts", "bundle:list");
@@ -67,7 +67,10 @@ class StockKarafSlowIT {
         assertThat(Shell.run(agent, "", "each [1 2] { echo $it; break }")).isEqualTo(new Shell.Outcome(0, "1\n", ""));
     }
 
-    /** Other tests run beside it, so it gets free ports. Its only repository is that of the packed product. */
+    /**
+     * Configures free ports, because other tests run in parallel, and makes the packaged agent's repository the only
+     * one.
+     */
     private static Path unpackKaraf() throws IOException {
         Path karaf = TestAgents.fresh("karaf");
         ExternalProgram.run(
@@ -92,7 +95,7 @@ class StockKarafSlowIT {
         Files.writeString(karaf.resolve("etc").resolve(file), "\n" + line + "\n", StandardOpenOption.APPEND);
     }
 
-    /** Types the two commands into its console, which stays open. */
+    /** Types the two installation commands into Karaf's console, and leaves it open. */
     private static Process start(Path karaf) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(karaf.resolve("bin/karaf").toString());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -91,7 +91,7 @@ class TakeoverSlowIT {
         Site.await("gamma follows beta", SOON, () -> leader(c).equals("beta"));
         upload(b, "after.bin");
         Site.await(
-                "gamma has what beta took in",
+                "gamma has the content uploaded on beta",
                 SOON,
                 () -> names(c).contains("after.bin") && health(c, "beta").equals("healthy"));
         GroupAccess.addAdmin(b, "bob");
@@ -133,7 +133,7 @@ class TakeoverSlowIT {
 
     @Test
     @Order(5)
-    void aForgottenHostIsAloneWhenItReturns() throws Exception {
+    void aForgottenHostBecomesStandaloneWhenItReturns() throws Exception {
         String path = "/hosts/" + Site.row(b, "gamma").path("id").asText() + "?forget=true";
         assertThat(refusal("DELETE", b, path)).isEqualTo("host-reachable");
         c.kill();
@@ -144,9 +144,9 @@ class TakeoverSlowIT {
         Site.awaitHosts(b, 2, row -> true, "gamma forgotten", SOON);
         Site.awaitHosts(a, 2, row -> true, "gamma forgotten", SOON);
         c.start().awaitReady();
-        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma alone", LOST);
+        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma is standalone", LOST);
         Site.await(
-                "gamma offers what it held to its own group",
+                "gamma keeps its content in its own catalog",
                 SOON,
                 () -> names(c).containsAll(List.of("before.bin", "after.bin")));
     }
@@ -158,7 +158,7 @@ class TakeoverSlowIT {
         c.kill();
         AtomicFiles.deleteTree(c.base().resolve("data"));
         c.start().awaitReady();
-        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma alone", SOON);
+        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma is standalone", SOON);
         Site.await("the old row unreachable", SOON, () -> health(b, "gamma").equals("unreachable"));
         String old = Site.row(b, "gamma").path("id").asText();
 
@@ -190,8 +190,8 @@ class TakeoverSlowIT {
         assertThat(auditedActions(b)).contains("leader.takeover", "link.forget", "link.admit");
         assertThat(auditedActions(a)).contains("leader.yield", "leader.challenged");
         JsonNode[] merged = new JsonNode[1];
-        Site.await( // who takes more than 5 s to answer is missing
-                "the lines of all hosts", SOON, () -> {
+        Site.await( // a host that takes more than 5 s to respond is left out
+                "the audit entries of all hosts", SOON, () -> {
                     merged[0] = b.rest().get("/audit?host=all&most=500");
                     return merged[0].path("missing").isEmpty();
                 });

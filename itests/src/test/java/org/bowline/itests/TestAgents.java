@@ -5,9 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bowline.itests.release.ReleaseSite;
 
-/** Starts packed agents for tests, and says where the product and the files of its agents are. */
+/** Starts packaged agents for tests, and locates the installation directory and the agents' files. */
 public final class TestAgents {
-    /** JVM option for agents that transfer much: it costs a second at the start, and makes TLS ten times as fast. */
+    /**
+     * A JVM option for agents that transfer a lot of data. It adds a second to startup, and makes TLS ten times faster.
+     */
     public static final String FAST_CIPHERS = "-XX:TieredStopAtLevel=4";
 
     private static final Path TARGET = Path.of("target").toAbsolutePath();
@@ -15,36 +17,36 @@ public final class TestAgents {
 
     private TestAgents() {}
 
-    /** The unpacked product, as the build names it. */
+    /** The installation directory, as set by the build. */
     public static Path home() {
         return Path.of(System.getProperty("bowline.home"));
     }
 
-    /** The version of the product and of its modules. */
+    /** The version of the agent and its modules. */
     public static String product() {
         String name = String.valueOf(home().getFileName());
         return name.substring(name.lastIndexOf('-') + 1);
     }
 
-    /** A new folder that stays after the test, so that logs can be read. */
+    /** Creates a directory that is kept after the test, so that its logs can be inspected. */
     public static Path fresh(String name) throws IOException {
         Path all = Files.createDirectories(TARGET.resolve("agents"));
         return Files.createTempDirectory(all, name + "-");
     }
 
-    /** A site without agents yet. Its agents write below a folder of that name, and have a {@link WarmStart}. */
+    /** Creates an empty site. Its agents write to a directory with the given name, and use {@link WarmStart}. */
     public static Site site(String folder) throws IOException {
         Site site = new Site(home(), fresh(folder));
         site.beforeFirstStart(WarmStart::prepare);
         return site;
     }
 
-    /** Agents with these names, which are ready and not linked. */
+    /** Starts standalone agents with the given names and waits until they are ready. */
     public static Site started(String folder, String... names) throws IOException {
         return start(site(folder), names);
     }
 
-    /** Agents with these names, which are linked and Synced. The first one leads. */
+    /** Starts agents with the given names, links them and waits until they are Synced. The first one is the leader. */
     public static Site linked(String folder, String... names) throws IOException {
         Site site = started(folder, names);
         site.linkAll();
@@ -52,9 +54,9 @@ public final class TestAgents {
     }
 
     /**
-     * Linked agents that trust one publisher of releases. The first one leads.
+     * Starts linked agents that trust one release publisher. The first one is the leader.
      *
-     * @param files gets releases, and content for uploads
+     * @param files the directory for releases and generated content
      */
     public static ReleaseSite releaseSite(String folder, Path files, String... names) throws IOException {
         ReleaseSite site = new ReleaseSite(home(), fresh(folder), files);
@@ -74,7 +76,7 @@ public final class TestAgents {
         return site;
     }
 
-    /** The port on which other hosts dial that agent first. */
+    /** The port of the agent's preferred transport. */
     public static int port(Agent agent) throws IOException {
         boolean ssh = transport().equals("ssh");
         return ssh ? agent.files().ssh(agent.base()) : agent.files().tls();
@@ -85,17 +87,17 @@ public final class TestAgents {
         return System.getProperty("bowline.transport", "tls");
     }
 
-    /** The feature of that transport. */
+    /** The feature of the default transport. */
     public static String transportFeature() {
         return "bowline-transport-" + transport();
     }
 
-    /** The OSGi bundle of that transport. */
+    /** The OSGi bundle of the default transport. */
     public static String transportBundle() {
         return "org.bowline.transport." + transport();
     }
 
-    /** The configuration of an agent on loopback, with free ports of its own. */
+    /** The configuration for an agent on loopback, with newly allocated ports. */
     public static AgentFiles agent(String name) throws IOException {
         return agent(name, "");
     }

@@ -10,14 +10,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
-/** A token's two minutes in real time, with a follower whose clock is three hours off. */
+/** Tests the two-minute token lifetime in real time, with a follower whose clock is three hours off. */
 class TokenExpirySlowIT {
     private static final Path FAKETIME = Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1");
 
     private static final Duration SOON = Site.SOON;
 
     @Test
-    void tokensExpireByTheLeadersClockAlone() throws Exception {
+    void tokenExpiryDependsOnlyOnTheLeadersClock() throws Exception {
         assumeTrue(Files.exists(FAKETIME), "needs Debian's faketime");
         try (Site site = TestAgents.site("expiry")) {
             Agent leader = site.start(TestAgents.agent("alpha"));
@@ -25,7 +25,7 @@ class TokenExpirySlowIT {
                     .with("LD_PRELOAD", FAKETIME.toString())
                     .with("FAKETIME", "+3h")
                     .with("DONT_FAKE_MONOTONIC", "1")
-                    .with("FAKETIME_FORCE_MONOTONIC_FIX", "0") // all that wait would spin
+                    .with("FAKETIME_FORCE_MONOTONIC_FIX", "0") // otherwise timed waits would busy-loop
                     .start();
             leader.awaitReady();
             follower.awaitReady();
@@ -41,7 +41,7 @@ class TokenExpirySlowIT {
             Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", SOON);
             assertThat(shown(leader)).isNotEqualTo(second);
             Site.await(
-                    "how far the follower's clock is from the leader's",
+                    "the follower's clock offset is shown",
                     SOON,
                     () -> clockText(leader, follower).equals("3 hours ahead"));
         }

@@ -55,7 +55,7 @@ class UnlinkSlowIT {
             Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", SOON);
         }
         Site.await(
-                "beta offers what it held to its own group",
+                "beta keeps its content in its own catalog",
                 SOON,
                 () -> content(follower).equals(List.of("kept.bin")));
         assertThat(follower.rest().get("/link").path("cannotLink").isNull()).isTrue();
@@ -97,7 +97,7 @@ class UnlinkSlowIT {
     }
 
     @Test
-    void theSecondTimeThereIsNothingToUnlink() throws Exception {
+    void aSecondUnlinkIsRefused() throws Exception {
         JsonNode plan = follower.rest().delete("/link?dryRun=true");
         assertThat(plan.path("changes")).isNotEmpty();
         assertThat(follower.rest().get("/link").path("follower").asBoolean()).isTrue();
@@ -128,7 +128,9 @@ class UnlinkSlowIT {
         return agent.rest().get("/content").path("items").findValuesAsText("name");
     }
 
-    /** The unlinked host's files that know the old leader: only logs, and who added content, may remember it. */
+    /**
+     * Lists the unlinked host's files that mention the old leader. Only logs and content authorship may still do so.
+     */
     private static List<Path> filesNaming(String id) throws IOException {
         try (Stream<Path> files = Files.walk(follower.base().resolve("data"))) {
             return files.filter(Files::isRegularFile)
@@ -136,7 +138,7 @@ class UnlinkSlowIT {
                     .filter(file -> names(file, id))
                     .toList();
         } catch (UncheckedIOException e) {
-            return List.of(follower.base()); // some are being deleted: they are there yet
+            return List.of(follower.base()); // files are still being deleted; retry
         }
     }
 
@@ -144,7 +146,7 @@ class UnlinkSlowIT {
         try {
             return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(id);
         } catch (IOException e) {
-            return false; // it was deleted meanwhile
+            return false; // deleted concurrently
         }
     }
 }

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Power cuts and lost disks in the middle of a rollout: afterwards every host is linked, Synced and on the release that
- * the group wants. By default a few that matter; every step on every host in an order of chance with
- * {@code -Dcrash.all=true} and {@code -Dcrash.seed=…}, which takes some half an hour.
+ * Simulates power cuts and lost disks during a rollout. Afterwards every host must be linked, Synced and on the group's
+ * desired release. By default only the most important cases run. {@code -Dcrash.all=true} and {@code -Dcrash.seed=…}
+ * run every step on every host in random order, which takes about half an hour.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdateCrashLongIT {
@@ -51,7 +51,7 @@ class UpdateCrashLongIT {
     private static Releases releases;
     private static Rollouts rollouts;
     private static int sequence = 1;
-    private static String wanted = "";
+    private static String desiredVersion = "";
 
     @BeforeAll
     static void threeHosts() throws Exception {
@@ -134,7 +134,7 @@ class UpdateCrashLongIT {
         List<DynamicTest> tests = new ArrayList<>();
         for (Agent victim : site.agents()) {
             for (UpdateStep step : UpdateStep.values()) {
-                boolean bad = step == UpdateStep.RETURNING; // which comes to the canary alone
+                boolean bad = step == UpdateStep.RETURNING; // only the canary reaches this step
                 if (!bad || victim == canary) {
                     tests.add(DynamicTest.dynamicTest(
                             victim.name() + " dies at " + step, () -> crash(step, victim, bad)));
@@ -147,7 +147,7 @@ class UpdateCrashLongIT {
 
     private static void crash(UpdateStep step, Agent victim, boolean bad) throws Exception {
         String before = UpdateStep.order(victim);
-        String id = bad ? orderBad() : order();
+        String id = bad ? startFaultyRollout() : order();
         dieAt(step, victim, before);
         if (bad) {
             assertThat(rollouts.ended(id).path("state").asText()).isEqualTo("ended");
@@ -157,15 +157,15 @@ class UpdateCrashLongIT {
         }
     }
 
-    /** Orders the next release of one module; answers the rollout's id. */
+    /** Starts the rollout of the next release of one module, and returns the rollout ID. */
     private static String order() throws IOException {
         sequence++;
-        wanted = "0.1." + sequence;
-        return order(releases.next(CONTENT, wanted, sequence));
+        desiredVersion = "0.1." + sequence;
+        return order(releases.next(CONTENT, desiredVersion, sequence));
     }
 
-    /** One that throws where it is installed: the group goes on wanting what it has. */
-    private static String orderBad() throws IOException {
+    /** Uses a release that throws on activation, so the group's desired release does not change. */
+    private static String startFaultyRollout() throws IOException {
         sequence++;
         String version = "0.1." + sequence;
         return order(releases.bad(CONTENT, version, sequence, Fault.THROWS, Duration.ZERO));
@@ -181,7 +181,7 @@ class UpdateCrashLongIT {
         return rollouts.order(digest);
     }
 
-    /** Otherwise a host could still be verifying the release when it is ordered. */
+    /** Waits for verification, which could otherwise still be running when the rollout is requested. */
     private static void awaitVerified(Agent agent, String release) throws IOException {
         Site.await(agent.name() + " has verified the release", SOON, () -> {
             for (JsonNode one : agent.rest().get("/updates").path("releases")) {
@@ -205,13 +205,13 @@ class UpdateCrashLongIT {
         requireAllOnTheRelease();
     }
 
-    /** The same bundles everywhere, none twice, all of it linked and Synced. */
+    /** All hosts must be linked and Synced, and run the same OSGi bundles without duplicates. */
     private static void requireAllOnTheRelease() throws IOException {
         for (Agent agent : site.agents()) {
             Site.await(
-                    CONTENT_BUNDLE + " " + wanted + " on " + agent.name(),
+                    CONTENT_BUNDLE + " " + desiredVersion + " on " + agent.name(),
                     ROLLOUT,
-                    () -> versions(agent).equals(List.of(wanted)));
+                    () -> versions(agent).equals(List.of(desiredVersion)));
             Site.awaitHosts(agent, 3, Site::synced, "three Synced hosts", ROLLOUT);
         }
         Site.await("all hosts are up to date", SOON, UpdateCrashLongIT::allUpToDate);
@@ -221,7 +221,7 @@ class UpdateCrashLongIT {
                 .toList();
         assertThat(modules).hasSizeGreaterThan(10).allMatch(module -> module.endsWith(" active"));
         assertThat(modules.stream().map(module -> module.replaceFirst(" .*", "")))
-                .as("none twice")
+                .as("no duplicate OSGi bundles")
                 .doesNotHaveDuplicates();
         assertThat(Rollouts.bundles(canary)).isEqualTo(bundles);
         assertThat(Rollouts.bundles(second)).isEqualTo(bundles);
@@ -240,7 +240,7 @@ class UpdateCrashLongIT {
         return all;
     }
 
-    /** Only a host that cannot be reached is. */
+    /** Only an unreachable host can be forgotten. */
     private static boolean forgotten(String host) throws IOException {
         Rest.Answer answer = leader.rest().send("DELETE", "/hosts/" + host + "?forget=true", BodyPublishers.noBody());
         return answer.status() < 400;

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever is not both signed by a publisher of a host and ordered by an admin changes no code, and each refusal has
- * its name, its cause and what to do. One group, told in order: {@code gamma} has no publisher's key at first.
+ * A host installs a release only if a publisher that it trusts signed it and an admin requested the rollout. Each
+ * refusal must have a code, a cause and a fix. The tests run in order on one group; {@code gamma} initially has no
+ * publisher key.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdateRefusalLongIT {
@@ -44,10 +45,10 @@ class UpdateRefusalLongIT {
     private static Releases strangers;
     private static Rollouts rollouts;
     private static String product;
-    private static String published; // signed, synced, and not ordered until late
+    private static String published; // signed and synced, but rolled out only in a later test
 
     @BeforeAll
-    static void threeHostsOfWhomTwoTrustAPublisher() throws Exception {
+    static void startThreeHostsOfWhichTwoTrustAPublisher() throws Exception {
         releases = new Releases(TestAgents.home(), files.resolve("releases"));
         strangers = new Releases(TestAgents.home(), files.resolve("strangers"));
         site = TestAgents.site("update-refusal");
@@ -124,7 +125,7 @@ class UpdateRefusalLongIT {
     @Test
     @Order(3)
     void aHostWithoutThePublishersKeyRefusesTheRelease() throws Exception {
-        ClusterCalls.awaitReady(a, site.agents().get(1)); // or another one is the first
+        ClusterCalls.awaitReady(a, site.agents().get(1)); // otherwise another host becomes the canary
         JsonNode gamma = plan(published).path("steps").path(1);
         assertThat(gamma.path("name").asText()).isEqualTo("gamma");
         assertThat(gamma.path("note").asText()).contains("will refuse");
@@ -160,7 +161,7 @@ class UpdateRefusalLongIT {
 
     @Test
     @Order(5)
-    void aLeaderWithoutThePublishersKeyCannotOrder() throws Exception {
+    void aLeaderWithoutThePublishersKeyCannotStartARollout() throws Exception {
         String next = rollouts.upload(releases.next(CONTENT, "0.1.79", 8));
         awaitSynced();
         Path key = a.base().resolve("etc/publishers/tests.pem");
@@ -180,7 +181,7 @@ class UpdateRefusalLongIT {
         bad.put(rollouts.upload(release), why);
     }
 
-    /** Named, with its cause and what to do about it. */
+    /** Asserts that the refusal has the expected code, a cause and a fix. */
     private static void assertRefused(Agent on, String release, String why) throws IOException {
         Rest.Answer answer = on.rest().send("POST", "/updates", Rest.json(Map.of("release", release)));
         assertThat(answer.refusal()).as(answer.body().toString()).isEqualTo(why);
@@ -204,7 +205,7 @@ class UpdateRefusalLongIT {
         return states;
     }
 
-    /** What each host holds as agreed. */
+    /** The replicated state of each host. */
     private static List<JsonNode> states() throws IOException {
         List<JsonNode> states = new ArrayList<>();
         for (Agent agent : site.agents()) {

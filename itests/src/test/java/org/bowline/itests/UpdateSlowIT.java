@@ -52,7 +52,7 @@ class UpdateSlowIT {
 
     @Test
     @Order(1)
-    void releasesThatAreNotValidOrNotOrderedChangeNothing() throws Exception {
+    void invalidOrUnrequestedReleasesChangeNothing() throws Exception {
         JsonNode before = Site.state(a);
         Releases strangers = new Releases(TestAgents.home(), files.resolve("strangers"));
         String stranger = rollouts.upload(strangers.next(CONTENT, "0.1.77", 1));

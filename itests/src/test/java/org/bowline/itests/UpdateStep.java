@@ -12,42 +12,42 @@ import java.util.stream.Stream;
 
 /** A step of one host's update, as its files in {@code data/update} show it. */
 enum UpdateStep {
-    /** The release is verified and laid ready. */
+    /** The release is verified and staged. */
     STAGING,
-    /** The order is written; the installer may have it already. */
+    /** The install request is written; the installer may already have read it. */
     ORDERED,
-    /** The features service is at work. */
+    /** Karaf's features service is installing the release. */
     INSTALLING,
-    /** It must prove to be well. */
+    /** The release is installed and must pass its health checks. */
     GATE,
-    /** It is well, and its host looks whether it still hears others. */
+    /** The release is healthy, and the host checks that it can still reach its peers. */
     INSTALLED,
-    /** It is to be kept, and is watched for a minute. */
+    /** The release is accepted, and is monitored for another minute. */
     KEPT,
-    /** It was bad, and what was there before is put back. */
+    /** The release failed and is being rolled back. */
     RETURNING;
 
     private static final long LIMIT = TimeUnit.SECONDS.toNanos(180);
 
     /**
-     * Ends a host at once, as a power cut would, as soon as it comes to that step of its next update; answers what the
-     * installer had written by then.
+     * Kills a host as soon as its next update reaches this step, to simulate a power cut. Returns the phase that the
+     * installer had recorded by then.
      *
-     * @param before the id of its last order, see {@link #order}
+     * @param before the ID of the host's previous install request; see {@link #order}
      */
     String kill(Agent victim, String before) throws IOException {
         ProcessHandle jvm = ProcessHandle.of(victim.pid()).orElseThrow();
         Path folder = victim.base().resolve("data/update");
         for (long end = System.nanoTime() + LIMIT; !reached(folder, before); ) {
             if (System.nanoTime() > end) {
-                throw new IOException(victim.name() + " never came to " + this);
+                throw new IOException(victim.name() + " never reached " + this);
             }
             rest();
         }
-        jvm.destroyForcibly(); // at once; the launcher follows it
+        jvm.destroyForcibly(); // kill the JVM first for exact timing; the launcher is next
         victim.kill();
         Properties state = read(folder, "state.properties");
-        String order = order(victim); // while it is staged, that of the update before
+        String order = order(victim); // during staging, this is still the previous update's request
         boolean taken = !order.equals(before) && state.getProperty("order", "").equals(order);
         return taken ? state.getProperty("phase", "") : "not taken";
     }
@@ -61,7 +61,7 @@ enum UpdateStep {
         }
     }
 
-    /** The id of the order that lies there; empty if none does. */
+    /** The ID of the host's current install request; empty if there is none. */
     static String order(Agent agent) throws IOException {
         return read(agent.base().resolve("data/update"), "order.properties").getProperty("id", "");
     }
@@ -83,7 +83,7 @@ enum UpdateStep {
         String phase = taken ? state.getProperty("phase", "") : "";
         return switch (this) {
             case STAGING, ORDERED -> true;
-            case INSTALLING -> !phase.isEmpty(); // it may be over before anybody looks
+            case INSTALLING -> !phase.isEmpty(); // this phase may end between two polls
             case GATE -> !phase.isEmpty() && !phase.equalsIgnoreCase(INSTALLING.name());
             case INSTALLED, RETURNING -> phase.equalsIgnoreCase(name());
             case KEPT ->

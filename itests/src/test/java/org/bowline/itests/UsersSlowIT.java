@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Users, API tokens and the site's certificate on two packed agents, of which none has a user at first. */
+/** Tests users, API tokens and the site certificate on two packaged agents that start without users. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UsersSlowIT {
     private static final String FIRST = "the first password";
@@ -47,7 +47,7 @@ class UsersSlowIT {
     private static Agent alpha;
     private static Agent beta;
 
-    /** A browser: it keeps cookies by the name of the host, whatever the port. */
+    /** Simulates a browser, which stores cookies by host name regardless of the port. */
     private static final class Visitor {
         final HttpClient client = HttpClient.newBuilder()
                 .sslContext(Rest.trusting())
@@ -141,7 +141,7 @@ class UsersSlowIT {
 
     @Test
     @Order(3)
-    void ofTwoHundredSignInsAtOnceSomeGetInAndNoneHangs() throws Exception {
+    void someOfTwoHundredConcurrentSignInsSucceedAndNoneHangs() throws Exception {
         HttpClient client = new Visitor().client;
         int before = alpha.rest().get("/sessions").path("items").size();
         HttpRequest signIn = Visitor.signInRequest(alpha, "bob", FIRST);
@@ -159,7 +159,7 @@ class UsersSlowIT {
         Site.await("a sign-in afterwards", SOON, () -> attempt.get().join() == 200);
     }
 
-    /** One address may have 100 connections before it signs in, and more are closed. No request may hang. */
+    /** An address may have 100 unauthenticated connections; further ones are closed. No request may hang. */
     private static int closed(Throwable failure) {
         assertThat(failure.getCause()).isInstanceOf(IOException.class).isNotInstanceOf(HttpTimeoutException.class);
         return 0;
@@ -167,7 +167,7 @@ class UsersSlowIT {
 
     @Test
     @Order(4)
-    void aTokenOfTheShellWorksUntilItIsRevoked() throws Exception {
+    void aTokenCreatedInTheShellWorksUntilItIsRevoked() throws Exception {
         Rest script = new Rest(
                 beta.url(),
                 run(beta, "", "user:token-add", "backup", "--days", "2").strip());

@@ -90,7 +90,7 @@ final class WarmStart {
                 Files.move(archive, folder.resolve(CLASSES));
             }
         }
-        AtomicFiles.deleteTree(data.resolve(CACHE).resolve("instances")); // names the base folder
+        AtomicFiles.deleteTree(data.resolve(CACHE).resolve("instances")); // contains the path of the base directory
         Files.move(data.resolve(CACHE), folder.resolve(CACHE)); // last: it marks the recording as complete
     }
 }

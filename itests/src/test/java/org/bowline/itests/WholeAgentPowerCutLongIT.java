@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Power cuts while one host comes to another agent: it ends on that, or on the one before. */
+/**
+ * Cuts the power while a host updates its whole agent. The host must end up on either the new or the previous agent.
+ */
 class WholeAgentPowerCutLongIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String API = "org.bowline.api";
@@ -52,33 +54,33 @@ class WholeAgentPowerCutLongIT {
         rollouts = new Rollouts(host, LIMIT);
     }
 
-    /** Steps of the installer in the home that is left. */
+    /** Cuts the power at each step of the old agent's installer. */
     @ParameterizedTest
     @ValueSource(strings = {"before-asking", "asked"})
-    void beforeTheNewHomeIsStarted(String step) throws Exception {
+    void beforeTheNewAgentIsStarted(String step) throws Exception {
         host.stop();
         host.with("BOWLINE_JVM_OPTS", "-Dbowline.installer.halt=" + step)
                 .start()
                 .awaitReady();
         String id = rollouts.order(rollouts.upload(release));
-        Site.await("it was killed at " + step, LIMIT, () -> !host.alive());
+        Site.await("the host is killed at " + step, LIMIT, () -> !host.alive());
 
         host.with("BOWLINE_JVM_OPTS", "").start();
 
-        endsOn("0.2.0", id, "done");
+        assertEndsUpOn("0.2.0", id, "done");
     }
 
     @Test
-    void whileTheHomeIsUnpacked() throws Exception {
+    void whileTheNewAgentIsUnpacked() throws Exception {
         Path scratch = host.base().resolve("data/update/tmp");
         String id = rollouts.order(rollouts.upload(release));
-        Site.await("the home is being unpacked", LIMIT, () -> holdsHome(scratch));
+        Site.await("the new agent is being unpacked", LIMIT, () -> containsInstallation(scratch));
         host.cutPower();
         assertThat(releases().resolve("0.2.0")).doesNotExist();
 
         host.start();
 
-        endsOn("0.2.0", id, "done");
+        assertEndsUpOn("0.2.0", id, "done");
     }
 
     @Test
@@ -89,7 +91,7 @@ class WholeAgentPowerCutLongIT {
 
         host.start();
 
-        endsOn("0.2.0", id, "done");
+        assertEndsUpOn("0.2.0", id, "done");
     }
 
     @Test
@@ -103,44 +105,45 @@ class WholeAgentPowerCutLongIT {
 
         host.start();
 
-        JsonNode rollout = endsOn(own(), id, "ended");
+        JsonNode rollout = assertEndsUpOn(own(), id, "ended");
         assertThat(rollout.path("reason").asText()).contains("exited 2 times");
     }
 
     @Test
     void afterTheReleaseWasReportedHealthy() throws Exception {
         String id = rollouts.order(rollouts.upload(release));
-        Site.await("it is well", LIMIT, () -> Files.exists(releases().resolve("healthy")));
+        Site.await(
+                "the release is healthy", LIMIT, () -> Files.exists(releases().resolve("healthy")));
         host.cutPower();
 
         host.start();
 
-        endsOn("0.2.0", id, "done");
+        assertEndsUpOn("0.2.0", id, "done");
     }
 
     @Test
     void afterTheReleaseWasKept() throws Exception {
         String id = rollouts.order(rollouts.upload(release));
-        Site.await("it is kept", LIMIT, () -> Files.exists(releases().resolve("kept")));
+        Site.await("the release is kept", LIMIT, () -> Files.exists(releases().resolve("kept")));
         host.cutPower();
 
         host.start();
 
-        endsOn("0.2.0", id, "done");
+        assertEndsUpOn("0.2.0", id, "done");
         assertThat(releases().resolve("current")).hasContent("0.2.0");
         assertThat(releases().resolve("previous")).hasContent("own");
     }
 
-    /** The file says how often it was started: {@code ID RELEASE SECONDS STARTS}. */
+    /** Reads the number of starts from the trial file, whose format is {@code ID RELEASE SECONDS STARTS}. */
     private void awaitTrial(int starts) throws IOException {
         Path trial = releases().resolve("trial");
         Site.await(
-                "it is started on trial for the " + starts + ". time",
+                "trial start number " + starts,
                 LIMIT,
                 () -> Files.exists(trial) && Files.readString(trial).strip().endsWith(" " + starts));
     }
 
-    private JsonNode endsOn(String version, String id, String state) throws IOException {
+    private JsonNode assertEndsUpOn(String version, String id, String state) throws IOException {
         host.awaitReady();
         JsonNode rollout = rollouts.ended(id);
         assertThat(rollout.path("state").asText()).isEqualTo(state);
@@ -152,11 +155,11 @@ class WholeAgentPowerCutLongIT {
         return host.base().resolve("data/releases");
     }
 
-    private static boolean holdsHome(Path scratch) throws IOException {
+    private static boolean containsInstallation(Path scratch) throws IOException {
         try (var tree = Files.walk(scratch)) {
             return tree.anyMatch(path -> path.endsWith("home/system"));
         } catch (java.io.UncheckedIOException e) {
-            return false; // it goes while it is looked at
+            return false; // deleted concurrently
         }
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole agents as releases, api and group among what they change. The tests run in order. */
+/** Rolls out releases of the whole agent, which also replace the API and the group module. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeAgentUpdateLongIT {
     private static final Duration SOON = Site.SOON;
@@ -79,7 +79,7 @@ class WholeAgentUpdateLongIT {
 
     @Test
     @Order(2)
-    void aRollbackRestoresTheOldHomeWithItsUpdatedModules() throws Exception {
+    void aRollbackRestoresTheOldAgentWithItsUpdatedModules() throws Exception {
         Rollouts.done(rollouts.ended(rollouts.rollBack()));
 
         everywhere(TestAgents.product());
@@ -104,15 +104,15 @@ class WholeAgentUpdateLongIT {
     @Order(4)
     void aFaultyAgentIsRolledBackOnTheFirstHost() throws Exception {
         ProductCopy throwing = copy("0.3.0").bad("bowline-group", Fault.THROWS);
-        assertThat(returns(releases.agent(throwing, "0.3.0", 3)))
+        assertThat(rollbackReason(releases.agent(throwing, "0.3.0", 3)))
                 .contains("org.bowline.group")
                 .contains("this release is bad on purpose");
 
         ProductCopy dying = copy("0.3.1").withoutMain();
-        assertThat(returns(releases.agent(dying, "0.3.1", 4))).contains("exited 2 times");
+        assertThat(rollbackReason(releases.agent(dying, "0.3.1", 4))).contains("exited 2 times");
 
         ProductCopy hanging = copy("0.3.2").bad("bowline-group", Fault.HANGS);
-        assertThat(returns(releases.agent(hanging, "0.3.2", 5))).contains(" s");
+        assertThat(rollbackReason(releases.agent(hanging, "0.3.2", 5))).contains(" s");
     }
 
     @Test
@@ -131,7 +131,7 @@ class WholeAgentUpdateLongIT {
         site.link(d);
 
         Site.await(
-                "delta has the agent of the group and what was laid on it",
+                "delta runs the group's agent and module updates",
                 ROLLOUT,
                 () -> answers(d, COLD.get(0)).equals(List.of("0.2.0"))
                         && answers(d, "org.bowline.pairing").equals(List.of("0.2.1")));
@@ -142,10 +142,10 @@ class WholeAgentUpdateLongIT {
 
     @Test
     @Order(7)
-    void unusedHomesAreDeleted() throws Exception {
+    void unusedInstallationDirectoriesAreDeleted() throws Exception {
         for (Agent agent : List.of(a, b, c)) {
-            Site.await( // once what was laid on it last need not be taken back any more
-                    "the current home alone on " + agent.name(),
+            Site.await( // deleted once the last module update can no longer be rolled back
+                    "only the current installation directory remains on " + agent.name(),
                     ROLLOUT,
                     () -> homes(agent).equals(List.of("0.2.0")));
         }
@@ -177,8 +177,8 @@ class WholeAgentUpdateLongIT {
         return ProductCopy.of(TestAgents.home(), home, version);
     }
 
-    /** Orders what is bad; answers why it is not there any more. */
-    private static String returns(Path release) throws IOException {
+    /** Rolls out a faulty release, and returns the reason for its rollback. */
+    private static String rollbackReason(Path release) throws IOException {
         JsonNode rollout = rollouts.ended(rollouts.order(rollouts.upload(release)));
 
         assertThat(rollout.path("state").asText()).isEqualTo("ended");
@@ -201,16 +201,16 @@ class WholeAgentUpdateLongIT {
         assertThat(site.notEverywhere(bundle, version)).isEmpty();
     }
 
-    /** The versions of a bundle while the agent may be starting again. */
+    /** The versions of an OSGi bundle; empty while the agent restarts. */
     private static List<String> answers(Agent agent, String bundle) {
         try {
             return Rollouts.versions(agent, bundle);
         } catch (IOException e) {
-            return List.of(); // nobody listens now
+            return List.of(); // not listening yet
         }
     }
 
-    /** What an agent says of the products of all hosts. */
+    /** The agent versions of all hosts, as one agent reports them. */
     private static List<String> product(Agent agent) throws IOException {
         return agent.rest().get("/updates").path("hosts").findValuesAsText("product");
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a cluster runs goes on while agents are updated, killed and started. The tests run in order. */
+/** A cluster's workload keeps running while agents are updated, killed and restarted. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorkloadLongIT {
     @TempDir
@@ -104,7 +104,7 @@ class WorkloadLongIT {
 
     @Test
     @Order(2)
-    void updatesOfModulesEndNoProcess() throws Exception {
+    void moduleUpdatesDoNotStopTheWorkload() throws Exception {
         for (String module : List.of("bowline-cluster", "bowline-driver-process", TestAgents.transportFeature())) {
             String version = "0.1." + ++sequence;
             rollouts.all(releases.next(module, version, sequence));
@@ -119,7 +119,7 @@ class WorkloadLongIT {
 
     @Test
     @Order(3)
-    void anUpdateOfTheWholeAgentEndsNoProcess() throws Exception {
+    void aWholeAgentUpdateDoesNotStopTheWorkload() throws Exception {
         long beside = ClusterCalls.process(control);
         Path home = files.resolve("homes/bowline-agent-0.2.0");
         ProductCopy next = ProductCopy.of(TestAgents.home(), home, "0.2.0");
@@ -149,7 +149,7 @@ class WorkloadLongIT {
 
     @Test
     @Order(5)
-    void theWorkloadEndsWhenItsAgentIsStopped() throws Exception {
+    void theWorkloadStopsWhenItsAgentIsStopped() throws Exception {
         worker.stop();
         assertThatThrownBy(() -> read(page)).isInstanceOf(ConnectException.class);
 
@@ -166,7 +166,7 @@ class WorkloadLongIT {
         ClusterCalls.awaitGone(worker);
         for (Agent agent : site.group()) {
             Site.await(
-                    agent.name() + " keeps nothing",
+                    agent.name() + " has no workload files left",
                     Site.SOON,
                     () -> !Files.exists(agent.base().resolve("data/process/nodes")));
             assertThat(ClusterCalls.process(agent)).isZero();

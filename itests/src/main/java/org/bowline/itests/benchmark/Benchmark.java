@@ -13,7 +13,7 @@ public final class Benchmark {
 
     private Benchmark() {}
 
-    /** Needs the namespaces that {@code itests/benchmark} makes: they are what removes the network at the end. */
+    /** Requires the namespaces that {@code itests/benchmark} creates; the network is removed together with them. */
     public static void main(String[] args) throws IOException {
         if (List.of(args).contains("--help")) {
             System.out.println(Options.USAGE);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.itests.ExternalProgram;
 
-/** Runs cases on one group. Each run ends with a check of the bytes on every host, and leaves the group empty. */
+/** Runs benchmark cases on one group. Each run verifies the content on every host and then removes it. */
 final class Cases {
     private static final double MB = 1e6; // bytes
 
@@ -15,7 +15,7 @@ final class Cases {
     private final Path random;
     private final PlainTools plain;
 
-    /** @param folder for the files that the runs write */
+    /** @param folder the directory for generated files */
     Cases(MeasuredGroup group, Path folder) {
         this.group = group;
         this.folder = folder;
@@ -23,7 +23,7 @@ final class Cases {
         plain = new PlainTools(folder);
     }
 
-    /** Lets the JVMs compile what moves content, if the options ask for that. */
+    /** Warms up the JIT compiler on the transfer code, if the options request it. */
     void warmUp(Options options) throws IOException {
         if (options.bytes("warm-up") > 0) {
             distribute(Payload.random(random, options.bytes("warm-up")), 0);
@@ -51,7 +51,7 @@ final class Cases {
             case "presence" -> presence(payload);
             default -> throw new IllegalArgumentException("unknown case " + options.name());
         };
-        group.unshape(); // a host that is behind catches up sooner
+        group.unshape(); // lets a lagging host catch up faster
         group.check(payload);
         group.clear();
         return figures.remark("digests right");
@@ -116,7 +116,7 @@ final class Cases {
         return figures;
     }
 
-    /** The late host runs all the time, since the start of a JVM would take the CPU from the others. */
+    /** The late host keeps running throughout, because starting a JVM would take CPU time from the others. */
     private Figures join(Options options, Payload payload) throws IOException {
         Node late = group.followers().get(options.which());
         List<Node> others = without(late);
@@ -129,7 +129,7 @@ final class Cases {
         }
     }
 
-    /** Also tells how far the one follower had come when the others were done. */
+    /** Also reports the progress of the affected follower at the time the others finished. */
     private static Figures finish(Transfer transfer, Options options, Node one, Payload payload) throws IOException {
         return transfer.finish(options.number("rate"))
                 .put("that one received/size", (double) transfer.received(one) / payload.size());

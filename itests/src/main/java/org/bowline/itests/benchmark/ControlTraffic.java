@@ -20,20 +20,20 @@ final class ControlTraffic {
     private static final List<String> SS =
             List.of("ss", "-tinOH", "state", "established", "( sport = :5082 or dport = :5082 )");
 
-    /** The bytes of one connection until that nano time. */
+    /** A connection's byte counters at a {@code nanoTime} instant. */
     private record Counters(long sent, long received, long at) {}
 
     private final List<Node> followers;
-    private final Map<String, Counters> before; // by the two ends of the connection
+    private final Map<String, Counters> before; // keyed by the connection's endpoints
 
     private ControlTraffic(List<Node> followers, Map<String, Counters> before) {
         this.followers = followers;
         this.before = before;
     }
 
-    /** Watches the connections for some seconds, and adds what they carry at rest to the figures. */
+    /** Samples the idle connections for a few seconds, and adds their traffic to the figures. */
     static ControlTraffic atRest(List<Node> followers, Figures figures) throws IOException {
-        LockSupport.parkNanos(REST.toNanos()); // until the reports of what went before have come
+        LockSupport.parkNanos(REST.toNanos()); // let reports of earlier activity drain
         Map<String, Counters> first = read(followers);
         LockSupport.parkNanos(REST.toNanos());
         Map<String, Counters> last = read(followers);
@@ -45,7 +45,7 @@ final class ControlTraffic {
         return new ControlTraffic(followers, last);
     }
 
-    /** Adds what they have carried since. */
+    /** Adds the traffic since the last sample to the figures. */
     void putSinceRest(Figures figures) throws IOException {
         put("in sync: ", read(followers), figures);
     }
@@ -82,7 +82,7 @@ final class ControlTraffic {
         return connections;
     }
 
-    /** A counter that is still 0 is not printed. */
+    /** {@code ss} omits counters that are zero. */
     private static long number(String line, String name) {
         Matcher value = Pattern.compile("\\b" + name + ":(\\d+)").matcher(line);
         return value.find() ? Long.parseLong(value.group(1)) : 0;

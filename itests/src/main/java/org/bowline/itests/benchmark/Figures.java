@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What one run has measured, as a row of a table. One thread at a time uses it. */
+/** The results of one run, as a table row. Not thread-safe. */
 final class Figures {
-    private static final int NARROWEST = 7; // characters
+    private static final int MIN_WIDTH = 7; // characters
 
     private final Map<String, Double> columns = new LinkedHashMap<>();
     private String remarks = "";
@@ -18,13 +18,13 @@ final class Figures {
         return this;
     }
 
-    /** Adds words to the end of the row. */
+    /** Appends a note to the row. */
     Figures remark(String text) {
         remarks += "  " + text;
         return this;
     }
 
-    /** The median of each column, of runs that have the same columns. */
+    /** Returns the median of each column. All runs must have the same columns. */
     static Figures median(List<Figures> runs) {
         Figures median = new Figures();
         for (String column : runs.get(0).columns.keySet()) {
@@ -50,6 +50,6 @@ final class Figures {
     }
 
     private static String cell(String column, String text) {
-        return String.format("%" + Math.max(NARROWEST, column.length()) + "s", text);
+        return String.format("%" + Math.max(MIN_WIDTH, column.length()) + "s", text);
     }
 }

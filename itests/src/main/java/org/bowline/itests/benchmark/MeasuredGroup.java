@@ -12,9 +12,9 @@ import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 import org.bowline.itests.netns.VirtualNetwork;
 
-/** A leader and its followers, each behind a link of its own. One thread at a time uses it. */
+/** A leader and its followers, each behind its own network link. Not thread-safe. */
 final class MeasuredGroup implements AutoCloseable {
-    private static final long LEFT_IN_STORE = 16 << 10; // bytes that a store may keep of retired content
+    private static final long LEFT_IN_STORE = 16 << 10; // bytes that may remain in a store after content is retired
 
     private final Options options;
     private final Site site;
@@ -54,7 +54,7 @@ final class MeasuredGroup implements AutoCloseable {
         Collections.rotate(nodes, -nodes.indexOf(leader));
     }
 
-    /** All hosts, in the ring of their ids that starts at the leader. */
+    /** All hosts in ring order by ID, starting at the leader. */
     List<Node> nodes() {
         return List.copyOf(nodes);
     }
@@ -67,18 +67,18 @@ final class MeasuredGroup implements AutoCloseable {
         return nodes().subList(1, nodes.size());
     }
 
-    /** Gives all links the rate, delay and loss of that case. */
-    void shape(Options wanted) throws IOException {
+    /** Applies the case's rate, delay and loss to all links. */
+    void shape(Options caseOptions) throws IOException {
         for (Node node : nodes) {
-            shape(node, wanted, wanted.number("rate"));
+            shape(node, caseOptions, caseOptions.number("rate"));
         }
     }
 
-    /** Gives one link so many Mbit/s, and the delay and loss of that case. */
-    static void shape(Node node, Options wanted, double mbits) throws IOException {
+    /** Applies the given rate in Mbit/s, and the case's delay and loss, to one link. */
+    static void shape(Node node, Options caseOptions, double mbits) throws IOException {
         node.link().shape(mbits);
-        if (wanted.isImpaired()) {
-            node.link().impair(wanted.number("rtt") / 2, wanted.number("loss"));
+        if (caseOptions.isImpaired()) {
+            node.link().impair(caseOptions.number("rtt") / 2, caseOptions.number("loss"));
         }
     }
 
@@ -102,13 +102,15 @@ final class MeasuredGroup implements AutoCloseable {
         for (Node node : nodes) {
             Site.await(node.agent().name() + " holds the content", Site.SOON, () -> node.holds(payload));
         }
-        awaitCalm();
+        awaitSettled();
         for (Node node : nodes) {
             node.check(payload);
         }
     }
 
-    /** Retires all content, and waits until its chunks are gone: the next run must neither find nor sweep them. */
+    /**
+     * Retires all content and waits until its chunks are deleted, so that the next run neither reuses nor sweeps them.
+     */
     void clear() throws IOException {
         for (JsonNode item : leader().agent().rest().get("/content").path("items")) {
             leader().agent().rest().delete("/content/" + item.path("digest").asText());
@@ -119,10 +121,10 @@ final class MeasuredGroup implements AutoCloseable {
                     Site.SOON,
                     () -> node.stored() <= emptyStore + LEFT_IN_STORE);
         }
-        awaitCalm();
+        awaitSettled();
     }
 
-    private void awaitCalm() throws IOException {
+    private void awaitSettled() throws IOException {
         for (Node node : nodes) {
             Site.awaitHosts(
                     node.agent(),

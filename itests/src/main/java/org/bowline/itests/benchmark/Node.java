@@ -11,7 +11,7 @@ import org.bowline.itests.netns.VirtualNetwork;
 
 /** An agent and its link. Uploads and downloads start inside its namespace, so they do not use the link. */
 record Node(Agent agent, VirtualNetwork.Host link) {
-    /** Starts a program in its namespace. */
+    /** Starts a program in the agent's namespace. */
     Process start(List<String> program) throws IOException {
         List<String> command = new ArrayList<>(List.of(link.command()));
         command.addAll(program);
@@ -20,20 +20,20 @@ record Node(Agent agent, VirtualNetwork.Host link) {
                 .start();
     }
 
-    /** Starts an upload; the process prints the answer. */
+    /** Starts an upload; the process prints the response. */
     Process upload(Payload payload) throws IOException {
         String name = "payload-" + hex(payload).substring(0, 8);
         return curl(List.of(
                 url("/uploads/" + name), "-H", "Expect:", "-T", payload.file().toString()));
     }
 
-    /** Starts the upload of a folder. The answer goes into a file, because it is too long for a pipe. */
+    /** Starts a folder upload. The response is written to a file because it is too long for a pipe. */
     Process upload(SmallFiles files) throws IOException {
         String archive = files.archive().file().toString();
         return curl(List.of(url("/uploads?unpack=true"), "-H", "Expect:", "-T", archive, "-o", archive + ".json"));
     }
 
-    /** Downloads these files into a new folder, over one connection. */
+    /** Downloads the files into a new directory over one connection. */
     void download(List<Payload> files, Path folder) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("--create-dirs", "--output-dir", folder.toString()));
         for (Payload file : files) {
@@ -45,7 +45,7 @@ record Node(Agent agent, VirtualNetwork.Host link) {
         }
     }
 
-    /** Downloads the content, and fails if it has other bytes. */
+    /** Downloads the content, and fails if it differs from the original. */
     void check(Payload payload) throws IOException {
         Process download = curl(List.of(url(data(payload))));
         payload.check(agent.name(), download.getInputStream());
@@ -66,17 +66,17 @@ record Node(Agent agent, VirtualNetwork.Host link) {
         return start(command);
     }
 
-    /** Whether the content is whole and on the disk. This costs the agent nothing. */
+    /** Whether the content is complete on disk. The check puts no load on the agent. */
     boolean holds(Payload payload) {
         return Files.exists(store().resolve("refs").resolve(hex(payload)));
     }
 
-    /** Bytes of all files in its store. */
+    /** The total size of the agent's store in bytes. */
     long stored() {
         return bytesBelow(store().toFile());
     }
 
-    /** Uses {@link File}, which takes a file that was just deleted for an empty one. */
+    /** Uses {@link File}, which reports a concurrently deleted file as empty. */
     private static long bytesBelow(File file) {
         File[] children = file.listFiles();
         return children == null

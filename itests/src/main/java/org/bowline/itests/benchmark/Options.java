@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One case of the command line.
+ * One benchmark case from the command line.
  *
- * @param name of the case
- * @param values of all options, by their names without the dashes
+ * @param name the name of the case
+ * @param values all option values, keyed by name without the dashes
  */
 record Options(String name, Map<String, String> values) {
     static final String USAGE = """
             Usage: itests/benchmark [OPTION...] CASE [OPTION...] [CASE [OPTION...]]...
-            Runs packed agents in network namespaces, as root. Options before the first case hold for all cases.
+            Runs packaged agents in network namespaces, as root. Options before the first case apply to all cases.
 
               fanout          uploads to the leader until all hold it, beside a chain of plain TLS copies
               slow            one follower has a tenth of the rate; measures the others
@@ -33,21 +33,21 @@ record Options(String name, Map<String, String> values) {
 
               files           uploads a folder of 10 KB files to two followers, unshaped, beside rsync --fsync
               pulls           20 pulls at once of a 1 GiB image from a follower's registry, beside nginx
-              --count N       of these files (default 1000)
+              --count N       number of files for the files case (default 1000)
               --followers N   default 8; update, resume, cpu and pulls always have one
-              --rate MBITS    of each link in each direction; 0 is unshaped (default 25)
-              --size MIB      of new random bytes for each run (default 48)
-              --file FILE     uploads this instead
+              --rate MBITS    bandwidth per link and direction; 0 is unshaped (default 25)
+              --size MIB      size of the random content per run (default 48)
+              --file FILE     uploads this file instead
               --which PLACE   the follower that is slow, killed or late: first (default), middle or last
                               in the ring of host ids that starts at the leader
               --runs N        default 3
               --rtt MS, --loss PERCENT   need netem in the kernel, and a rate
-              --warm-up MIB   syncs so much on a new group before it measures (default 0)
-              --home DIR      the unpacked product (default: the one in itests/target/home)
+              --warm-up MIB   amount to sync on a new group before measuring (default 0)
+              --home DIR      the installation directory (default: the one in itests/target/home)
               --transport tls|ssh, --congestion reno|bbr|...
-              --keep          keeps the agents' folders, with their logs
+              --keep          keeps the agents' directories and logs
 
-            Cases in a row share one group if followers, warm-up, home, transport and congestion are the same.
+            Consecutive cases share one group if followers, warm-up, home, transport and congestion are the same.
             x is the time from the start of the upload until all hold the content, divided by size / rate.""";
 
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
@@ -65,7 +65,7 @@ record Options(String name, Map<String, String> values) {
             Map.entry("transport", "tls"),
             Map.entry("congestion", ""));
 
-    /** The cases, each with the defaults in which it differs. */
+    /** The cases, each with the defaults that it overrides. */
     private static final Map<String, Map<String, String>> CASES = Map.of(
             "fanout", Map.of(),
             "slow", Map.of(),
@@ -82,7 +82,7 @@ record Options(String name, Map<String, String> values) {
     private static final Set<String> DISTURBED = Set.of("slow", "kill", "join");
     private static final List<String> PLACES = List.of("first", "middle", "last");
 
-    /** @throws IllegalArgumentException if a word or a value is wrong, so that this is known before an agent starts */
+    /** @throws IllegalArgumentException if an argument is invalid; this is checked before any agent starts */
     static List<Options> parse(List<String> arguments) {
         List<Options> cases = new ArrayList<>();
         Map<String, String> common = new HashMap<>();
@@ -100,7 +100,7 @@ record Options(String name, Map<String, String> values) {
                 cases.add(new Options(word, current));
             } else if (word.startsWith("--") && DEFAULTS.containsKey(word.substring(2))) {
                 current.put(word.substring(2), value(word, words));
-            } else if (!word.equals("--keep")) { // the script reads that one
+            } else if (!word.equals("--keep")) { // handled by the wrapper script
                 throw new IllegalArgumentException("unknown case or option " + word);
             }
         }
@@ -116,13 +116,13 @@ record Options(String name, Map<String, String> values) {
 
     private void check() {
         for (String option : List.of("followers", "rate", "size", "count", "runs", "rtt", "loss", "warm-up")) {
-            require(text(option).matches("\\d+(\\.\\d+)?"), "--" + option + " " + text(option) + " is no number");
+            require(text(option).matches("\\d+(\\.\\d+)?"), "--" + option + " " + text(option) + " is not a number");
         }
         for (String option : List.of("old", "file")) {
             file(option).ifPresent(file -> require(Files.isRegularFile(file), "no such file: " + file));
         }
         require(Files.exists(Path.of(text("home"), "bin/bowline-agent")), "no product in --home " + text("home"));
-        require(PLACES.contains(text("which")), "--which is one of " + PLACES);
+        require(PLACES.contains(text("which")), "--which must be one of " + PLACES);
         require(
                 number("runs") >= 1 && number("size") > 0 && number("count") >= 1,
                 "--runs, --size and --count must not be 0");
@@ -144,7 +144,7 @@ record Options(String name, Map<String, String> values) {
         return Double.parseDouble(text(option));
     }
 
-    /** The bytes of an option that is given in MiB. */
+    /** Converts an option in MiB to bytes. */
     long bytes(String option) {
         return (long) (number(option) * (1 << 20));
     }
@@ -157,7 +157,7 @@ record Options(String name, Map<String, String> values) {
         return ONE_TO_ONE.contains(name) ? 1 : (int) number("followers");
     }
 
-    /** The place of the follower that is slow, killed or late; the first follower has 0. */
+    /** The zero-based index of the follower that is slow, killed or late. */
     int which() {
         return List.of(0, followers() / 2, followers() - 1).get(PLACES.indexOf(text("which")));
     }
@@ -175,7 +175,7 @@ record Options(String name, Map<String, String> values) {
         return name.equals("files") ? text("count") + " files" : text("size") + " MiB";
     }
 
-    /** What cannot change while a group runs. */
+    /** The options that are fixed for the lifetime of a group. */
     List<Object> group() {
         return List.of(followers(), text("warm-up"), text("home"), text("transport"), text("congestion"));
     }

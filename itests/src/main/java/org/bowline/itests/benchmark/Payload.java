@@ -22,7 +22,7 @@ record Payload(Path file, long size, String digest) {
         }
     }
 
-    /** Writes new random bytes, and waits for the disk so that it is idle during the run. */
+    /** Writes new random bytes and flushes them, so that the disk is idle during the run. */
     static Payload random(Path file, long size) throws IOException {
         try (FileChannel written = FileChannel.open(RandomFile.write(file, size, new SplittableRandom()))) {
             written.force(true);
@@ -30,12 +30,12 @@ record Payload(Path file, long size, String digest) {
         return of(file);
     }
 
-    /** The time that its bare bytes take at so many Mbit/s. */
+    /** The ideal transfer time at the given rate in Mbit/s, without protocol overhead. */
     double secondsAt(double mbits) {
         return size * 8 / (mbits * 1e6);
     }
 
-    /** Reads a copy to its end, closes it, and fails if it has other bytes. */
+    /** Reads and closes a copy, and fails if it differs from the original. */
     void check(String holder, InputStream copy) throws IOException {
         try (copy) {
             String found = Site.sha256(copy);

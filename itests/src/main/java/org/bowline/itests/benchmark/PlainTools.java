@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 
-/** What Bowline is compared with: a chain of socat over TLS, OpenSSL's SHA-256, and rsync. */
+/** The baselines for the benchmark: a chain of socat over TLS, OpenSSL's SHA-256, and rsync. */
 final class PlainTools {
     private static final int PORT = 7000;
     private static final String SOCAT = "socat -u -b 131072 ";
 
-    /** Both ends show a certificate, as agents do. */
+    /** Both ends present a certificate, as agents do. */
     private static final String KEYS = ",pf=ip4,cert=tls.pem,key=tls.key,cafile=tls.pem,verify=1";
 
     /** A time as the shell's {@code times} prints it. */
@@ -29,12 +29,12 @@ final class PlainTools {
     private final Path folder;
 
     /**
-     * @param seconds until the last host had the file
-     * @param cpuSeconds of all hosts together
+     * @param seconds the time until the last host had the file
+     * @param cpuSeconds the total CPU time of all hosts
      */
     record Copy(double seconds, double cpuSeconds) {}
 
-    /** @param folder for the key and the copies */
+    /** @param folder the directory for the key and the copies */
     PlainTools(Path folder) {
         this.folder = folder;
     }
@@ -48,7 +48,9 @@ final class PlainTools {
                         + " -keyout tls.key -out tls.pem 2>/dev/null",
                 payload));
         List<Process> processes = new ArrayList<>();
-        for (int i = nodes.size() - 1; i > 0; i--) { // from the end, since each connects to the next at once
+        for (int i = nodes.size() - 1;
+                i > 0;
+                i--) { // start with the last host, because each one immediately connects to the next
             String onward = i == nodes.size() - 1 ? " > copy-" + i : " | tee copy-" + i + " | " + to(nodes.get(i + 1));
             Process relay = shell(
                     nodes.get(i), SOCAT + "OPENSSL-LISTEN:" + PORT + ",reuseaddr" + KEYS + " -" + onward, payload);
@@ -89,7 +91,7 @@ final class PlainTools {
         return sockets.contains(":%04X 00000000:0000 0A".formatted(PORT));
     }
 
-    /** Waits until a script ends, and returns the CPU time of its programs. */
+    /** Waits for a script to exit, and returns the CPU time of its child processes. */
     private static double awaitCpuSeconds(Process script) throws IOException {
         String times = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (script.onExit().join().exitValue() != 0) {
@@ -101,7 +103,7 @@ final class PlainTools {
                 .sum();
     }
 
-    /** The bytes that {@code rsync -z} sends to turn the old file into the new one, without those of TCP and TLS. */
+    /** The bytes that {@code rsync -z} sends to turn the old file into the new one, excluding TCP and TLS overhead. */
     long rsync(Payload old, Payload next) throws IOException {
         Path copy = Files.copy(old.file(), folder.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
         String statistics = ExternalProgram.run(
@@ -115,12 +117,12 @@ final class PlainTools {
         checkAndDelete(copy, next);
         Matcher sent = RSYNC_SENT.matcher(statistics);
         if (!sent.find()) {
-            throw new IOException("rsync did not say what it sent: " + statistics);
+            throw new IOException("rsync did not report the bytes sent: " + statistics);
         }
         return Long.parseLong(sent.group(1));
     }
 
-    /** The seconds that {@code rsync --fsync} takes for so many copies of a folder at once, without a network. */
+    /** The seconds that {@code rsync --fsync} takes to make several local copies of a directory in parallel. */
     double rsync(SmallFiles files, int copies) throws IOException {
         List<Path> targets = IntStream.range(0, copies)
                 .mapToObj(i -> folder.resolve("copy-" + i))

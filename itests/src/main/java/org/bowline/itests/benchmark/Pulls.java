@@ -10,7 +10,7 @@ import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 import org.bowline.itests.scale.ProcessUsage;
 
-/** Many pulls at once of an image with one layer, from the registry of a follower and from nginx. */
+/** Measures concurrent pulls of a single-layer image, from a follower's registry and from nginx. */
 final class Pulls {
     private static final int AT_ONCE = 20;
     private static final Pattern HEAP_SIZE = Pattern.compile("generation +total (\\d+)K");
@@ -19,14 +19,14 @@ final class Pulls {
     private final Node node;
     private final Path folder;
 
-    /** @param folder for the image */
+    /** @param folder the directory for the image */
     Pulls(MeasuredGroup group, Path folder) {
         this.group = group;
         this.folder = folder;
         node = group.followers().get(0);
     }
 
-    /** @param size bytes of the layer */
+    /** @param size the layer size in bytes */
     Figures run(long size) throws IOException {
         Payload layer = Payload.random(folder.resolve("layer.tar"), size);
         Payload archive = archive(layer);
@@ -40,7 +40,7 @@ final class Pulls {
         return figures.remark("digest right");
     }
 
-    /** As {@code docker save} writes it. */
+    /** Writes the image in the format of {@code docker save}. */
     private Payload archive(Payload layer) throws IOException {
         Files.writeString(folder.resolve("config.json"), """
                 {"os": "linux", "architecture": "amd64", "rootfs": {"type": "layers", "diff_ids": ["%s"]}}
@@ -56,7 +56,7 @@ final class Pulls {
 
     private Figures fromRegistry(String url, long size) throws IOException {
         long pid = node.agent().pid();
-        Files.writeString(Path.of("/proc/" + pid + "/clear_refs"), "5"); // Linux forgets the peak so far
+        Files.writeString(Path.of("/proc/" + pid + "/clear_refs"), "5"); // resets the peak RSS
         long idle = ProcessUsage.rss(pid);
         long half = number(pid, "io", "wchar") + AT_ONCE * size / 2;
         double cpu = node.agent().cpuSeconds();
@@ -78,7 +78,7 @@ final class Pulls {
                 .put("of that live", heapInUse / 1024.0);
     }
 
-    /** A number in a file of {@code /proc}. */
+    /** Reads a number from a file in {@code /proc}. */
     private static long number(long pid, String file, String key) throws IOException {
         return Files.readAllLines(Path.of("/proc/" + pid, file)).stream()
                 .filter(line -> line.startsWith(key + ":"))
@@ -110,7 +110,7 @@ final class Pulls {
         return pulls;
     }
 
-    /** It fails if it gets fewer bytes than were announced. */
+    /** The download fails if the response is shorter than announced. */
     private Process curl(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("curl", "-fsS", "--noproxy", "*"));
         command.addAll(List.of(arguments));

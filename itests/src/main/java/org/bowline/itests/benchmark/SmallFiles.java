@@ -12,15 +12,15 @@ import org.bowline.itests.RandomFile;
 /**
  * A folder of small files to distribute.
  *
- * @param archive all of them in one tar archive
+ * @param archive a tar archive of all the files
  */
 record SmallFiles(Path folder, List<Payload> files, Payload archive) {
-    /** The name of the folder, in the archive too. */
+    /** The folder name, both on disk and in the archive. */
     static final String NAME = "files";
 
-    private static final int SIZE = 10_000; // bytes of each
+    private static final int SIZE = 10_000; // bytes per file
 
-    /** Writes new random files below that folder, and waits for the disk so that it is idle during the run. */
+    /** Writes new random files and flushes them, so that the disk is idle during the run. */
     static SmallFiles random(Path parent, int count) throws IOException {
         Path folder = parent.resolve(NAME);
         Path archive = parent.resolve(NAME + ".tar");
@@ -36,7 +36,7 @@ record SmallFiles(Path folder, List<Payload> files, Payload archive) {
         return new SmallFiles(folder, files, Payload.of(archive));
     }
 
-    /** Fails unless that folder has a copy of each file. */
+    /** Fails unless the directory contains a copy of each file. */
     void check(Path copy) throws IOException {
         for (Payload file : files) {
             Path copied = copy.resolve(file.file().getFileName());

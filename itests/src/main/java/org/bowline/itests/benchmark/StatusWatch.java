@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 
 /**
- * Notes which hosts are shown Unreachable or Not Synced. It reads one table of hosts a second, so that it does not
- * disturb: the leader's and a follower's in turn. Owns one thread.
+ * Records which hosts are shown as Unreachable or Not Synced. To keep the load low, it reads one host table per second,
+ * alternating between the leader and a follower. Owns one thread.
  */
 final class StatusWatch implements AutoCloseable {
     private static final Set<String> BAD = Set.of("unreachable", "not-synced");
@@ -20,9 +20,9 @@ final class StatusWatch implements AutoCloseable {
     private final List<Agent> agents;
     private final Set<String> noted = new ConcurrentSkipListSet<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-    private volatile int looks; // written by the thread alone
+    private volatile int polls; // written only by the polling thread
 
-    /** @param nodes those that must look well, the leader first */
+    /** @param nodes the hosts that must appear healthy, the leader first */
     StatusWatch(List<Node> nodes) {
         agents = nodes.stream().map(Node::agent).toList();
         thread.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
@@ -30,13 +30,13 @@ final class StatusWatch implements AutoCloseable {
 
     private void look() {
         int followers = agents.size() - 1;
-        Agent asked = agents.get(looks % 2 == 0 || followers == 0 ? 0 : 1 + looks / 2 % followers);
+        Agent asked = agents.get(polls % 2 == 0 || followers == 0 ? 0 : 1 + polls / 2 % followers);
         try {
             asked.rest().get("/hosts").path("items").forEach(this::note);
         } catch (IOException e) {
-            noted.add(asked.name() + " did not answer: " + e.getMessage());
+            noted.add(asked.name() + " did not respond: " + e.getMessage());
         }
-        looks++;
+        polls++;
     }
 
     private void note(JsonNode row) {
@@ -53,7 +53,7 @@ final class StatusWatch implements AutoCloseable {
 
     @Override
     public String toString() {
-        return looks + " looks: " + (noted.isEmpty() ? "nobody Unreachable or Not Synced" : "SHOWN " + noted);
+        return polls + " looks: " + (noted.isEmpty() ? "nobody Unreachable or Not Synced" : "SHOWN " + noted);
     }
 
     @Override

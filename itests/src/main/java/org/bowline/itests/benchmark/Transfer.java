@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.bowline.itests.Site;
 
-/** One upload on its way to the followers, with the clock and the counters from its start. One thread uses it. */
+/** Tracks the time and traffic of one upload while it is distributed to the followers. Not thread-safe. */
 final class Transfer implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
-    private final Payload payload; // as it is uploaded
-    private final List<Payload> contents; // that the hosts make of it
+    private final Payload payload; // the uploaded file
+    private final List<Payload> contents; // the content items that result from it
     private final List<Node> measured;
     private final Map<Node, Counters> before = new HashMap<>();
     private final long began; // nanos
@@ -31,7 +31,7 @@ final class Transfer implements AutoCloseable {
     /**
      * Starts the upload.
      *
-     * @param measured the hosts that nothing is done to, the leader first
+     * @param measured the hosts that the case does not disturb, the leader first
      */
     Transfer(MeasuredGroup group, List<Node> measured, Payload payload) throws IOException {
         this(group, measured, payload, List.of(payload), leader -> leader.upload(payload));
@@ -64,7 +64,8 @@ final class Transfer implements AutoCloseable {
     void awaitHalf(List<Node> nodes) throws IOException {
         await("half of the content has arrived", () -> {
             for (Node node : nodes) {
-                boolean held = node.holds(payload); // first, or all may arrive between the two looks
+                boolean held =
+                        node.holds(payload); // check this first, or the transfer may finish between the two checks
                 if (received(node) >= payload.size() / 2) {
                     return true;
                 }
@@ -84,7 +85,10 @@ final class Transfer implements AutoCloseable {
         return (System.nanoTime() - began) / 1e9;
     }
 
-    /** Once all hold the content: waits until the leader shows them Synced; returns the seconds since the start. */
+    /**
+     * Waits until the leader shows all hosts as Synced, and returns the seconds since the start. Call it once all hosts
+     * have the content.
+     */
     double awaitSynced() throws IOException {
         Site.awaitHosts(measured.get(0).agent(), measured.size(), Site::synced, "all are Synced", Site.SOON);
         return (System.nanoTime() - began) / 1e9;
@@ -109,7 +113,7 @@ final class Transfer implements AutoCloseable {
     }
 
     /**
-     * Waits until the measured hosts hold the content, and tells what that took.
+     * Waits until the measured hosts have the content, and returns the measurements.
      *
      * @param mbits the rate of the links; 0 if they are unshaped
      */
@@ -136,7 +140,7 @@ final class Transfer implements AutoCloseable {
         return node.agent().cpuSeconds() - before.get(node).cpuSeconds();
     }
 
-    /** What the tables of hosts have shown so far. */
+    /** The states that the host tables have shown so far. */
     String status() {
         return watch.toString();
     }

@@ -1,4 +1,4 @@
-/** Measures how content reaches packed agents over shaped links. The script {@code itests/benchmark} starts it. */
+/** Measures content distribution between packaged agents over shaped links. Run it with {@code itests/benchmark}. */
 @NullMarked
 package org.bowline.itests.benchmark;
 

@@ -10,52 +10,52 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A LAN of network namespaces on one bridge, as root: each host has a namespace and an address of its own, this process
- * has number 1 on the bridge. Made of {@code ip}, {@code tc} and {@code iptables}; what it made is gone after
- * {@link #close}.
+ * A LAN of network namespaces on one bridge. Each host has its own namespace and address, and this process is host
+ * number 1. Requires root, {@code ip}, {@code tc} and {@code iptables}. {@link #close} removes everything that was
+ * created.
  */
 public final class VirtualNetwork implements AutoCloseable {
-    /** JVMs that run at the same time have different numbers, and so share no bridge and no subnet. */
+    /** Concurrent JVMs use different numbers, so they do not share a bridge or subnet. */
     private static final int LAN = Integer.getInteger("bowline.lan", 0);
 
     static final String SELF = address(1);
 
-    /** This process again, on the same LAN in another subnet. */
+    /** A second address of this process, in another subnet of the same LAN. */
     private static final String SELF_ELSEWHERE = addressElsewhere(1);
 
     private static final String BRIDGE = "bowline" + LAN;
 
-    /** Of the names of namespaces and cards. */
+    /** The name prefix of namespaces and interfaces. */
     private static final String PREFIX = "bw" + LAN + "-";
 
     private final List<Host> hosts = new ArrayList<>();
 
     public VirtualNetwork() throws IOException {
-        close(); // what a killed run left behind
+        close(); // clean up after a killed run
         run("ip link add " + BRIDGE + " type bridge");
         run("ip addr add " + SELF + "/24 dev " + BRIDGE);
         run("ip addr add " + SELF_ELSEWHERE + "/24 dev " + BRIDGE);
         run("ip link set " + BRIDGE + " up");
     }
 
-    /** The address of that number on this LAN. */
+    /** The address with the given host number. */
     static String address(int number) {
         return "10.77." + LAN + "." + number;
     }
 
-    /** The address of that number in the other subnet of this LAN. */
+    /** The address with the given host number in the second subnet. */
     static String addressElsewhere(int number) {
         return "10.78." + LAN + "." + number;
     }
 
-    /** One more host, at the {@link #address} of that number. */
+    /** Adds a host at the {@link #address} with the given number. */
     public Host host(int number) throws IOException {
         Host host = new Host(number);
         hosts.add(host);
         return host;
     }
 
-    /** Whether the kernel can delay and lose packets. */
+    /** Whether the kernel supports netem for packet delay and loss. */
     public boolean hasNetem() throws IOException {
         try {
             run("tc qdisc add dev " + BRIDGE + " root netem delay 1ms");
@@ -66,7 +66,7 @@ public final class VirtualNetwork implements AutoCloseable {
         return true;
     }
 
-    /** One namespace with one network card. */
+    /** A namespace with one network interface. */
     public static final class Host {
         private final String namespace;
         private final String card;
@@ -89,36 +89,37 @@ public final class VirtualNetwork implements AutoCloseable {
             return ip;
         }
 
-        /** What starts a process in there. */
+        /** The command prefix that runs a process in this namespace. */
         public String[] command() {
             return new String[] {"ip", "netns", "exec", namespace};
         }
 
-        /** For {@code nsenter}. */
+        /** The namespace file, for {@code nsenter}. */
         public String namespaceFile() {
             return "/run/netns/" + namespace;
         }
 
-        /** Takes its address away and gives it another one, as DHCP might. */
+        /** Changes the host's address, as DHCP might. */
         void moveTo(String other) throws IOException {
-            in("ip addr del " + ip + "/24 dev eth0"); // first: it would take a second one along
+            in("ip addr del " + ip
+                    + "/24 dev eth0"); // delete first: deleting a primary address also removes secondary ones
             in("ip addr add " + other + "/24 dev eth0");
             ip = other;
         }
 
-        /** From now on it does not hear where others say that they are. */
+        /** Drops the address announcements of other hosts from now on. */
         void hearNoAnnouncements() throws IOException {
             in("iptables -A INPUT -p udp --dport 5083 -j DROP");
         }
 
-        /** From now on nothing of these hosts arrives here. */
+        /** Drops all incoming packets from these hosts from now on. */
         void hearNothingOf(Collection<Host> others) throws IOException {
             for (Host other : others) {
                 in("iptables -A INPUT -s " + other.ip + " -j DROP");
             }
         }
 
-        /** Loses so many of the packets of all other hosts, but not those of {@link #SELF}. */
+        /** Drops the given share of packets from all other hosts except {@link #SELF}. */
         void lose(double share) throws IOException {
             in("iptables -A INPUT ! -s "
                     + SELF
@@ -127,7 +128,7 @@ public final class VirtualNetwork implements AutoCloseable {
                     + " -j DROP");
         }
 
-        /** Sends at most so much, shaped by a token bucket. */
+        /** Limits the outgoing rate with a token bucket. */
         void slow(String rate) throws IOException {
             in("tc qdisc add dev eth0 root tbf rate " + rate + " burst 64kb latency 400ms");
         }
@@ -137,10 +138,10 @@ public final class VirtualNetwork implements AutoCloseable {
         }
 
         /**
-         * Limits both directions by a token bucket. Its burst holds a whole frame of 64 KiB, as the kernel passes them
-         * to a card, and its queue 50 ms.
+         * Limits both directions with a token bucket. The burst fits a full 64 KiB frame, as the kernel passes them to
+         * an interface, and the queue holds 50 ms.
          *
-         * @param mbits per second; 0 takes the limit away, and with it delay and loss
+         * @param mbits the rate in Mbit/s; 0 removes the limit, together with any delay and loss
          */
         public void shape(double mbits) throws IOException {
             if (shaped) {
@@ -157,7 +158,7 @@ public final class VirtualNetwork implements AutoCloseable {
             }
         }
 
-        /** Delays and loses packets on their way to this host. Needs netem, and a link that is shaped. */
+        /** Delays and drops incoming packets. Requires netem and a shaped link. */
         public void impair(double delayMillis, double lossPercent) throws IOException {
             run("tc qdisc add dev " + card + " parent 1:1 netem limit 20000 delay " + delayMillis + "ms loss "
                     + lossPercent + "%");
@@ -168,17 +169,17 @@ public final class VirtualNetwork implements AutoCloseable {
             in("sysctl -qw net.ipv4.tcp_congestion_control=" + name);
         }
 
-        /** Takes it off the bridge, or puts it back. Its own card stays up. */
+        /** Disconnects the host from the bridge, or reconnects it. Its own interface stays up. */
         public void connect(boolean connected) throws IOException {
             run("ip link set " + card + (connected ? " master " + BRIDGE : " nomaster"));
         }
 
-        /** Bytes that it has sent so far, with headers. */
+        /** The bytes sent so far, including headers. */
         public long sent() throws IOException {
-            return counter(0); // what the bridge's end has received
+            return counter(0); // bytes received by the bridge side of the pair
         }
 
-        /** Bytes that it has received so far, with headers. */
+        /** The bytes received so far, including headers. */
         public long received() throws IOException {
             return counter(8);
         }
@@ -190,10 +191,10 @@ public final class VirtualNetwork implements AutoCloseable {
                     return Long.parseLong(words[1 + column]);
                 }
             }
-            throw new IOException("there is no card " + card);
+            throw new IOException("no such interface: " + card);
         }
 
-        /** Loses nothing any more, and hears everybody. */
+        /** Removes all packet filters. */
         void heal() throws IOException {
             in("iptables -F INPUT");
         }
@@ -203,7 +204,7 @@ public final class VirtualNetwork implements AutoCloseable {
         }
     }
 
-    /** Between the two sides nothing gets through any more, in either direction. */
+    /** Partitions the network: blocks all traffic between the two sides. */
     static void split(Collection<Host> one, Collection<Host> other) throws IOException {
         for (Host host : one) {
             host.hearNothingOf(other);
@@ -222,10 +223,10 @@ public final class VirtualNetwork implements AutoCloseable {
     private static void run(String command) throws IOException {
         Process process =
                 new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             if (!process.waitFor(20, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IOException(command + ": " + said.strip());
+                throw new IOException(command + ": " + printed.strip());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -233,12 +234,12 @@ public final class VirtualNetwork implements AutoCloseable {
         }
     }
 
-    /** Takes away whatever a lab makes; the agents in it have ended. */
+    /** Removes all namespaces, interfaces and the bridge. The agents must already have exited. */
     @Override
     public void close() throws IOException {
         List<String> commands = new ArrayList<>();
         for (String card : lines("ip -br link show type veth")) {
-            if (card.startsWith(PREFIX)) { // a namespace outlives its name while sockets linger, and its cards with it
+            if (card.startsWith(PREFIX)) { // lingering sockets keep a deleted namespace and its interfaces alive
                 commands.add("ip link del " + card.split("[@ ]")[0]);
             }
         }

@@ -1,4 +1,7 @@
-/** Packed agents in network namespaces of their own: splits, losses, moved addresses. Needs root. */
+/**
+ * Runs packaged agents in separate network namespaces to test partitions, packet loss and address changes. Requires
+ * root.
+ */
 @NullMarked
 package org.bowline.itests.netns;
 

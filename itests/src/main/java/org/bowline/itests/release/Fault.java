@@ -1,15 +1,15 @@
 package org.bowline.itests.release;
 
-/** What is wrong with a release that a host has to find out and to return from. */
+/** A defect in a release that a host must detect and roll back. */
 public enum Fault {
-    /** It imports a package that nobody has. */
+    /** The OSGi bundle has a dependency that cannot be resolved. */
     DOES_NOT_RESOLVE,
-    /** A component of it throws when it is activated. */
+    /** A component throws during activation. */
     THROWS,
-    /** A component of it never comes out of its activation. */
+    /** A component hangs during activation. */
     HANGS,
-    /** It starts, and stops its own bundle a while later. */
+    /** The OSGi bundle starts, and stops itself after a delay. */
     DIES,
-    /** Of a transport alone: it starts, but no connection can be made. */
+    /** For transports only: the transport starts, but cannot make connections. */
     BREAKS_TRANSPORT
 }

@@ -6,8 +6,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 
 /**
- * Is put into a module's jar to make a bad release of it, with a hand-written description: {@link Releases}. It knows
- * the framework alone, so that it resolves wherever a module does.
+ * A component that {@link Releases} injects into a module's jar, with a hand-written descriptor, to make a faulty
+ * release. It depends only on the framework, so it resolves in any module.
  */
 public final class FaultyComponent {
     /** Called by Declarative Services, on the thread that starts the bundle. */
@@ -22,7 +22,7 @@ public final class FaultyComponent {
                 killer.start();
             }
             case DOES_NOT_RESOLVE, BREAKS_TRANSPORT -> {
-                // no component of these is at fault
+                // these faults do not involve a component
             }
         }
     }
@@ -32,9 +32,9 @@ public final class FaultyComponent {
             TimeUnit.MILLISECONDS.sleep(millis);
             context.getBundle().stop();
         } catch (InterruptedException | IllegalStateException e) {
-            Thread.currentThread().interrupt(); // the bundle was taken away before
+            Thread.currentThread().interrupt(); // the OSGi bundle was removed first
         } catch (BundleException e) {
-            throw new IllegalStateException("the bundle does not stop", e);
+            throw new IllegalStateException("could not stop the OSGi bundle", e);
         }
     }
 }

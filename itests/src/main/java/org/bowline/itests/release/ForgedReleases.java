@@ -13,17 +13,17 @@ import org.bowline.base.release.Envelope;
 import org.bowline.base.release.ReleaseReader;
 import org.bowline.cli.release.SigningKey;
 
-/** Makes releases that the product's own tools would never make, out of good ones. */
+/** Turns valid releases into invalid ones that Bowline's own tools would never produce. */
 final class ForgedReleases {
 
     private ForgedReleases() {}
 
-    /** Other words in the manifest, and the publisher's signature over them: all is signed, and not true. */
+    /** Alters the manifest and signs it again, so that the signature is valid but the manifest is wrong. */
     static void manifest(Path release, String from, String to, SigningKey key) throws IOException {
         InputStream in = new ByteArrayInputStream(Files.readAllBytes(release));
         String manifest = new String(new ReleaseReader(in).envelope().payload(), StandardCharsets.UTF_8);
         if (!manifest.contains(from)) {
-            throw new IOException("the manifest does not say " + from + ": " + manifest);
+            throw new IOException("the manifest does not contain " + from + ": " + manifest);
         }
         byte[] payload = manifest.replace(from, to).getBytes(StandardCharsets.UTF_8);
         byte[] json = key.sign(new Envelope(payload, List.of())).json();
@@ -35,7 +35,7 @@ final class ForgedReleases {
         }
     }
 
-    /** The same with one byte of its last file changed. */
+    /** Copies a release with one byte of its last file changed. */
     static void lastFile(Path release) throws IOException {
         byte[] file = Files.readAllBytes(release);
         file[file.length - 4096] ^= 1; // within the last jar

@@ -18,21 +18,21 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
 
 /**
- * Polls all hosts of a group, as open pages do, and measures for how long REST did not answer and one host could not
- * reach another. Also notes whether a host showed another one missing, unlinked or unreachable. Owns some threads for
- * each agent.
+ * Polls all hosts of a group, as open pages do, and measures how long REST was unavailable and how long one host could
+ * not reach another. Also records whether a host showed another as missing, unlinked or unreachable. Owns several
+ * threads per agent.
  */
 final class GroupWatch implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(2); // of an answer
+    private static final Duration LIMIT = Duration.ofSeconds(2); // response timeout
 
-    private static final long PAUSE = 200; // ms between two requests; shorter ones would take the CPU from the agents
+    private static final long PAUSE = 200; // ms between requests; polling faster would take CPU time from the agents
 
     private static final long PROBE_PAUSE = 500; // ms between two probes from one host
 
     private final List<Agent> agents;
     private final Map<String, String> ids = new ConcurrentHashMap<>(); // by name
     private final Map<String, LongestGap> rest = new ConcurrentHashMap<>(); // by agent and path
-    private final Map<String, LongestGap> links = new ConcurrentHashMap<>(); // by agent and agent
+    private final Map<String, LongestGap> links = new ConcurrentHashMap<>(); // by pair of agents
     private final Map<String, LongestGap> shown = new ConcurrentHashMap<>(); // by agent and row
     private final Set<String> wrong = ConcurrentHashMap.newKeySet();
     private final List<Thread> threads = new ArrayList<>();
@@ -40,19 +40,19 @@ final class GroupWatch implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * What was seen, in seconds.
+     * The observed outages, in seconds.
      *
-     * @param rest longest time without a good answer, on any host, at any of the watched paths
-     * @param link longest time in which a host could not reach another one
-     * @param unreachable longest time for which a row said Unreachable
-     * @param wrong hosts that were shown missing or unlinked, a sentence each
+     * @param rest the longest time without a successful response, on any host and any watched path
+     * @param link the longest time during which one host could not reach another
+     * @param unreachable the longest time for which a row showed Unreachable
+     * @param wrong one message for each host that was shown as missing or unlinked
      */
     record Seen(double rest, double link, double unreachable, Set<String> wrong) {}
 
     /**
-     * Begins to look.
+     * Starts polling.
      *
-     * @param agents of one group, the leader first; ready
+     * @param agents the ready agents of one group, the leader first
      */
     GroupWatch(List<Agent> agents) throws IOException {
         this.agents = List.copyOf(agents);
@@ -72,9 +72,9 @@ final class GroupWatch implements AutoCloseable {
     }
 
     /**
-     * Forgets what was seen.
+     * Resets the observations.
      *
-     * @param path of the module that is to be replaced
+     * @param path the REST path of the module that will be replaced
      */
     void begin(String path) {
         modulePath = path;
@@ -84,7 +84,7 @@ final class GroupWatch implements AutoCloseable {
         wrong.clear();
     }
 
-    /** What was seen since. */
+    /** Returns the observations since the last reset. */
     Seen seen() {
         return new Seen(longest(rest), longest(links), longest(shown), new TreeSet<>(wrong));
     }
@@ -93,7 +93,7 @@ final class GroupWatch implements AutoCloseable {
         return gaps.values().stream().mapToDouble(LongestGap::seconds).max().orElse(0);
     }
 
-    /** @param path empty for that of the module which is replaced */
+    /** @param path the REST path; empty for the path of the module being replaced */
     private void poll(Agent agent, String path, Consumer<JsonNode> reader) {
         Rest client = client(agent);
         LongestGap gap = rest.computeIfAbsent(agent.name() + " " + path, name -> new LongestGap());
@@ -117,7 +117,7 @@ final class GroupWatch implements AutoCloseable {
             }
             gap.bad();
         } catch (IOException e) {
-            gap.bad(); // nobody answers
+            gap.bad(); // no response
         }
         return Optional.empty();
     }
@@ -161,7 +161,7 @@ final class GroupWatch implements AutoCloseable {
         }
     }
 
-    /** Opens a connection from one host to another, again and again. */
+    /** Repeatedly opens a connection from one host to another. */
     private final class Prober {
         private final Agent to;
         private final Rest client;
@@ -181,7 +181,7 @@ final class GroupWatch implements AutoCloseable {
                     note(answer.body());
                 }
             } catch (IOException e) {
-                // that the asked host does not answer is a gap of REST, which others see
+                // this is a REST outage of the probing host, which the other pollers record
                 return;
             }
         }
@@ -197,7 +197,7 @@ final class GroupWatch implements AutoCloseable {
         }
     }
 
-    /** Ends the threads; waits for the answers that they wait for. */
+    /** Stops the threads, and waits for requests in flight. */
     @Override
     public void close() {
         closed = true;

@@ -15,7 +15,7 @@ import java.util.jar.JarInputStream;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Copies a jar with other headers and more files. The classes stay the same. */
+/** Copies a jar with modified headers and additional files. The classes are unchanged. */
 public final class JarCopy {
     private final Path original;
     private final Map<String, String> headers = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ public final class JarCopy {
         return this;
     }
 
-    /** Makes it another OSGi bundle, which belongs to no Maven module. */
+    /** Renames the OSGi bundle, so that it belongs to no Maven module. */
     JarCopy symbolicName(String name) {
         headers.put("Bundle-SymbolicName", name);
         withoutPom = true;
@@ -45,9 +45,9 @@ public final class JarCopy {
     }
 
     /**
-     * Puts something wrong into it.
+     * Injects a fault.
      *
-     * @param afterMillis what {@link Fault#DIES} waits before it stops the bundle
+     * @param afterMillis the delay before {@link Fault#DIES} stops the OSGi bundle
      */
     public JarCopy fault(Fault fault, long afterMillis) throws IOException {
         switch (fault) {
@@ -74,7 +74,7 @@ public final class JarCopy {
         for (Class<?> each : new Class<?>[] {FaultyComponent.class, Fault.class}) {
             classFile(each.getName());
         }
-        classFile(FaultyComponent.class.getName() + "$1"); // the compiler's table of its switch
+        classFile(FaultyComponent.class.getName() + "$1"); // the compiler-generated switch table
     }
 
     /** Replaces the transport's own components. */
@@ -128,8 +128,8 @@ public final class JarCopy {
     }
 
     /**
-     * Sets a header. If its name begins with a plus, the value is appended to the old one unless that contains it; if
-     * it begins with a caret, the value is put before the old one.
+     * Sets a header. If the name starts with a plus, the value is appended unless it is already present; if it starts
+     * with a caret, the value is prepended.
      */
     private static void change(Attributes attributes, String name, String value) {
         String header = name.replaceFirst("^[+^]", "");

@@ -17,21 +17,23 @@ import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.scale.ProcessUsage;
 
 /**
- * Repeats something on a packed leader and its follower, and fails if one of them then holds more than before: class
- * loaders, classes, threads, memory in use after a collection, sockets or open files. By default it replaces each
- * module 20 times while content syncs and REST is asked. With {@code link} it unlinks and links the follower.
+ * Repeats an operation on a packaged leader and its follower, and fails if either leaks class loaders, classes,
+ * threads, heap, sockets or open files. By default it replaces each module 20 times under sync and REST load. With
+ * {@code link} it unlinks and relinks the follower.
  *
  * <p>Run on demand: {@code java -Dtimes=20 -Dbowline.home=… -cp … org.bowline.itests.release.LeakCheck
- * [link|FEATURE]...}. A configuration sets the time for which the first host is watched to 0 instead of 22 s.
+ * [link|FEATURE]...}. The canary observation period is set to 0 instead of 22 s.
  */
 public final class LeakCheck {
     private static final int TIMES = Integer.getInteger("times", 20);
     private static final int LOAD = 16; // MB
     private static final int WARM_UP = 3; // repetitions that are not measured
     private static final Duration ROLLOUT = Duration.ofMinutes(3);
-    private static final int SETTLE_SECONDS = 45; // idle threads of all pools end within 30 s
-    private static final int MORE_LOADERS = 4; // some are freed a little later; a leak keeps one for each repetition
-    private static final int MORE_CLASSES = 1000; // the same, and classes that the JDK generates for reflection
+    private static final int SETTLE_SECONDS = 45; // all pools stop their idle threads within 30 s
+    private static final int LOADER_TOLERANCE =
+            4; // some are freed a little later; a leak keeps one for each repetition
+    private static final int CLASS_TOLERANCE =
+            1000; // allows for late unloading, and for classes that the JDK generates for reflection
     private static final String LINK = "link";
 
     private final ReleaseSite site;
@@ -45,7 +47,7 @@ public final class LeakCheck {
         rollouts = new Rollouts(site.leader(), ROLLOUT);
     }
 
-    /** Repeats what the arguments name; ends with 1 if something grew. */
+    /** Repeats the operations named in the arguments. Exits with 1 if it finds a leak. */
     public static void main(String[] args) throws Exception {
         Path folder = Files.createTempDirectory("bowline-leaks-");
         System.out.println("logs in " + folder + "/*/log");
@@ -62,18 +64,18 @@ public final class LeakCheck {
             grown = new LeakCheck(site, folder).run(repeated);
         }
         grown.forEach(line -> System.out.println("GREW: " + line));
-        System.out.println(grown.isEmpty() ? "nothing grew" : grown.size() + " things grew");
+        System.out.println(grown.isEmpty() ? "no leaks found" : grown.size() + " leaks found");
         System.exit(grown.isEmpty() ? 0 : 1);
     }
 
-    /** An agent that prefers SSH offers TLS too, without being told. */
+    /** An agent that prefers SSH implicitly offers TLS too. */
     private static AgentFiles withBothTransports(String name, String ip) throws IOException {
         AgentFiles agent = AgentFiles.on(name, ip, "");
         boolean prefersSsh = System.getProperty("bowline.transport", "").equals("ssh");
         return prefersSsh ? agent : agent.with("transports: [tls, ssh]");
     }
 
-    /** What an agent holds; of the classes, those of all loaders. */
+    /** The resources that an agent holds. The class count covers all class loaders. */
     private record Usage(ProcessUsage process, long loaders, long classes) {
         private static final Pattern TOTAL = Pattern.compile("Total = \\d+ +(\\d+)");
 
@@ -91,10 +93,10 @@ public final class LeakCheck {
 
         List<String> growth(Usage before) {
             List<String> grown = new ArrayList<>(process.growth(before.process));
-            if (loaders - before.loaders > MORE_LOADERS) {
+            if (loaders - before.loaders > LOADER_TOLERANCE) {
                 grown.add("class loaders " + before.loaders + " -> " + loaders);
             }
-            if (classes - before.classes > MORE_CLASSES) {
+            if (classes - before.classes > CLASS_TOLERANCE) {
                 grown.add("classes " + before.classes + " -> " + classes);
             }
             return grown;
@@ -150,7 +152,7 @@ public final class LeakCheck {
         }
     }
 
-    /** What each agent holds once idle threads have ended. */
+    /** Samples each agent's resources after idle threads have exited. */
     private Map<Agent, Usage> usage(String when) throws Exception {
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
         Map<Agent, Usage> all = new LinkedHashMap<>();

@@ -1,12 +1,12 @@
 package org.bowline.itests.release;
 
-/** The longest time between two good answers. Safe for use by any thread. */
+/** Tracks the longest time between two successful responses. Thread-safe. */
 final class LongestGap {
-    private long lastGood = System.nanoTime(); // guarded by this, as all of it
+    private long lastGood = System.nanoTime(); // all fields are guarded by this
     private boolean failedSince;
     private long longest;
 
-    /** A good answer has come. */
+    /** Records a successful response. */
     synchronized void good() {
         long now = System.nanoTime();
         if (failedSince) {
@@ -16,17 +16,17 @@ final class LongestGap {
         failedSince = false;
     }
 
-    /** No good answer has come. */
+    /** Records a failed request. */
     synchronized void bad() {
         failedSince = true;
     }
 
-    /** Forgets what was, except that it goes on where it fails now. */
+    /** Resets the measurement. An ongoing outage continues to count. */
     synchronized void begin() {
         longest = 0;
     }
 
-    /** Seconds; of one that is not over yet, up to now. 0 where no answer was bad. */
+    /** The longest outage in seconds, including an ongoing one; 0 if no request failed. */
     synchronized double seconds() {
         long open = failedSince ? System.nanoTime() - lastGood : 0;
         return Math.max(longest, open) / 1e9;

@@ -16,15 +16,15 @@ import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 
 /**
- * Replaces each module in turn on five packed agents, and then the whole agent, while large content bundles sync.
- * Measures from outside how long REST and the links were away. Fails if a release does not reach all hosts, if content
- * arrives with another digest, if a host shows another one missing or unlinked, or if it shows one {@code Unreachable}
- * for longer than a module of that grade may be away.
+ * Replaces each module in turn on five packaged agents, and then the whole agent, while large content items sync.
+ * Measures from outside how long REST and the links were unavailable. Fails if a release does not reach all hosts, if
+ * content arrives with the wrong digest, if a host shows another as missing or unlinked, or if it shows one as
+ * {@code Unreachable} for longer than the module's grade allows.
  *
- * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.release.ModuleOutages [feature]...}; without
- * arguments it replaces all modules but the transport that is not in use. Each host fetches content at 100 Mbit/s,
- * since the five hosts share the processors; {@code -Drate} sets other MiB per second, 0 for no limit. {@code -Dload=0}
- * syncs nothing, {@code -Dbowline.transport=ssh} links by SSH.
+ * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.release.ModuleOutages [feature]...}. Without
+ * arguments it replaces all modules except the unused transport. Each host fetches content at 100 Mbit/s, because the
+ * five hosts share the processors; {@code -Drate} sets another rate in MiB/s, or 0 for no limit. {@code -Dload=0}
+ * disables syncing, and {@code -Dbowline.transport=ssh} links over SSH.
  */
 public final class ModuleOutages {
     private static final int HOSTS = 5;
@@ -35,10 +35,10 @@ public final class ModuleOutages {
     /** The feature of a release that replaces the whole agent. */
     private static final String AGENT = "bowline-agent";
 
-    /** For how many seconds a module of each grade may be away. */
-    private static final Map<String, Integer> AIMS = Map.of("hot", 1, "warm", 3, "cold", 30);
+    /** The maximum outage in seconds for each module grade. */
+    private static final Map<String, Integer> TARGETS = Map.of("hot", 1, "warm", 3, "cold", 30);
 
-    /** The REST path that fails while a module is away. */
+    /** The REST path that fails while a module is unavailable. */
     private static final Map<String, String> PATHS = Map.ofEntries(
             Map.entry("bowline-local-ui", "/hosts"),
             Map.entry("bowline-rest", "/hosts"),
@@ -75,7 +75,7 @@ public final class ModuleOutages {
         rollouts = new Rollouts(site.leader(), ROLLOUT);
     }
 
-    /** Measures and prints; ends with 1 if something was wrong. */
+    /** Runs the measurements and prints the results. Exits with 1 if a check failed. */
     public static void main(String[] args) throws Exception {
         Path home = Path.of(System.getProperty("bowline.home"));
         Path folder = Files.createTempDirectory("bowline-outages-");
@@ -89,7 +89,7 @@ public final class ModuleOutages {
             }
         }
         faults.forEach(fault -> System.out.println("WRONG: " + fault));
-        System.out.println(faults.isEmpty() ? "nothing was wrong" : faults.size() + " faults");
+        System.out.println(faults.isEmpty() ? "no faults" : faults.size() + " faults");
         System.exit(faults.isEmpty() ? 0 : 1);
     }
 
@@ -115,12 +115,12 @@ public final class ModuleOutages {
         Map<String, ?> limit = Map.of("values", Map.of("mibPerSecond", rate));
         Rest.Answer answer = leader.rest().change("/config/bowline.transfer", "*", limit);
         if (answer.status() != 200) {
-            throw new IOException("no limit of transfers: " + answer.body());
+            throw new IOException("could not set the transfer limit: " + answer.body());
         }
     }
 
     private List<String> run(List<String> features) throws Exception {
-        System.out.println("module                 grade  all done  REST away   no link  unreachable");
+        System.out.println("module                 grade  all done  REST down   no link  unreachable");
         SyncLoad load = new SyncLoad(site.group(), folder.resolve("load.bin"), Math.max(1, LOAD));
         try (SyncLoad running = LOAD > 0 ? load.begin() : load) {
             for (String feature : features) {
@@ -141,12 +141,12 @@ public final class ModuleOutages {
         JsonNode rollout = rollouts.ended(rollouts.order(digest));
         double taken = (System.nanoTime() - began) / 1e9;
         for (Agent agent : site.group()) {
-            Site.awaitHosts(agent, HOSTS, ModuleOutages::reached, "hosts that are reached", ROLLOUT);
+            Site.awaitHosts(agent, HOSTS, ModuleOutages::reached, "all hosts reachable", ROLLOUT);
         }
         GroupWatch.Seen seen = watch.seen();
         String grade = plan.path("grade").asText();
         print(feature, grade, taken, seen);
-        check(feature, version, rollout, AIMS.get(grade), seen);
+        check(feature, version, rollout, TARGETS.get(grade), seen);
     }
 
     private Path release(String feature, String version) throws IOException {
@@ -191,7 +191,7 @@ public final class ModuleOutages {
         }
         seen.wrong().forEach(what -> faults.add(feature + ": " + what));
         if (seen.unreachable() > aim && !feature.equals(AGENT)) {
-            faults.add("%s: a host was shown Unreachable for %.2f s, the aim is %d s"
+            faults.add("%s: a host was shown Unreachable for %.2f s, the target is %d s"
                     .formatted(feature, seen.unreachable(), aim));
         }
     }

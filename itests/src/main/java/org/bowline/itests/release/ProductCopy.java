@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A copy of the packed product with another version of Bowline's own modules and features. The classes are the same,
- * unless a fault is put into a module.
+ * A copy of the packaged agent with a different version number for Bowline's own modules and features. The classes are
+ * unchanged unless a fault is injected.
  */
 public final class ProductCopy {
     private static final String OURS = "system/org/bowline/";
@@ -28,10 +28,10 @@ public final class ProductCopy {
     }
 
     /**
-     * Copies it.
+     * Creates the copy.
      *
-     * @param product the unpacked product, {@code bowline-agent-<version>}
-     * @param home the copy; made here
+     * @param product the installation directory, {@code bowline-agent-<version>}
+     * @param home the directory to create
      */
     public static ProductCopy of(Path product, Path home, String version) throws IOException {
         String name = String.valueOf(product.getFileName());
@@ -72,7 +72,7 @@ public final class ProductCopy {
         return oldVersion.matcher(text).replaceAll(Matcher.quoteReplacement(version));
     }
 
-    /** Puts a fault into a module. */
+    /** Injects a fault into a module. */
     public ProductCopy bad(String module, Fault fault) throws IOException {
         Path jar = jar(module);
         Path good = jar.resolveSibling("good");

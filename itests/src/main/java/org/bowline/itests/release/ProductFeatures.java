@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads from the features of a packed product which jars they consist of. */
+/** Looks up the jars that make up each feature of the packaged agent. */
 public final class ProductFeatures {
     private static final Pattern BUNDLE = Pattern.compile("mvn:([^/]+)/([^/]+)/([^/<]+)</bundle>");
 
     private final Path system;
     private final String features;
 
-    /** @param home the unpacked product */
+    /** @param home the installation directory */
     public ProductFeatures(Path home) throws IOException {
         system = home.resolve("system");
         try (Stream<Path> tree = Files.walk(system.resolve("org/bowline/bowline-features"))) {
@@ -31,7 +31,7 @@ public final class ProductFeatures {
         Matcher found = Pattern.compile("(?s)<feature name=\"" + feature + "\" version=.*?</bundle>\\s*</feature>")
                 .matcher(features);
         if (!found.find()) {
-            throw new IllegalArgumentException("the product has no feature " + feature);
+            throw new IllegalArgumentException("the agent has no feature " + feature);
         }
         List<Path> jars = new ArrayList<>();
         for (Matcher bundle = BUNDLE.matcher(found.group()); bundle.find(); ) {

@@ -14,8 +14,8 @@ import org.bowline.itests.RandomFile;
 import org.bowline.itests.Site;
 
 /**
- * Packed agents that trust one publisher of releases. The first one leads a group, others link to it. One thread at a
- * time uses it.
+ * Packaged agents that trust one release publisher. The first agent leads the group, and the others link to it. Not
+ * thread-safe.
  */
 public final class ReleaseSite extends Site {
     private final Releases releases;
@@ -23,9 +23,9 @@ public final class ReleaseSite extends Site {
     private final List<Agent> group = new ArrayList<>();
 
     /**
-     * @param home the unpacked product
-     * @param folder gets a base folder for each agent
-     * @param files gets releases, and content for uploads
+     * @param home the installation directory
+     * @param folder the parent of the agents' base directories
+     * @param files the directory for releases and generated content
      */
     public ReleaseSite(Path home, Path folder, Path files) {
         super(home, folder);
@@ -58,19 +58,19 @@ public final class ReleaseSite extends Site {
         return List.copyOf(group);
     }
 
-    /** Links a host that is ready to the leader. */
+    /** Links a ready host to the leader. */
     @Override
     public void link(Agent follower) throws IOException {
         super.link(follower);
         group.add(follower);
     }
 
-    /** Unlinks a follower by itself, and waits until both hosts show it. */
+    /** Has a follower unlink itself, and waits until both hosts show the change. */
     public void unlink(Agent follower) throws IOException {
         unlink(follower, follower);
     }
 
-    /** Unlinks a follower by itself or by the leader, and waits until both hosts show it. */
+    /** Unlinks a follower, from either side, and waits until both hosts show the change. */
     void unlink(Agent follower, Agent by) throws IOException {
         by.rest()
                 .delete(
@@ -79,11 +79,11 @@ public final class ReleaseSite extends Site {
                                 : "/hosts/"
                                         + row(by, follower.name()).path("id").asText());
         group.remove(follower);
-        awaitHosts(leader(), group.size(), row -> true, "without it", SOON);
+        awaitHosts(leader(), group.size(), row -> true, "host removed", SOON);
         awaitHosts(follower, 1, row -> true, "alone", SOON);
     }
 
-    /** Uploads a megabyte on the leader and waits until that host lists and holds it. */
+    /** Uploads a megabyte on the leader and waits until the given host has it in its catalog and store. */
     public void uploadReaches(Agent host, String name) throws IOException {
         leader().rest().upload(random(name, 1 << 20), name);
         awaitHeld(host, name);
@@ -113,8 +113,8 @@ public final class ReleaseSite extends Site {
     /**
      * Checks which version of an OSGi bundle runs on the hosts of the group.
      *
-     * @param version that all hosts must run; empty if none may run the bundle
-     * @return what is wrong; empty if nothing is
+     * @param version the version that all hosts must run; empty if none may run the OSGi bundle
+     * @return the mismatches; empty if there are none
      */
     public String notEverywhere(String bundle, String version) throws IOException {
         StringBuilder wrong = new StringBuilder();
@@ -127,7 +127,7 @@ public final class ReleaseSite extends Site {
         return wrong.toString();
     }
 
-    /** Waits until an agent runs a bundle in that version, and in no other. */
+    /** Waits until an agent runs exactly this version of an OSGi bundle. */
     public static void awaitVersion(Agent agent, String bundle, String version, Duration limit) throws IOException {
         await(
                 bundle + " " + version + " on " + agent.name(),
@@ -135,7 +135,7 @@ public final class ReleaseSite extends Site {
                 () -> Rollouts.versions(agent, bundle).equals(List.of(version)));
     }
 
-    /** Writes a file of that many bytes that shares no chunk with another one. */
+    /** Writes a file of the given size that shares no chunks with other files. */
     public Path random(String name, int size) throws IOException {
         Path file = Files.createDirectories(files).resolve(name);
         return RandomFile.write(file, size, new Random(name.hashCode()));

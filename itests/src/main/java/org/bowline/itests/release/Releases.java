@@ -10,11 +10,11 @@ import org.bowline.cli.release.ReleaseDraft;
 import org.bowline.cli.release.SigningKey;
 
 /**
- * Makes signed releases out of a packed product: its own modules with another version or name, or with a fault put into
- * them.
+ * Builds signed releases from the packaged agent's own modules, with a different version or name, or with an injected
+ * fault.
  */
 public final class Releases {
-    /** The line of all releases that are made here. */
+    /** The release line of all releases built here. */
     public static final String LINE = "bowline";
 
     private final Path home;
@@ -22,16 +22,16 @@ public final class Releases {
     private final SigningKey key;
 
     /**
-     * With a new publisher.
+     * Creates a builder with a new publisher key.
      *
-     * @param home the unpacked product
-     * @param folder where the releases go; made if it is not there
+     * @param home the installation directory
+     * @param folder the output directory; created if missing
      */
     public Releases(Path home, Path folder) {
         this(home, folder, SigningKey.generate());
     }
 
-    /** With that publisher. */
+    /** Creates a builder with the given publisher key. */
     public Releases(Path home, Path folder, SigningKey key) {
         this.home = home;
         this.folder = folder;
@@ -48,18 +48,18 @@ public final class Releases {
         trust(base, "tests");
     }
 
-    /** Installs it under that name. */
+    /** Installs the publisher's key under the given name. */
     public void trust(Path base, String name) throws IOException {
         Path publishers = Files.createDirectories(base.resolve("etc/publishers"));
         Files.writeString(publishers.resolve(name + ".pem"), key.publisher().pem());
     }
 
-    /** The same module with that version: {@code next("bowline-content", "0.1.1", 2)}. */
+    /** Builds a release of a module with a new version: {@code next("bowline-content", "0.1.1", 2)}. */
     public Path next(String feature, String version, long sequence) throws IOException {
         return next(List.of(feature), version, sequence);
     }
 
-    /** The same for several modules in one release. */
+    /** Builds one release of several modules with a new version. */
     public Path next(List<String> features, String version, long sequence) throws IOException {
         ReleaseDraft draft = draft(version, sequence);
         for (String feature : features) {
@@ -70,7 +70,7 @@ public final class Releases {
     }
 
     /**
-     * A bundle of that symbolic name that takes the place of a module, and is a feature of that name too:
+     * Builds a release that replaces a module with an OSGi bundle and feature of another name:
      * {@code swap("bowline-content", "acme-content", "1.0.0", 2)}.
      */
     public Path swap(String feature, String other, String version, long sequence) throws IOException {
@@ -81,9 +81,9 @@ public final class Releases {
     }
 
     /**
-     * The same module with that version, and something wrong with it.
+     * Builds a release of a module with an injected fault.
      *
-     * @param after what {@link Fault#DIES} waits before it dies; zero for the others
+     * @param after the delay before {@link Fault#DIES} stops the module; zero for other faults
      */
     public Path bad(String feature, String version, long sequence, Fault fault, Duration after) throws IOException {
         ReleaseDraft draft = draft(version, sequence);
@@ -92,7 +92,7 @@ public final class Releases {
         return write(draft, version, sequence);
     }
 
-    /** The same module with that version, which nobody signed. */
+    /** Builds an unsigned release of a module. */
     public Path unsigned(String feature, String version, long sequence) throws IOException {
         ReleaseDraft draft = draft(version, sequence);
         draft.feature(feature, version, "", jars(feature, copy -> copy.version(version)));
@@ -101,33 +101,33 @@ public final class Releases {
         return file;
     }
 
-    /** The same module with that version, and one byte of it changed since it was signed. */
+    /** Builds a release of a module in which one byte was changed after signing. */
     public Path tampered(String feature, String version, long sequence) throws IOException {
         Path file = next(feature, version, sequence);
         ForgedReleases.lastFile(file);
         return file;
     }
 
-    /** The same module with that version, and a signed manifest that says something else of it. */
+    /** Builds a release whose signed manifest does not match the module. */
     public Path mislabelled(String feature, String version, long sequence, String from, String to) throws IOException {
         Path file = next(feature, version, sequence);
         ForgedReleases.manifest(file, from, to, key);
         return file;
     }
 
-    /** Any other jars, as one feature of the first one's name. */
+    /** Builds a release of arbitrary jars, as one feature named after the first jar. */
     public Path of(String version, long sequence, Path... jars) throws IOException {
         return write(draft(version, sequence).feature("", "", "", List.of(jars)), version, sequence);
     }
 
-    /** The first release of a plug-in of one jar. */
+    /** Builds the first release of a single-jar plug-in. */
     public Path plugin(String name, Path jar) throws IOException {
         Path file = Files.createDirectories(folder).resolve(name + ".release");
         new ReleaseDraft(name, "1.0.0", 1).feature(jar).write(file, key);
         return file;
     }
 
-    /** A whole agent, to be started from a home of its own. */
+    /** Builds a release of the whole agent, which runs from its own installation directory. */
     public Path agent(ProductCopy product, String version, long sequence) throws IOException {
         return write(draft(version, sequence).home(product.home()), version, sequence);
     }
@@ -136,7 +136,7 @@ public final class Releases {
         void of(JarCopy copy) throws IOException;
     }
 
-    /** The module's own jar changed, its libraries as they are. */
+    /** Modifies the module's own jar, and leaves its libraries unchanged. */
     private List<Path> jars(String feature, Change change) throws IOException {
         List<Path> jars = new ArrayList<>(new ProductFeatures(home).jars(feature));
         JarCopy copy = new JarCopy(jars.get(0));

@@ -14,7 +14,7 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 
-/** Orders releases on packed agents through REST, and follows the rollouts. */
+/** Starts and monitors rollouts on packaged agents over REST. */
 public final class Rollouts {
     private static final Set<String> ENDED = Set.of("done", "ended", "stopped");
 
@@ -22,21 +22,21 @@ public final class Rollouts {
     private final Duration limit;
 
     /**
-     * @param leader where releases are uploaded and ordered
-     * @param limit for one rollout to end
+     * @param leader the host that receives uploads and rollout requests
+     * @param limit the timeout for one rollout
      */
     public Rollouts(Agent leader, Duration limit) {
         this.leader = leader;
         this.limit = limit;
     }
 
-    /** Uploads a release; answers its digest. */
+    /** Uploads a release and returns its digest. */
     public String upload(Path release) throws IOException {
         String name = String.valueOf(release.getFileName());
         return leader.rest().upload(release, name).path("digest").asText();
     }
 
-    /** Orders a release that the leader holds; answers the rollout's id. */
+    /** Starts the rollout of an uploaded release and returns the rollout ID. */
     public String order(String digest) throws IOException {
         return leader.rest()
                 .post("/updates", Map.of("release", digest))
@@ -44,16 +44,16 @@ public final class Rollouts {
                 .asText();
     }
 
-    /** The named cause for which that release is refused. */
+    /** Requests a rollout that is expected to be refused, and returns the refusal code. */
     public String refusal(String digest) throws IOException {
         Rest.Answer answer = leader.rest().send("POST", "/updates", Rest.json(Map.of("release", digest)));
         if (answer.status() < 400) {
-            throw new IOException("was not refused: " + answer.body());
+            throw new IOException("the release was not refused: " + answer.body());
         }
         return answer.refusal();
     }
 
-    /** Pauses a rollout. The leader refuses that if the rollout changes concurrently, so it is requested again. */
+    /** Pauses a rollout. Retries if the leader refuses because the rollout changed concurrently. */
     public void pause(String id) throws IOException {
         String path = "/updates/" + id + "/pause";
         Site.await("rollout " + id + " is paused", limit, () -> {
@@ -65,7 +65,7 @@ public final class Rollouts {
         });
     }
 
-    /** Rolls the last rollout back; returns the id of the new rollout that does it. */
+    /** Rolls back the last rollout, and returns the ID of the rollback. */
     public String rollBack() throws IOException {
         return leader.rest()
                 .post("/updates/rollout/rollback", Map.of())
@@ -73,7 +73,7 @@ public final class Rollouts {
                 .asText();
     }
 
-    /** Waits until the rollout has ended; returns what REST shows of it. */
+    /** Waits until the rollout has ended, and returns its JSON. */
     public JsonNode ended(String id) throws IOException {
         JsonNode[] rollout = new JsonNode[1];
         Site.await("rollout " + id + " ends", limit, () -> {
@@ -84,7 +84,7 @@ public final class Rollouts {
         return rollout[0];
     }
 
-    /** The same; also a missing node while the whole agent restarts. */
+    /** Returns the rollout's JSON, or a missing node while the whole agent restarts. */
     private static JsonNode getOrNothing(Agent agent, String path) throws IOException {
         try {
             return get(agent, path);
@@ -98,7 +98,7 @@ public final class Rollouts {
         }
     }
 
-    /** What REST answers; a missing node while the module or REST itself is being replaced. */
+    /** Returns the REST response, or a missing node while the module or REST itself is being replaced. */
     private static JsonNode get(Agent agent, String path) throws IOException {
         try {
             return agent.rest().get(path);
@@ -115,20 +115,20 @@ public final class Rollouts {
         }
     }
 
-    /** Uploads and orders a release, and waits until every host has it; fails if the rollout ends otherwise. */
+    /** Uploads and rolls out a release, and waits until every host has it. Fails if the rollout does not succeed. */
     public JsonNode all(Path release) throws IOException {
         return done(ended(order(upload(release))));
     }
 
-    /** Returns that rollout; fails if it is not done. */
+    /** Returns the given rollout; fails if it is not done. */
     public static JsonNode done(JsonNode rollout) throws IOException {
         if (!rollout.path("state").asText().equals("done")) {
-            throw new IOException("the rollout did not come to its end: " + rollout);
+            throw new IOException("the rollout did not complete: " + rollout);
         }
         return rollout;
     }
 
-    /** The versions of an agent's active bundles of that name; more than one is a mistake. */
+    /** The versions of an agent's active OSGi bundles with the given name. More than one indicates a bug. */
     public static List<String> versions(Agent agent, String symbolicName) throws IOException {
         List<String> versions = new ArrayList<>();
         for (JsonNode bundle : inventory(agent)) {
@@ -141,7 +141,7 @@ public final class Rollouts {
         return versions;
     }
 
-    /** All bundles of an agent by name, each as name, version and state. */
+    /** All OSGi bundles of an agent, sorted by name, each as name, version and state. */
     public static List<String> bundles(Agent agent) throws IOException {
         List<String> bundles = new ArrayList<>();
         for (JsonNode bundle : inventory(agent)) {

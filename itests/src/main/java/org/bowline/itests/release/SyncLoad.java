@@ -15,13 +15,13 @@ import org.bowline.itests.Site;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uploads one large content bundle after the other, waits until all hosts of the group hold it, and checks its digest.
- * Goes on until it is closed, even if modules are away for a while. Owns one thread.
+ * Generates sync load: repeatedly uploads a large content item, waits until all hosts have it, and checks its digest.
+ * Runs until closed, and tolerates modules being temporarily unavailable. Owns one thread.
  */
 final class SyncLoad implements AutoCloseable {
     private static final int BLOCK = 1 << 20; // bytes
-    private static final long PAUSE = 200; // ms until the next try
-    private static final Duration LIMIT = Duration.ofMinutes(3); // of one step to all hosts
+    private static final long PAUSE = 200; // ms between retries
+    private static final Duration LIMIT = Duration.ofMinutes(3); // timeout for one step on all hosts
 
     private final List<Agent> agents;
     private final Path file;
@@ -30,13 +30,13 @@ final class SyncLoad implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "load");
     private volatile boolean closing;
     private volatile int rounds;
-    private volatile int repeated; // calls
+    private volatile int repeated; // number of retried calls
     private volatile @Nullable Exception failure;
 
     /**
-     * @param agents the leader first
-     * @param file is written anew for each content
-     * @param megabytes of each
+     * @param agents the agents, the leader first
+     * @param file the file that is rewritten for each upload
+     * @param megabytes the size of each upload
      */
     SyncLoad(List<Agent> agents, Path file, int megabytes) {
         this.agents = List.copyOf(agents);
@@ -50,9 +50,9 @@ final class SyncLoad implements AutoCloseable {
         return this;
     }
 
-    /** How many bundles have reached all hosts, and how often a call had to be repeated. */
+    /** Summarises how many content items reached all hosts, and how many calls were retried. */
     String summary() {
-        return rounds + " contents synced to all hosts, digests right; " + repeated + " calls repeated";
+        return rounds + " content items synced to all hosts and verified; " + repeated + " calls retried";
     }
 
     private void run() {
@@ -68,11 +68,11 @@ final class SyncLoad implements AutoCloseable {
 
     private void round() throws IOException, InterruptedException {
         String name = "load-" + rounds;
-        String wanted = write();
+        String expected = write();
         String digest = retried(
                 () -> agents.get(0).rest().upload(file, name).path("digest").asText());
-        if (!digest.equals(wanted)) {
-            throw new IOException(name + " became " + digest + ", not " + wanted);
+        if (!digest.equals(expected)) {
+            throw new IOException(name + " became " + digest + ", not " + expected);
         }
         for (Agent agent : agents) {
             retried(() -> held(agent, digest));
@@ -86,7 +86,7 @@ final class SyncLoad implements AutoCloseable {
         retried(() -> agents.get(0).rest().delete("/content/" + digest));
     }
 
-    /** Writes random bytes, of which no host has a chunk; returns their digest. */
+    /** Writes new random bytes and returns their digest. */
     private String write() throws IOException {
         RandomFile.write(file, (long) blocks * BLOCK, random);
         try (InputStream in = Files.newInputStream(file)) {
@@ -108,7 +108,7 @@ final class SyncLoad implements AutoCloseable {
         T make() throws IOException;
     }
 
-    /** Repeats a call until it succeeds, since the module that it needs may be away. */
+    /** Retries a call until it succeeds, because the module that serves it may be unavailable. */
     private <T> T retried(Call<T> call) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (true) {
@@ -124,7 +124,7 @@ final class SyncLoad implements AutoCloseable {
         }
     }
 
-    /** Ends once all hosts hold the current bundle. */
+    /** Stops once all hosts have the current content item. */
     @Override
     public void close() throws IOException {
         closing = true;
@@ -136,7 +136,7 @@ final class SyncLoad implements AutoCloseable {
         }
         Exception failed = failure;
         if (failed != null) {
-            throw new IOException("the sync did not go on", failed);
+            throw new IOException("syncing failed", failed);
         }
     }
 }

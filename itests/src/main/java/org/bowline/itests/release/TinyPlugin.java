@@ -11,17 +11,17 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import javax.tools.ToolProvider;
 
-/** Compiles a plug-in of one class. */
+/** Compiles a single-class plug-in. */
 public final class TinyPlugin {
     private TinyPlugin() {}
 
     /**
      * Builds the jar of an OSGi bundle that is named after the package of its class.
      *
-     * @param folder for sources, classes and jars; a plug-in sees the classes of those that were built there before
-     * @param type the full name of the class
-     * @param source without the package declaration
-     * @param headers more headers of the manifest
+     * @param folder the directory for sources, classes and jars; plug-ins built there earlier are on the class path
+     * @param type the fully qualified class name
+     * @param source the source code without the package declaration
+     * @param headers additional manifest headers
      */
     public static Path build(Path folder, String type, String version, String source, Map<String, String> headers)
             throws IOException {

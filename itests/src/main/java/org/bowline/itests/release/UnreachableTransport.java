@@ -10,8 +10,8 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Transport;
 
 /**
- * Takes the place of the TLS transport's own component in a bad release: it starts as it should, and nobody can
- * connect, neither from here nor to here. Safe for use by any thread.
+ * Replaces the TLS transport's component in a faulty release. It starts normally, but neither makes nor accepts
+ * connections. Thread-safe.
  */
 public final class UnreachableTransport implements Transport {
     private volatile int port;
@@ -33,7 +33,7 @@ public final class UnreachableTransport implements Transport {
 
     @Override
     public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException {
-        throw new IOException("this release connects to nobody on purpose");
+        throw new IOException("this test release deliberately refuses to connect");
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** Makes releases for tests out of the packed product: the next version of a module, and worse. */
+/** Builds test releases from the packaged agent: new versions of modules, and faulty or forged ones. */
 @NullMarked
 package org.bowline.itests.release;
 

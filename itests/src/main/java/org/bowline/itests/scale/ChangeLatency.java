@@ -14,16 +14,19 @@ import org.bowline.api.Subscription;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Slice;
 
-/** Measures how long a change takes until all hosts have it. Each host is watched as its modules would do. */
+/**
+ * Measures how long a change takes to reach all hosts. Each host is observed through the same APIs that its modules
+ * use.
+ */
 final class ChangeLatency {
-    /** A value that is changed to be seen. */
+    /** A marker value whose propagation is measured. */
     record Mark(long number) {}
 
     private static final String SLICE = "scale";
     private static final String KEY = "scale";
     private static final long LIMIT_SECONDS = 30;
 
-    private static final int LONGEST_PAUSE = 300_000_000; // ns
+    private static final int MAX_PAUSE = 300_000_000; // ns
 
     private final Random random = new Random(1); // so that changes do not coincide with a timer
     private long number;
@@ -41,7 +44,7 @@ final class ChangeLatency {
         void run() throws IOException;
     }
 
-    /** Commits a change on the leader, so many times; returns how long each took to reach all of these hosts. */
+    /** Commits changes on the leader, and returns how long each took to reach all the given hosts. */
     Timings commits(InProcessAgent leader, List<InProcessAgent> watching, int times) throws IOException {
         Slice<Mark> slice = leader.group().slice(SLICE, Mark.class);
         Timings taken = new Timings();
@@ -57,7 +60,7 @@ final class ChangeLatency {
         return taken;
     }
 
-    /** Changes the presence of one host, so many times; returns how long each took to reach all of these hosts. */
+    /** Changes one host's presence repeatedly, and returns how long each change took to reach all the given hosts. */
     Timings presence(InProcessAgent speaker, List<InProcessAgent> watching, int times) throws IOException {
         Timings taken = new Timings();
         for (int i = 0; i < times; i++) {
@@ -74,7 +77,7 @@ final class ChangeLatency {
 
     private double untilAll(List<InProcessAgent> watching, GroupWatch watch, Check check, Action change)
             throws IOException {
-        LockSupport.parkNanos(random.nextLong(LONGEST_PAUSE));
+        LockSupport.parkNanos(random.nextLong(MAX_PAUSE));
         CountDownLatch left = new CountDownLatch(watching.size());
         List<Subscription> watches = new ArrayList<>();
         for (InProcessAgent host : watching) {

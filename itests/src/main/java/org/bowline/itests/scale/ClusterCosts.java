@@ -15,14 +15,14 @@ import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Site;
 
 /**
- * Measures what five packed agents cost at rest, first without a cluster, then as three control-plane nodes and two
- * workers of a cluster that runs nothing. Then kills the control-plane nodes in turn, and measures how long it takes
- * until another one accepts a change.
+ * Measures the idle resource usage of five packaged agents, first without a cluster, then as three control-plane nodes
+ * and two workers without a workload. Then kills the control-plane nodes in turn, and measures how long it takes until
+ * another one accepts a change.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.scale.ClusterCosts [seconds] [kills]}.
  */
 public final class ClusterCosts {
-    private static final int SETTLE_SECONDS = 30; // until the JVMs have compiled what they use
+    private static final int SETTLE_SECONDS = 30; // lets JIT compilation finish
     private static final int HOSTS = 5;
     private static final int CONTROL_PLANE = 3;
 

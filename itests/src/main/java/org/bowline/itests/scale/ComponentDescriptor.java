@@ -16,16 +16,16 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * A component as its bundle describes it to Declarative Services.
+ * A parsed Declarative Services component descriptor.
  *
- * @param type the class
- * @param parameters of the constructor, how many
- * @param pid of its settings
- * @param settled whether it waits until its settings are there
- * @param activate name of the method called at its start; empty for none
- * @param deactivate name of the method called at its end; empty for none
- * @param offers names of the services it is
- * @param needs the services it uses
+ * @param type the implementation class
+ * @param parameters the number of constructor parameters
+ * @param pid the configuration PID
+ * @param settled whether the component requires a configuration
+ * @param activate the name of the activate method; empty for none
+ * @param deactivate the name of the deactivate method; empty for none
+ * @param offers the names of the services that it provides
+ * @param needs the services that it references
  */
 record ComponentDescriptor(
         Class<?> type,
@@ -38,16 +38,16 @@ record ComponentDescriptor(
         List<Need> needs) {
 
     /**
-     * A service that a component uses.
+     * A service reference of a component.
      *
-     * @param type name of the service
-     * @param many whether it takes all there are
-     * @param needed whether it cannot do without
-     * @param dynamic whether it is told of services that come and go
-     * @param parameter of the constructor that takes it; -1 for none
-     * @param field that takes it; empty for none
-     * @param bind method that takes one; empty for none
-     * @param unbind method that is told that one goes; empty for none
+     * @param type the service name
+     * @param many whether the reference has multiple cardinality
+     * @param needed whether the reference is mandatory
+     * @param dynamic whether the reference has the dynamic policy
+     * @param parameter the index of the constructor parameter to inject; -1 for none
+     * @param field the field to inject; empty for none
+     * @param bind the bind method; empty for none
+     * @param unbind the unbind method; empty for none
      */
     record Need(
             String type,

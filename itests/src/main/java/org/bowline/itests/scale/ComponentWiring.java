@@ -21,19 +21,19 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.ComponentContext;
 
 /**
- * A small version of Declarative Services. It creates the components of one agent from the descriptors of the modules
- * on the class path, so that many agents fit into one JVM. It supports only what these modules use.
+ * A minimal implementation of Declarative Services. It creates the components of one agent from the descriptors on the
+ * class path, so that many agents fit into one JVM. It supports only the features that Bowline's modules use.
  *
- * <p>Safe for use by any thread.
+ * <p>Thread-safe.
  */
 final class ComponentWiring {
-    /** A service as others get it, and the component or object that registered it. */
+    /** A registered service and the component or object that registered it. */
     private record Offer(String type, Object service, Object origin) {}
 
     private record Running(ComponentDescriptor descriptor, Object component) {}
 
     private final List<ComponentDescriptor> waiting;
-    private final List<Running> running = new ArrayList<>(); // in the order of their starts
+    private final List<Running> running = new ArrayList<>(); // in start order
     private final List<Offer> offers = new ArrayList<>();
     private final Map<String, Map<String, Object>> settings = new HashMap<>();
     private final Map<String, Map<String, Object>> overrides = new HashMap<>();
@@ -41,8 +41,8 @@ final class ComponentWiring {
     private final BundleContext context;
 
     /**
-     * @param components of which this makes one each
-     * @param properties what the launcher would tell the framework
+     * @param components the components to instantiate
+     * @param properties the framework properties that the launcher would set
      */
     ComponentWiring(List<ComponentDescriptor> components, Map<String, String> properties) {
         waiting = new ArrayList<>(components);
@@ -63,7 +63,7 @@ final class ComponentWiring {
         return this;
     }
 
-    /** Starts all components whose needs are satisfied. Call it again when there are more services. */
+    /** Starts all components whose references are satisfied. Call it again after adding services. */
     synchronized void start() throws IOException {
         boolean progress = true;
         while (progress) {
@@ -77,19 +77,19 @@ final class ComponentWiring {
         }
     }
 
-    /** The service of that type, if it is there. */
+    /** Returns the service of the given type, if one is registered. */
     synchronized <T> Optional<T> find(Class<T> type) {
         return services(type.getName()).stream().map(type::cast).findFirst();
     }
 
-    /** The components that wait, and for what. */
+    /** Lists the unsatisfied components and their missing references. */
     synchronized String unsatisfied() {
         return waiting.stream()
                 .map(one -> one.type().getSimpleName() + " for " + missing(one))
                 .collect(Collectors.joining("; "));
     }
 
-    /** Ends all components in the reverse order of their starts. */
+    /** Deactivates all components in reverse start order. */
     synchronized void close() throws IOException {
         for (int i = running.size() - 1; i >= 0; i--) {
             Running ending = running.get(i);
@@ -184,7 +184,7 @@ final class ComponentWiring {
                 return invoked(() -> constructor.newInstance(arguments));
             }
         }
-        throw new IOException("no constructor of " + descriptor.type() + " fits its descriptor");
+        throw new IOException("no constructor of " + descriptor.type() + " matches its descriptor");
     }
 
     private @Nullable Object argument(
@@ -212,7 +212,7 @@ final class ComponentWiring {
         return type.isInstance(context) ? context : null;
     }
 
-    /** Adds a service to a component or removes it, by its method or its field. */
+    /** Binds or unbinds a service, by method or field injection. */
     private void take(Object component, Need need, String method, Object service) throws IOException {
         if (!method.isEmpty()) {
             Method found = declared(component, method);
@@ -240,7 +240,7 @@ final class ComponentWiring {
     private static Method declared(Object component, String name) throws IOException {
         return Arrays.stream(component.getClass().getDeclaredMethods())
                 .filter(method -> method.getName().equals(name))
-                .min(Comparator.comparing(Method::getParameterCount)) // others of that name are not the component's
+                .min(Comparator.comparing(Method::getParameterCount)) // ignore unrelated overloads
                 .map(ComponentWiring::open)
                 .orElseThrow(() -> new IOException("no method " + name + " in " + component));
     }
@@ -262,7 +262,7 @@ final class ComponentWiring {
         } catch (InvocationTargetException e) {
             throw new IOException("a component failed", e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new IOException("a component is not what its descriptor says", e);
+            throw new IOException("a component does not match its descriptor", e);
         }
     }
 }

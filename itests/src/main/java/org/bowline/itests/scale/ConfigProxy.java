@@ -21,7 +21,7 @@ final class ConfigProxy {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answer);
     }
 
-    /** An underscore in the name of a method is a dot in the name of the setting. */
+    /** An underscore in a method name maps to a dot in the setting name. */
     private static Object value(Method method, Map<String, Object> settings) {
         Object set = settings.get(method.getName().replace('_', '.'));
         Object value = set == null ? method.getDefaultValue() : set;

@@ -19,8 +19,8 @@ import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 
 /**
- * Listens to an agent's stream of events, as an open page does, and notes when a name was first in it. Owns a thread
- * that ends with the stream.
+ * Listens to an agent's event stream, as an open page does, and records when each name first appears. Owns a thread
+ * that exits when the stream ends.
  */
 final class Events {
     private static final Pattern NAME = Pattern.compile("\"name\":\"(change-[0-9]+)\"");
@@ -29,7 +29,7 @@ final class Events {
 
     private Events() {}
 
-    /** Begins to listen; the first event has arrived when this returns. */
+    /** Starts listening, and returns after the first event has arrived. */
     static Events of(Agent agent) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(agent.url() + "/api/v1/events"))
                 .header("Authorization", "Bearer " + agent.token())
@@ -41,7 +41,7 @@ final class Events {
         try {
             HttpResponse<Stream<String>> answer = client.send(request, HttpResponse.BodyHandlers.ofLines());
             if (answer.statusCode() != 200) {
-                throw new IOException(agent.name() + " sends no events: " + answer.statusCode());
+                throw new IOException(agent.name() + " refused the event stream: " + answer.statusCode());
             }
             Iterator<String> lines = answer.body().iterator();
             lines.next();
@@ -64,11 +64,11 @@ final class Events {
                 }
             }
         } catch (UncheckedIOException e) {
-            return; // the agent has ended; whoever waits for a name reaches the limit
+            return; // the agent has exited; callers waiting for a name will time out
         }
     }
 
-    /** Waits until that name was seen; returns the time of that, as of {@link System#nanoTime}. */
+    /** Waits until the name appears, and returns the {@link System#nanoTime} at which it did. */
     long seen(String name, Duration limit) throws IOException {
         Site.await(name + " in the events", limit, () -> seen.containsKey(name));
         return seen.get(name);

@@ -27,7 +27,7 @@ final class FrameworkProxies {
         Bundle bundle = proxy(Bundle.class, (self, method, arguments) -> switch (method.getName()) {
             case "getVersion" -> VERSION;
             case "getSymbolicName" -> "org.bowline";
-            case "getState" -> Bundle.STOPPING; // only asked when a component ends
+            case "getState" -> Bundle.STOPPING; // only called during deactivation
             default -> throw unknown(method.getName());
         });
         return proxy(BundleContext.class, (self, method, arguments) -> switch (method.getName()) {
@@ -58,7 +58,7 @@ final class FrameworkProxies {
         });
     }
 
-    /** Null if there is no such service; who only wants to know that never looks into the reference. */
+    /** Returns null if there is no such service. The reference is a placeholder: callers only test it for null. */
     private static @Nullable Object reference(ComponentWiring wiring, Class<?> type) {
         return wiring.find(type).isEmpty()
                 ? null
@@ -72,7 +72,7 @@ final class FrameworkProxies {
         return proxy(
                 ConfigurationAdmin.class,
                 (self, method, arguments) -> method.getName().equals("listConfigurations")
-                        ? null // as if there were none
+                        ? null // no configurations
                         : configuration(wiring, (String) arguments[0]));
     }
 

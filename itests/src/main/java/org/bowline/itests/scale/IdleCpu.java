@@ -18,9 +18,8 @@ import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Site;
 
 /**
- * Measures the CPU that packed agents use while nothing happens, thread by thread: a lone host, a leader with two
- * followers, and three control-plane nodes. It also counts how often the threads wake up, which depends little on the
- * machine.
+ * Measures the idle CPU usage of packaged agents per thread, for a standalone host, a leader with two followers, and
+ * three control-plane nodes. It also counts thread wake-ups, which depend little on the machine.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.scale.IdleCpu [settle seconds] [seconds]}.
  */
@@ -29,7 +28,7 @@ public final class IdleCpu {
 
     private record Task(String id, String name) {}
 
-    /** How long and how often a thread has run, as the scheduler of Linux counts it. */
+    /** A thread's run time and number of time slices, as reported by the Linux scheduler. */
     private record Usage(long nanos, long runs) {
         static final Usage NONE = new Usage(0, 0);
 
@@ -65,7 +64,7 @@ public final class IdleCpu {
             start(group, 121, "leader", "follower-1", "follower-2");
             start(cluster, 131, "control-plane-1", "control-plane-2", "control-plane-3");
             ClusterCalls.create(cluster.agents().get(0), "", cluster.agents(), List.of());
-            System.out.println("All agents run; measuring in " + settle + " s");
+            System.out.println("All agents are running; measuring in " + settle + " s");
             TimeUnit.SECONDS.sleep(settle);
             measure(
                     Stream.of(lone, group, cluster)
@@ -75,7 +74,7 @@ public final class IdleCpu {
         }
     }
 
-    /** Starts hosts from that loopback address on, and links them to the first. */
+    /** Starts hosts on consecutive loopback addresses, and links them to the first. */
     private static void start(Site site, int address, String... names) throws IOException {
         for (String name : names) {
             site.start(AgentFiles.on(name, "127.0.0." + (address + site.agents().size()), ""))
@@ -109,7 +108,7 @@ public final class IdleCpu {
                             new Task(task.toString(), name),
                             new Usage(Long.parseLong(counts[0]), Long.parseLong(counts[2])));
                 } catch (NoSuchFileException e) {
-                    continue; // it ended meanwhile
+                    continue; // the thread has exited
                 }
             }
         }

@@ -26,7 +26,7 @@ import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 
 /**
- * One of many agents in this JVM, without REST, Local UI and shell. It has a key, a folder and a port of its own, and
+ * One of many agents in this JVM, without REST, Local UI and shell. It has its own key, directory and port, and uses
  * real TLS on loopback. All its threads are in one thread group, so that its CPU time can be measured.
  */
 final class InProcessAgent implements AutoCloseable {
@@ -41,11 +41,11 @@ final class InProcessAgent implements AutoCloseable {
     private final ComponentWiring wiring;
 
     /**
-     * @param base gets {@code etc} and {@code data}
-     * @param ip loopback address of its own
-     * @param priority of its threads, which they hand on to those that they start
-     * @param limits settings by PID, above what the agent would have
-     * @param line put around its transport
+     * @param base the base directory, for {@code etc} and {@code data}
+     * @param ip the agent's own loopback address
+     * @param priority the priority of its threads, which child threads inherit
+     * @param limits configuration overrides by PID
+     * @param line the wrapper for its transport
      */
     InProcessAgent(
             List<ComponentDescriptor> components,
@@ -76,7 +76,7 @@ final class InProcessAgent implements AutoCloseable {
         wiring.around(Transport.class, line);
     }
 
-    /** Starts it, and waits until it can be linked. */
+    /** Starts the agent, and waits until it can be linked. */
     InProcessAgent start() throws IOException {
         call(() -> {
             wiring.start();
@@ -113,7 +113,7 @@ final class InProcessAgent implements AutoCloseable {
         return wiring.find(type).orElseThrow();
     }
 
-    /** Leads if it does not yet; the token it shows now. */
+    /** Makes the agent a leader if necessary, and returns its current token. */
     String token() throws IOException {
         return call(() -> pairing().startLeading(OPERATOR))
                 .token()
@@ -121,14 +121,14 @@ final class InProcessAgent implements AutoCloseable {
                 .text();
     }
 
-    /** Begins to link. */
+    /** Starts linking without waiting for the result. */
     Operation link(String token) throws IOException {
         return call(() -> pairing().link(token, OPERATOR));
     }
 
-    /** How the last link ended; waits for that. */
+    /** Waits for the last link attempt to finish, and returns its result. */
     Operation linked(Duration limit) throws IOException {
-        Site.await(name + " ends its link", limit, () -> last().status().over());
+        Site.await(name + " finishes linking", limit, () -> last().status().over());
         return last();
     }
 
@@ -136,7 +136,7 @@ final class InProcessAgent implements AutoCloseable {
         return pairing().link().last().orElseThrow();
     }
 
-    /** Runs something on a thread of this agent, so that threads which it starts belong to the agent. */
+    /** Runs a task on one of the agent's threads, so that any threads it starts belong to the agent. */
     <T> T call(Callable<T> work) throws IOException {
         try {
             return calls.submit(work).get();
@@ -151,12 +151,12 @@ final class InProcessAgent implements AutoCloseable {
         }
     }
 
-    /** How many threads it has. */
+    /** The number of live threads. */
     int threadCount() {
         return threadList().length;
     }
 
-    /** CPU time in ns that each thread it has now has used, by the thread's id. */
+    /** The CPU time in nanoseconds of each live thread, by thread ID. */
     Map<Long, Long> cpuTimes() {
         Map<Long, Long> times = new HashMap<>();
         for (Thread thread : threadList()) {
@@ -165,7 +165,7 @@ final class InProcessAgent implements AutoCloseable {
         return times;
     }
 
-    /** CPU seconds used since then; of a thread that ended in between, nothing is known. */
+    /** The CPU seconds used since the given sample. Threads that have exited since then are not counted. */
     double cpuSecondsSince(Map<Long, Long> before) {
         return cpuTimes().entrySet().stream()
                         .mapToLong(now -> now.getValue() - before.getOrDefault(now.getKey(), 0L))

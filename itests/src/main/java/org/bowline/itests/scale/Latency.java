@@ -15,19 +15,19 @@ import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 
 /**
- * Measures with packed agents how long a link takes from the paste to Completed, and how long a change on the leader
- * takes until a page that listens on each follower shows it. To tell where that time goes, the same change is also
- * watched by asking one follower's REST again and again.
+ * Measures, with packaged agents, how long a link takes from pasting the token to Completed, and how long a change on
+ * the leader takes to appear on an open page of each follower. To break that time down, it also observes the change by
+ * polling one follower's REST API.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.scale.Latency [followers]}.
  */
 public final class Latency {
     private static final int CHANGES = Integer.getInteger("changes", 40);
-    private static final int AT_ONCE = 3; // agents that start
-    private static final int LONGEST_PAUSE = 700; // ms
+    private static final int AT_ONCE = 3; // agents started in parallel
+    private static final int MAX_PAUSE = 700; // ms
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    private final Random random = new Random(1); // so that no change keeps step with a clock
+    private final Random random = new Random(1); // so that changes do not coincide with a timer
     private final Site site;
     private final Path folder;
     private int changes;
@@ -37,7 +37,7 @@ public final class Latency {
         this.folder = folder;
     }
 
-    /** Measures and prints. */
+    /** Runs the measurements and prints the results. */
     public static void main(String[] args) throws Exception {
         int followers = args.length > 0 ? Integer.parseInt(args[0]) : 10;
         Path folder = Files.createTempDirectory("bowline-latency-");
@@ -65,7 +65,7 @@ public final class Latency {
         }
         pages(leader, pages, CHANGES / 4); // warms up
         pages(leader, pages, CHANGES);
-        System.out.println("by asking one follower's GET /content without a pause, from the answer of the"
+        System.out.println("by polling GET /content on one follower, from the response to the"
                 + " leader: "
                 + asked(leader, followers.get(0)));
     }
@@ -97,7 +97,7 @@ public final class Latency {
         System.out.println(what + ": " + times);
     }
 
-    /** Uploads 1 KB so many times, and prints when the open pages of the followers show it. */
+    /** Repeatedly uploads 1 KB, and prints how long the followers' open pages take to show it. */
     private void pages(Agent leader, List<Events> pages, int times) throws Exception {
         Timings upload = new Timings();
         Timings each = new Timings();
@@ -112,8 +112,8 @@ public final class Latency {
                 each.add((page.seen(name, SOON) - began) / 1e6);
             }
         }
-        System.out.println("upload on the leader, until it answers: " + upload);
-        System.out.println("from the begin of the upload until a page shows it: " + each);
+        System.out.println("upload on the leader, until the response: " + upload);
+        System.out.println("from the start of the upload until a page shows it: " + each);
     }
 
     private Timings asked(Agent leader, Agent follower) throws Exception {
@@ -140,6 +140,6 @@ public final class Latency {
     }
 
     private void pause() throws InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(random.nextInt(LONGEST_PAUSE));
+        TimeUnit.MILLISECONDS.sleep(random.nextInt(MAX_PAUSE));
     }
 }

@@ -24,9 +24,8 @@ import org.bowline.api.transport.Transport;
 import org.bowline.itests.Site;
 
 /**
- * A leader and its followers in this JVM, each at a loopback address of its own. They all dial from 127.0.0.1, so what
- * a host bears from one address is set to what it would bear from many. Voters are as patient as on slow hosts: they
- * share the CPU with all the others.
+ * A leader and its followers in this JVM, each on its own loopback address. All connections originate from 127.0.0.1,
+ * so the per-address limits are raised. Timeouts are longer too, because all hosts share the CPU.
  */
 final class ManyHosts implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -47,15 +46,15 @@ final class ManyHosts implements AutoCloseable {
     private final Path folder;
     private final int leaders;
     private final StallableTransport line = new StallableTransport();
-    private final StallableTransport followersLines = new StallableTransport();
+    private final StallableTransport followerTransports = new StallableTransport();
     private final InProcessAgent leader;
     private final List<InProcessAgent> followers = new ArrayList<>();
     private final List<InProcessAgent> hosts = new ArrayList<>();
 
     /**
-     * @param leaders so many are to lead one day; where the JVM heeds priorities (it does for root with
-     *     {@code -XX:ThreadPriorityPolicy=1}), theirs is the highest: on hosts of their own they would not wait for the
-     *     CPU that hundreds of others use
+     * @param leaders the number of hosts that may become leaders. Their threads get the highest priority, because on
+     *     real hardware they would not compete with hundreds of hosts for the CPU. The JVM honours priorities for root
+     *     with {@code -XX:ThreadPriorityPolicy=1}.
      */
     ManyHosts(Path folder, int leaders) throws IOException {
         this.folder = folder;
@@ -71,23 +70,23 @@ final class ManyHosts implements AutoCloseable {
         return List.copyOf(followers);
     }
 
-    /** The leader's line to its followers. */
+    /** The leader's transport. */
     StallableTransport line() {
         return line;
     }
 
-    /** The lines of all other hosts. */
-    StallableTransport followersLines() {
-        return followersLines;
+    /** The transports of all other hosts. */
+    StallableTransport followerTransports() {
+        return followerTransports;
     }
 
-    /** Starts fresh hosts, which are not linked. */
+    /** Starts new standalone hosts. */
     List<InProcessAgent> started(int count) throws IOException {
         ExecutorService starters = Executors.newFixedThreadPool(STARTERS);
         try {
             List<Future<InProcessAgent>> starting = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                InProcessAgent host = host(followersLines::around);
+                InProcessAgent host = host(followerTransports::around);
                 starting.add(starters.submit(host::start));
             }
             List<InProcessAgent> started = new ArrayList<>();
@@ -106,9 +105,9 @@ final class ManyHosts implements AutoCloseable {
     }
 
     /**
-     * Starts and links followers until there are so many; waits for all. Few start at a time, since a host on its own
-     * costs more than a follower, and one links when all know of the one before: what many do at once takes the CPU
-     * that keeps linked hosts in touch.
+     * Starts and links followers until there are as many as requested. Hosts start in small batches, because a
+     * standalone host uses more CPU than a follower, and each links only after all hosts know the previous one.
+     * Otherwise linked hosts would be starved of CPU time and lose contact.
      */
     void growTo(int count) throws IOException {
         while (followers.size() < count) {
@@ -121,7 +120,7 @@ final class ManyHosts implements AutoCloseable {
         Site.await("all see all", SOON, this::allSeeAll);
     }
 
-    /** Links it; a few times over where the CPU was too busy for it. */
+    /** Links a host, retrying a few times if the machine was too busy. */
     private void link(InProcessAgent host) throws IOException {
         Operation ended = null;
         for (int i = 0; i < TRIES; i++) {
@@ -130,12 +129,15 @@ final class ManyHosts implements AutoCloseable {
             if (ended.status() == Status.COMPLETED) {
                 return;
             }
-            System.out.println(host.name() + " did not link at once: " + ended.reason());
+            System.out.println(host.name() + " failed to link, retrying: " + ended.reason());
         }
         throw new IOException(host.name() + " did not link: " + ended);
     }
 
-    /** Makes a cluster of so many control-plane nodes, the leader among them; waits until it runs. */
+    /**
+     * Creates a cluster with the given number of control-plane nodes, including the leader, and waits until it is
+     * running.
+     */
     void cluster(int nodes) throws IOException {
         Map<HostId, NodeRole> roles = hosts.subList(0, nodes).stream()
                 .collect(Collectors.toMap(InProcessAgent::id, host -> NodeRole.CONTROL_PLANE));
@@ -179,10 +181,10 @@ final class ManyHosts implements AutoCloseable {
         return host;
     }
 
-    /** Ends all hosts, the leader last. */
+    /** Stops all hosts, the leader last. */
     @Override
     public void close() throws IOException {
-        IOException failed = new IOException("hosts did not end well");
+        IOException failed = new IOException("hosts did not stop cleanly");
         for (int i = hosts.size() - 1; i >= 0; i--) {
             try {
                 hosts.get(i).close();

@@ -23,9 +23,10 @@ public final class PresenceTraffic {
     private static final int SECONDS = Integer.getInteger("seconds", 15);
     private static final int SETTLE_SECONDS = 5;
     private static final int SIZE = 48 << 20; // bytes
-    private static final int RATE = 128 << 10; // bytes a second; each report of a large group then has news
+    private static final int RATE =
+            128 << 10; // bytes per second, so that every presence report in a large group contains changes
 
-    /** Bytes of one follower in a second, on average. */
+    /** The average bytes per second of one follower. */
     private record Traffic(double sent, double received) {
         @Override
         public String toString() {
@@ -35,7 +36,7 @@ public final class PresenceTraffic {
 
     private PresenceTraffic() {}
 
-    /** Measures with each number of followers and prints. */
+    /** Runs the measurement for each number of followers and prints the results. */
     public static void main(String[] args) throws Exception {
         try (ManyHosts hosts = new ManyHosts(Files.createTempDirectory("bowline-traffic-"), 1)) {
             hosts.line().limitContent(RATE);
@@ -64,13 +65,13 @@ public final class PresenceTraffic {
 
     private static Traffic measure(ManyHosts hosts) throws InterruptedException {
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
-        long sent = hosts.followersLines().presenceBytes();
+        long sent = hosts.followerTransports().presenceBytes();
         long received = hosts.line().presenceBytes();
         long began = System.nanoTime();
         TimeUnit.SECONDS.sleep(SECONDS);
         double hostSeconds = hosts.followers().size() * (System.nanoTime() - began) / 1e9;
         return new Traffic(
-                (hosts.followersLines().presenceBytes() - sent) / hostSeconds,
+                (hosts.followerTransports().presenceBytes() - sent) / hostSeconds,
                 (hosts.line().presenceBytes() - received) / hostSeconds);
     }
 

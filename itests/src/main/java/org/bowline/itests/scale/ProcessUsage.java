@@ -16,32 +16,32 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
 
 /**
- * What a process holds, as Linux and its JVM tell it.
+ * The resource usage of a process, as reported by Linux and its JVM.
  *
- * @param threads by name, without the numbers in it
- * @param files open ones that are no sockets
- * @param sockets open ones
- * @param heap KB in use after a collection
- * @param rss KB of memory
+ * @param threads thread counts by name, with digits removed from the names
+ * @param files the open files, excluding sockets
+ * @param sockets the open sockets
+ * @param heap the heap in use after a garbage collection, in KB
+ * @param rss the resident set size in KB
  */
 public record ProcessUsage(Map<String, Integer> threads, int files, int sockets, long heap, long rss) {
     /** Compiler threads of the JVM, and threads of Jetty's and HttpClient's pools. */
-    private static final int THREADS_MORE = 4;
+    private static final int THREAD_TOLERANCE = 4;
 
-    /** The JVM maps jars and its logs as it likes. */
-    private static final int FILES_MORE = 2;
+    /** The JVM opens its jars and logs at unpredictable times. */
+    private static final int FILE_TOLERANCE = 2;
 
-    /** A connection of this client that the agent still keeps. */
-    private static final int SOCKETS_MORE = 2;
+    /** Allows for keep-alive connections from this client. */
+    private static final int SOCKET_TOLERANCE = 2;
 
-    private static final long HEAP_MORE = 6 << 10; // KB: used tokens, caches, classes
+    private static final long HEAP_TOLERANCE = 6 << 10; // KB: used tokens, caches, classes
 
     private static final Pattern USED = Pattern.compile("used (\\d+)K");
 
-    /** Of the heap of SerialGC: its young and its old generation. */
+    /** Matches the young and old generations of the SerialGC heap. */
     private static final Pattern GENERATION = Pattern.compile("(?m)^ *(def new|tenured) generation.*$");
 
-    /** Of an agent that runs; collects its garbage first. */
+    /** Samples a running agent after forcing a garbage collection. */
     public static ProcessUsage of(Agent agent) throws IOException {
         long pid = agent.pid();
         jcmd(pid, "GC.run");
@@ -54,17 +54,17 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
         return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
     }
 
-    /** How many sockets that process has. */
+    /** The number of sockets that the process has open. */
     static int sockets(long pid) throws IOException {
         return open(pid, true);
     }
 
-    /** All threads. */
+    /** The total number of threads. */
     public int threadCount() {
         return threads.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** Threads that are more now than before, by name. */
+    /** The threads whose count has grown, by name. */
     public Map<String, Integer> moreThan(ProcessUsage before) {
         Map<String, Integer> more = new TreeMap<>();
         threads.forEach((name, count) -> {
@@ -76,20 +76,20 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
         return more;
     }
 
-    /** What is more than before by more than a JVM's own ways explain; empty if it is flat. */
+    /** Lists the resources that grew by more than normal JVM variation; empty if none did. */
     public List<String> growth(ProcessUsage before) {
         List<String> grown = new ArrayList<>();
         int more = threadCount() - before.threadCount();
-        if (more > THREADS_MORE) {
+        if (more > THREAD_TOLERANCE) {
             grown.add(more + " threads: " + moreThan(before));
         }
-        if (files - before.files > FILES_MORE) {
+        if (files - before.files > FILE_TOLERANCE) {
             grown.add("files " + before.files + " -> " + files);
         }
-        if (sockets - before.sockets > SOCKETS_MORE) {
+        if (sockets - before.sockets > SOCKET_TOLERANCE) {
             grown.add("sockets " + before.sockets + " -> " + sockets);
         }
-        if (heap - before.heap > HEAP_MORE) {
+        if (heap - before.heap > HEAP_TOLERANCE) {
             grown.add("heap " + before.heap + " -> " + heap + " KB");
         }
         return grown;
@@ -105,13 +105,13 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
         return names;
     }
 
-    /** Linux keeps 15 characters of it. */
+    /** Linux truncates thread names to 15 characters. */
     private static Optional<String> name(Path task) throws IOException {
         try {
             String name = Files.readString(task.resolve("comm")).strip();
             return Optional.of(name.replaceAll("[0-9]+", "#"));
         } catch (NoSuchFileException e) {
-            return Optional.empty(); // it ended meanwhile
+            return Optional.empty(); // the thread has exited
         }
     }
 
@@ -123,14 +123,14 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
                     String target = Files.readSymbolicLink(one).toString();
                     count += target.startsWith("socket:") == sockets ? 1 : 0;
                 } catch (NoSuchFileException e) {
-                    continue; // it was closed meanwhile
+                    continue; // closed concurrently
                 }
             }
         }
         return count;
     }
 
-    /** KB of memory that process has. */
+    /** The resident set size of the process in KB. */
     public static long rss(long pid) throws IOException {
         try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
             return lines.filter(line -> line.startsWith("VmRSS:"))
@@ -140,7 +140,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
         }
     }
 
-    /** What the JDK's {@code jcmd} says to that command. */
+    /** Runs a {@code jcmd} command and returns its output. */
     public static String jcmd(long pid, String command) throws IOException {
         return ExternalProgram.run(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(pid), command);

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Measures what one leader with many followers costs, all of them whole agents in this JVM: CPU at rest, threads,
- * memory, bytes on the wire, the time for one change to reach all, and whether one stalled follower slows the others.
- * With {@code -Dvoters=5} five of them decide, as control-plane nodes of a cluster.
+ * Measures the cost of one leader with many followers, all running in this JVM: idle CPU, threads, memory, network
+ * traffic, the time for a change to reach all hosts, and whether one stalled follower slows the others. With
+ * {@code -Dvoters=5}, five hosts are voting control-plane nodes.
  *
- * <p>Run on demand, in a network namespace of its own so that nobody else's bytes are counted: {@code unshare -n sh -c
- * 'ip link set lo up; java -Xss256k -cp … org.bowline.itests.scale.Scale 10 100 300'}.
+ * <p>Run on demand, in a separate network namespace so that other traffic is not counted: {@code unshare -n sh -c 'ip
+ * link set lo up; java -Xss256k -cp … org.bowline.itests.scale.Scale 10 100 300'}.
  */
 public final class Scale {
     private static final int REST_SECONDS = Integer.getInteger("rest.seconds", 30);
@@ -48,7 +48,7 @@ public final class Scale {
         this.hosts = hosts;
     }
 
-    /** Measures with each number of followers and prints. */
+    /** Runs the measurement for each number of followers and prints the results. */
     public static void main(String[] args) throws Exception {
         Path folder = Files.createTempDirectory("bowline-scale-");
         try (ManyHosts hosts = new ManyHosts(folder, VOTERS)) {
@@ -59,7 +59,7 @@ public final class Scale {
         }
     }
 
-    /** What went wrong is told at once: to end so many hosts takes minutes. */
+    /** Reports failures immediately, because stopping this many hosts takes minutes. */
     private Row measured(int count) throws Exception {
         try {
             return measure(count);
@@ -72,7 +72,7 @@ public final class Scale {
     private Row measure(int count) throws Exception {
         long began = System.nanoTime();
         if (hosts.leader().group().view().voters().size() < VOTERS) {
-            hosts.growTo(VOTERS - 1); // while the CPU has time for their first election
+            hosts.growTo(VOTERS - 1); // hold the first election while the CPU is still idle
             hosts.cluster(VOTERS);
         }
         hosts.growTo(count);
@@ -121,7 +121,7 @@ public final class Scale {
         }
     }
 
-    /** KB that live in the heap. */
+    /** The live heap in KB. */
     private static double heap() throws InterruptedException {
         for (int i = 0; i < 3; i++) {
             System.gc();
@@ -130,7 +130,7 @@ public final class Scale {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1024.0;
     }
 
-    /** Bytes that loopback has carried, headers of TCP and IP included. */
+    /** The bytes sent over loopback, including TCP and IP headers. */
     private static long wire() throws IOException {
         try (Stream<String> lines = Files.lines(Path.of("/proc/self/net/dev"))) {
             return lines.map(String::strip)

@@ -18,12 +18,11 @@ import org.bowline.api.transport.ForwardingChannel;
 import org.bowline.api.transport.Transport;
 
 /**
- * A host's lines to others, of which some can be stalled: what is written to them waits, as it does once a peer that
- * reads nothing has filled all buffers, until the channel is closed. It also counts presence, and can slow content
- * down.
+ * A transport wrapper that can stall selected channels. Writes to a stalled channel block until it is closed, as if the
+ * peer had stopped reading and all buffers were full. It also counts presence traffic, and can throttle content.
  */
 final class StallableTransport {
-    private static final int TLS_RECORD = 22; // bytes more for each write
+    private static final int TLS_RECORD = 22; // bytes of overhead per write
     private static final int HEADERS = 66; // bytes of Ethernet, IP and TCP
     private static final int SEGMENT = 1448; // bytes
 
@@ -31,12 +30,12 @@ final class StallableTransport {
     private final AtomicLong presenceBytes = new AtomicLong();
     private volatile long nanosPerContentByte;
 
-    /** What was written on channels of presence, with the headers that it would have on an Ethernet. */
+    /** The bytes written to presence channels, including the headers they would have on Ethernet. */
     long presenceBytes() {
         return presenceBytes.get();
     }
 
-    /** Limits each channel of content. */
+    /** Throttles each content channel. */
     void limitContent(int bytesPerSecond) {
         nanosPerContentByte = TimeUnit.SECONDS.toNanos(1) / bytesPerSecond;
     }

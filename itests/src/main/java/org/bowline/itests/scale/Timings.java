@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Times in milliseconds, of which the middle and the worst count. One thread at a time uses it. */
+/** Collects durations in milliseconds and reports the median and the maximum. Not thread-safe. */
 final class Timings {
     private final List<Double> all = new ArrayList<>();
 
@@ -12,7 +12,7 @@ final class Timings {
         all.add(millis);
     }
 
-    /** That share of them took no longer. */
+    /** Returns the given quantile. */
     private double at(double share) {
         List<Double> sorted = all.stream().sorted().toList();
         int rank = (int) Math.ceil(share * sorted.size()) - 1;

@@ -1,4 +1,4 @@
-/** Many agents, many links, many changes: what grows with them, and what must not. */
+/** Scalability measurements with many agents, links and changes. */
 @NullMarked
 package org.bowline.itests.scale;
 

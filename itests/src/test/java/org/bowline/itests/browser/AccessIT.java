@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An admin manages users, sessions, API tokens and the certificate on the page Access, reboots the host, and restores
- * it.
+ * An admin manages users, sessions, API tokens and the certificate on the Access page, then reboots and restores the
+ * host.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AccessIT {
@@ -119,7 +119,7 @@ class AccessIT {
         ui.look("access");
         ui.lookNarrow("access");
         ui.press("Remove certificate");
-        ui.lookAndLeave("access-remove-certificate", "self-signed");
+        ui.checkAndDismiss("access-remove-certificate", "self-signed");
 
         ui.press("Revoke backup");
         ui.look("access-revoke");
@@ -133,14 +133,14 @@ class AccessIT {
 
     @Test
     @Order(3)
-    void aRebootWantsTheNameOfTheHost() throws IOException {
+    void aRebootMustBeConfirmedWithTheHostName() throws IOException {
         FakeSystemd systemd = new FakeSystemd(system);
         ui.menu("This host");
         ui.see("Resources", "free of");
         ui.look("this-host");
         ui.lookNarrow("this-host");
         ui.press("Shut down");
-        ui.lookAndLeave("power-off", "Shut down alpha?", "cannot power the machine back on");
+        ui.checkAndDismiss("power-off", "Shut down alpha?", "cannot power the machine back on");
 
         ui.press("Reboot");
         ui.see("Reboot alpha?");
@@ -164,7 +164,7 @@ class AccessIT {
     void theOtherPagesPassTheChecksToo() {
         ui.menu("Diagnostics");
         ui.press("Prefer SSH");
-        ui.lookAndLeave("transport", "Prefer SSH?");
+        ui.checkAndDismiss("transport", "Prefer SSH?");
         ui.press("Support bundle");
         ui.see("The zip archive contains these files");
         ui.key("Escape");
@@ -188,7 +188,7 @@ class AccessIT {
 
     @Test
     @Order(5)
-    void whoChangesTheirPasswordStaysSignedInUntilItIsReset() throws Exception {
+    void aUserStaysSignedInAfterAPasswordChangeButNotAfterAReset() throws Exception {
         ui.press("User admin");
         ui.entry("Change password").click();
         ui.type("Current password", PASSWORD);
@@ -210,12 +210,12 @@ class AccessIT {
         ui.go("/host").signInAgain(PASSWORD);
         ui.press("Back up");
         Path backup = Files.copy(ui.download("Download"), system.resolve("alpha.backup.tar.gz"));
-        ui.lookAndLeave("backup", "Back up alpha", "private key");
+        ui.checkAndDismiss("backup", "Back up alpha", "private key");
         alpha.rest().post("/users", Map.of("name", "later", "role", "viewer", "password", PASSWORD));
         long pid = alpha.pid();
 
         ui.upload(PEM.resolve("edge.crt"));
-        ui.lookAndLeave("restore-refused", "not a complete host backup");
+        ui.checkAndDismiss("restore-refused", "not a complete host backup");
         ui.upload(backup);
         ui.see("Restore alpha on this host?", "standalone");
         ui.look("restore");

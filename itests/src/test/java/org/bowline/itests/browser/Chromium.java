@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
 
-/** The installed Chromium, without a window. One thread at a time. */
+/** The installed Chromium in headless mode. Not thread-safe. */
 final class Chromium implements AutoCloseable {
     private static final String EXECUTABLE = System.getProperty("browser.executable", "/usr/bin/chromium");
     private static final int WIDTH = 1440;
@@ -29,12 +29,12 @@ final class Chromium implements AutoCloseable {
             .setReducedMotion(ReducedMotion.REDUCE)
             .setViewportSize(WIDTH, HEIGHT));
 
-    /** A tab; all tabs share their cookies, as those of a person do. */
+    /** Opens a tab. All tabs share their cookies. */
     LocalUi open(String url) {
         return new LocalUi(context.newPage(), url);
     }
 
-    /** A tab in which the provisioned admin of that agent is signed in. */
+    /** Opens a tab and signs in as the agent's provisioned admin. */
     LocalUi signedIn(Agent agent, String path, String password) {
         LocalUi ui = open(agent.url()).go(path);
         ui.signInAgain(password);

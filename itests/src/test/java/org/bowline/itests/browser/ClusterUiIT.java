@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A person makes a cluster of two hosts, sets something for both, and deletes the cluster. */
+/** A user creates a two-host cluster, changes a setting for both hosts, and deletes the cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterUiIT {
     private static final String PASSWORD = "correct horse battery";
@@ -56,7 +56,7 @@ class ClusterUiIT {
 
     @Test
     @Order(1)
-    void aClusterIsMadeInThreeSteps() {
+    void aClusterIsCreatedInThreeSteps() {
         a.see("No cluster yet");
         a.look("cluster-none");
         a.press("Create cluster");
@@ -96,8 +96,8 @@ class ClusterUiIT {
         a.look("configuration");
         a.lookNarrow("configuration");
         for (String form : List.of("Content as files", "Proxy", "CA certificates", "Transfer limit", "Log")) {
-            a.press("Change " + form); // between them they have every kind of field
-            a.lookAndLeave("setting-" + form.toLowerCase(Locale.ROOT).replace(' ', '-'), form);
+            a.press("Change " + form); // together these forms cover every field type
+            a.checkAndDismiss("setting-" + form.toLowerCase(Locale.ROOT).replace(' ', '-'), form);
         }
         a.press("Journal");
         a.see("harbour");
@@ -126,7 +126,7 @@ class ClusterUiIT {
 
     @Test
     @Order(4)
-    void aNodeThatRunsAProgramHasMoreInItsMenu(@TempDir Path folder) throws Exception {
+    void aNodeWithAWorkloadHasAdditionalMenuEntries(@TempDir Path folder) throws Exception {
         Path source = Files.createDirectory(folder.resolve("source"));
         Files.writeString(source.resolve("provider.yaml"), PROVIDER);
         String provider = alpha.rest()
@@ -139,12 +139,12 @@ class ClusterUiIT {
 
         a.choose("alpha", "Credentials");
         a.unfold("kubeconfig");
-        a.lookAndLeave("node-credentials", "a secret");
+        a.checkAndDismiss("node-credentials", "a secret");
         a.choose("alpha", "Restart");
-        a.lookAndLeave("node-restart", "Planned changes");
+        a.checkAndDismiss("node-restart", "Planned changes");
         a.choose("alpha", "Replace");
         a.pick("Replace with", "beta");
-        a.lookAndLeave("node-replace", "Planned changes");
+        a.checkAndDismiss("node-replace", "Planned changes");
         a.press("Add nodes");
         a.pick("Role of beta", "Worker");
         a.see("Planned changes");
@@ -152,9 +152,9 @@ class ClusterUiIT {
         a.press("Confirm");
         a.seeRow("beta", "Running");
         a.choose("beta", "Remove");
-        a.lookAndLeave("node-remove", "Planned changes");
+        a.checkAndDismiss("node-remove", "Planned changes");
 
-        a.press("Delete"); // the programs would outlive their agents
+        a.press("Delete"); // otherwise the programs would outlive their agents
         a.press("Confirm");
         a.see("No cluster yet");
     }

@@ -13,12 +13,12 @@ import org.bowline.itests.Site;
 import org.bowline.itests.netns.ContainerSite;
 import org.junit.jupiter.api.Test;
 
-/** The README's tour "Run containers", as a person makes it. Needs what {@link ContainerSite} needs. */
+/** Follows the README's "Run containers" tour in a browser. Has the same requirements as {@link ContainerSite}. */
 class ContainerTourIT {
     private static final String PASSWORD = "correct horse battery";
 
     @Test
-    void fromTwoFilesToAnApplicationAndItsNextVersion() throws Exception {
+    void anApplicationIsDeployedFromTwoFilesAndUpgraded() throws Exception {
         try (ContainerSite site = new ContainerSite("browser-containers", AgentFiles.hash(PASSWORD));
                 Chromium chromium = new Chromium()) {
             Agent alpha = site.agents().get(0);

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 
-/** A person without a mouse: the focus moves only by keys, and must be seen wherever it is. */
+/** Simulates a keyboard-only user. The focus moves only by key presses, and must always be visible. */
 final class Keyboard {
-    private static final int MOST_TABS = 80; // more than once round any page
+    private static final int MAX_TABS = 80; // enough to cycle through any page
     private static final String FOCUSED = "(element) => element === document.activeElement";
 
     /** Between the page's last element and its first, the focus is on the browser itself. */
@@ -27,38 +27,38 @@ final class Keyboard {
         this.page = page;
     }
 
-    /** Presses Tab until the focus is there. */
+    /** Presses Tab until the target has the focus. */
     void tabTo(Locator target) {
         page.bringToFront();
         for (int tabs = 0; !Boolean.TRUE.equals(target.evaluate(FOCUSED)); tabs++) {
-            assertThat(tabs).as("presses of Tab on the way to %s", target).isLessThan(MOST_TABS);
+            assertThat(tabs).as("Tab presses to reach %s", target).isLessThan(MAX_TABS);
             page.keyboard().press("Tab");
             seeFocus();
         }
     }
 
-    /** Goes there by Tab, and presses Enter as soon as it is allowed. */
+    /** Tabs to the target, and presses Enter once it is enabled. */
     void press(Locator target) {
         assertThat(target).isEnabled();
         tabTo(target);
         page.keyboard().press("Enter");
     }
 
-    /** Goes to a field by Tab, and types over what it holds. */
+    /** Tabs to a field and replaces its value by typing. */
     void type(Locator field, String text) {
         tabTo(field);
         page.keyboard().press("ControlOrMeta+A");
         page.keyboard().type(text);
     }
 
-    /** Goes to a field by Tab, and pastes over what it holds. */
+    /** Tabs to a field and replaces its value by pasting. */
     void paste(Locator field) {
         tabTo(field);
         page.keyboard().press("ControlOrMeta+A");
         page.keyboard().press("ControlOrMeta+V");
     }
 
-    /** Waits until the focus is there by itself. */
+    /** Waits until the page moves the focus to the target. */
     void seeFocusOn(Locator target) {
         assertThat(target).isFocused();
         seeFocus();
@@ -66,7 +66,7 @@ final class Keyboard {
 
     private void seeFocus() {
         assertThat((String) page.evaluate(UNSEEN_FOCUS))
-                .as("what has the focus and does not show it")
+                .as("focused element without a focus indicator")
                 .isEmpty();
     }
 }

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** One tab with the Local UI of one host, spoken of as a person sees it. */
+/** A page object for one browser tab with the Local UI of one host. */
 final class LocalUi {
-    private static final int PATIENCE = 90_000; // ms
-    private static final int ANSWERED = 6_000; // ms: a page of the audit takes 5 s at most
+    private static final int TIMEOUT = 90_000; // ms
+    private static final int RESPONSE_TIMEOUT = 6_000; // ms; loading a page of the audit log takes at most 5 s
     private static final Locator.FilterOptions SHOWN = new Locator.FilterOptions().setVisible(true);
     private static final String DISABLED = "aria-disabled";
 
@@ -35,8 +35,8 @@ final class LocalUi {
     LocalUi(Page page, String url) {
         this.page = page;
         this.url = url;
-        page.setDefaultTimeout(PATIENCE);
-        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE);
+        page.setDefaultTimeout(TIMEOUT);
+        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT);
         page.onPageError(errors::add);
         page.onConsoleMessage(message -> {
             if (message.text().contains("Content Security Policy")) {
@@ -51,7 +51,7 @@ final class LocalUi {
     }
 
     void see(String... texts) {
-        see(Duration.ofMillis(PATIENCE), texts);
+        see(Duration.ofMillis(TIMEOUT), texts);
     }
 
     void see(Duration limit, String... texts) {
@@ -63,19 +63,19 @@ final class LocalUi {
 
     void seeNo(String text) {
         assertThat(page.getByText(text).filter(SHOWN))
-                .hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(PATIENCE));
+                .hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(TIMEOUT));
     }
 
     /**
-     * Waits until the open box says one of both.
+     * Waits until the open dialog shows one of the two texts.
      *
-     * @return whether it is the first
+     * @return whether it shows the first
      */
     boolean seeEither(String text, String other) {
         Locator box = page.getByRole(AriaRole.DIALOG);
-        Locator wanted = box.getByText(text);
-        assertThat(wanted.or(box.getByText(other)).first()).isVisible();
-        return wanted.count() > 0;
+        Locator expected = box.getByText(text);
+        assertThat(expected.or(box.getByText(other)).first()).isVisible();
+        return expected.count() > 0;
     }
 
     void seeRefreshed(String... texts) {
@@ -83,11 +83,11 @@ final class LocalUi {
     }
 
     /**
-     * Presses that button until all of this is there: a page holds what the hosts answered in time, and does not ask
-     * again by itself.
+     * Presses the button until all the texts appear. The page shows only the hosts that responded in time, and does not
+     * refresh automatically.
      */
     void seePressing(String button, String... texts) {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE);
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT);
         for (String text : texts) {
             Locator found = page.getByText(text).filter(SHOWN).first();
             while (!appears(found) && System.nanoTime() - end < 0) {
@@ -99,14 +99,14 @@ final class LocalUi {
 
     private static boolean appears(Locator found) {
         try {
-            found.waitFor(new Locator.WaitForOptions().setTimeout(ANSWERED));
+            found.waitFor(new Locator.WaitForOptions().setTimeout(RESPONSE_TIMEOUT));
             return true;
         } catch (TimeoutError e) {
             return false;
         }
     }
 
-    /** Waits until that button may be pressed. */
+    /** Waits until the button is enabled. */
     void awaitOpen(String name, Duration limit) {
         assertThat(button(name))
                 .not()
@@ -118,13 +118,13 @@ final class LocalUi {
         return named(AriaRole.BUTTON, name);
     }
 
-    /** As soon as it may be: a plan comes before its Confirm. */
+    /** Waits until the button is enabled, which happens only after the plan has loaded. */
     void press(String name) {
-        awaitOpen(name, Duration.ofMillis(PATIENCE));
+        awaitOpen(name, Duration.ofMillis(TIMEOUT));
         button(name).click();
     }
 
-    /** Whatever is shown after a restart of the host: a sign-in, or the page itself. */
+    /** Waits for the page after a host restart, and signs in again if necessary. */
     void signInAgain(String password) {
         page.getByRole(AriaRole.HEADING)
                 .filter(new Locator.FilterOptions().setHasNotText("Waiting for this host"))
@@ -137,7 +137,7 @@ final class LocalUi {
         }
     }
 
-    /** A page by its name in the Main Menu. */
+    /** Opens a page from the Main Menu. */
     void menu(String name) {
         page.getByRole(
                         AriaRole.NAVIGATION,
@@ -146,13 +146,13 @@ final class LocalUi {
                 .click();
     }
 
-    /** An entry of the three-dot menu beside the address of that host. */
+    /** Selects an entry from the three-dot menu next to the host's address. */
     void choose(String host, String entry) {
         press("Actions for " + host);
         entry(entry).click();
     }
 
-    /** An entry of the menu that is open; its reason, where it is disabled, is part of its name. */
+    /** Finds an entry in the open menu. The name of a disabled entry includes the reason. */
     Locator entry(String name) {
         return named(AriaRole.MENUITEM, Pattern.compile("^" + name + "\\b"));
     }
@@ -163,7 +163,7 @@ final class LocalUi {
 
     Locator named(AriaRole role, String name) {
         return page.getByRole(role, new Page.GetByRoleOptions().setName(name).setExact(true))
-                .last(); // what is on top was drawn last
+                .last(); // the topmost element is rendered last
     }
 
     void type(String label, String text) {
@@ -178,31 +178,31 @@ final class LocalUi {
                 .last(); // a dialog may have the same name
     }
 
-    /** The token that is shown, once that has a minute left for what is looked at on the way. */
+    /** Returns the displayed token once it is valid for at least another minute. */
     String token() {
         assertThat(page.locator(".ring text"))
                 .containsText(
-                        Pattern.compile("^[12]:"), new LocatorAssertions.ContainsTextOptions().setTimeout(PATIENCE));
+                        Pattern.compile("^[12]:"), new LocatorAssertions.ContainsTextOptions().setTimeout(TIMEOUT));
         return page.locator("code.token").innerText().strip();
     }
 
     void upload(Path file) {
-        page.bringToFront(); // Chromium cancels the choice of a folder in a tab that is behind another
+        page.bringToFront(); // Chromium cancels the folder picker in a background tab
         String kind = Files.isDirectory(file) ? "[webkitdirectory]" : ":not([webkitdirectory])";
         page.locator("input[type=file]" + kind).setInputFiles(file);
     }
 
-    /** Follows a link to a file, and waits until the browser has all of it. */
+    /** Clicks a download link, and waits until the download is complete. */
     Path download(String link) {
         return page.waitForDownload(() -> named(AriaRole.LINK, link).click()).path();
     }
 
-    /** Opens the section whose summary has that text. */
+    /** Expands the section with the given summary. */
     void unfold(String text) {
         page.locator("summary").getByText(text).click();
     }
 
-    /** Lets a file fall onto the page, as a mouse that drags it does. */
+    /** Drags and drops a file onto the page. */
     void drop(Path file) throws IOException {
         page.evaluate(
                 """
@@ -219,13 +219,13 @@ final class LocalUi {
                 List.of(file.getFileName().toString(), Base64.getEncoder().encodeToString(Files.readAllBytes(file))));
     }
 
-    /** Picks an entry of the list of that label. */
+    /** Selects an option from the list with the given label. */
     void pick(String label, String entry) {
         page.getByLabel(label, new Page.GetByLabelOptions().setExact(true))
                 .selectOption(new SelectOption().setLabel(entry));
     }
 
-    /** Chooses the radio button or checkbox whose label has that text. */
+    /** Selects the radio button or checkbox with the given label. */
     void tick(String label) {
         page.getByLabel(label).check();
     }
@@ -238,48 +238,48 @@ final class LocalUi {
         page.keyboard().press(key);
     }
 
-    /** Meanwhile the page gets its files, but no answer from REST, as while the agent starts. */
-    void withoutRest(Runnable meanwhile) {
+    /** Runs the action while the page can load its files but REST does not respond, as during agent startup. */
+    void withoutRest(Runnable action) {
         page.route("**/api/**", Route::abort);
-        meanwhile.run();
+        action.run();
         page.unrouteAll();
     }
 
-    /** What the page names as its script. */
+    /** The URL of the page's script. */
     String script() {
         return page.locator("script[src]").getAttribute("src");
     }
 
-    /** The row of that host in the table. */
+    /** The host's row in the table. */
     Locator row(String host) {
         return page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText(host));
     }
 
-    /** Waits until the row of that host says all of this. */
+    /** Waits until the host's row contains all the texts. */
     void seeRow(String host, String... texts) {
         for (String text : texts) {
-            assertThat(row(host)).containsText(text, new LocatorAssertions.ContainsTextOptions().setTimeout(PATIENCE));
+            assertThat(row(host)).containsText(text, new LocatorAssertions.ContainsTextOptions().setTimeout(TIMEOUT));
         }
     }
 
-    /** Waits until no row shows that host. */
+    /** Waits until the host is no longer in the table. */
     void seeNoRow(String host) {
-        assertThat(row(host)).hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(PATIENCE));
+        assertThat(row(host)).hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(TIMEOUT));
     }
 
-    /** Takes a picture by day and by night, lets axe look at both, and tries narrow windows. */
+    /** Takes screenshots and runs axe in the light and dark themes, then checks narrow windows. */
     void look(String name) {
         new PageCheck(page).allWidths(name);
-        assertThat(errors).as("errors of scripts and of the content policy").isEmpty();
+        assertThat(errors).as("script and content security policy errors").isEmpty();
     }
 
-    /** Pictures and axe on a screen as narrow as a telephone's. */
+    /** Takes screenshots and runs axe at phone width. */
     void lookNarrow(String name) {
         new PageCheck(page).telephone(name);
     }
 
-    /** Looks at the dialog that has just been opened, once it shows these texts, and leaves it by Escape. */
-    void lookAndLeave(String name, String... texts) {
+    /** Waits until the open dialog shows the texts, checks it, and closes it with Escape. */
+    void checkAndDismiss(String name, String... texts) {
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         for (String text : texts) {
             assertThat(dialog).containsText(text);

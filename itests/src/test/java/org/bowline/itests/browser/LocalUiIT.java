@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two packed agents and a person in front of both: from the first run to the last unlink. Signing in, linking and the
- * first unlink are done by keyboard alone.
+ * A user operates two packaged agents in the browser, from first-run setup to the last unlink. Signing in, linking and
+ * the first unlink use only the keyboard.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LocalUiIT {
@@ -59,7 +59,7 @@ class LocalUiIT {
 
     @Test
     @Order(1)
-    void theSetupCodeOfTheFirstRunMakesTheAdmin() throws Exception {
+    void theFirstRunSetupCodeCreatesTheAdmin() throws Exception {
         a.go("/");
         a.see("Set up this host", "alpha", "Key fingerprint");
         a.look("first-run");
@@ -130,7 +130,7 @@ class LocalUiIT {
 
     @Test
     @Order(4)
-    void aPastedTokenShowsWhatIsJoinedAndConfirmLinks() {
+    void aPastedTokenShowsAPreviewAndConfirmLinksTheHost() {
         b.keys().press(b.button(LINK));
         b.keys().seeFocusOn(b.field("Token"));
         b.key("Escape");
@@ -149,15 +149,15 @@ class LocalUiIT {
         b.see("Linked to alpha", "First sync");
         b.look("link-done");
         b.keys().press(b.button("Done"));
-        b.keys().seeFocusOn(b.named(AriaRole.HEADING, "Linked Edge Hosts")); // its button is gone
+        b.keys().seeFocusOn(b.named(AriaRole.HEADING, "Linked Edge Hosts")); // the focused button no longer exists
     }
 
-    /** With the token that is there now: looking takes a good part of the life of one. */
+    /** Links with the current token, because the page checks use up much of a token's lifetime. */
     private static void link() {
         copyAndPaste();
         b.keys().press(b.button("Confirm"));
         if (!b.seeEither("Linked to alpha", "The leader cannot connect back to this host")) {
-            b.key("Escape"); // it has three seconds for that, and a busy machine may need more
+            b.key("Escape"); // the leader has three seconds to connect back, and a busy machine may need more
             b.keys().press(b.button(LINK));
             copyAndPaste();
             b.keys().press(b.button("Confirm"));
@@ -188,7 +188,7 @@ class LocalUiIT {
         assertThat(b.entry("Open Local UI")).isFocused();
         b.key("ArrowDown");
         b.key("Enter");
-        b.lookAndLeave("host-details", "alpha");
+        b.checkAndDismiss("host-details", "alpha");
         b.keys().seeFocusOn(b.button("Actions for alpha"));
     }
 
@@ -214,7 +214,7 @@ class LocalUiIT {
         a.seeRow("site-maps.bin", "Synced");
         a.look("content-table");
         a.press("site-maps.bin on beta: details");
-        a.lookAndLeave("content-holding", "site-maps.bin on beta");
+        a.checkAndDismiss("content-holding", "site-maps.bin on beta");
     }
 
     @Test
@@ -248,7 +248,7 @@ class LocalUiIT {
         a.keys().press(a.button("Confirm"));
 
         a.seeNoRow("beta");
-        a.keys().seeFocusOn(a.named(AriaRole.GROUP, "Hosts")); // its row is gone
+        a.keys().seeFocusOn(a.named(AriaRole.GROUP, "Hosts")); // the focused row no longer exists
         b.menu("Linked Edge Hosts");
         b.see("Lead a group", "Link this device to another");
         b.seeRow("beta", "Standalone", "Ready");
@@ -256,7 +256,7 @@ class LocalUiIT {
 
     @Test
     @Order(9)
-    void aHostThatComesBackShowsWhatItBrings() {
+    void aHostThatLinksAgainShowsItsExistingContent() {
         b.press("Link this device to another");
         b.type("Token", a.token());
         b.see("Added to the group from this host", "site-maps.bin");
@@ -297,7 +297,7 @@ class LocalUiIT {
         a.seeRow("maps/overview.txt", "2 of 2 hosts");
         a.look("content-folder");
         a.choose("maps/overview.txt", "Remove folder");
-        a.lookAndLeave("content-remove-folder", "Remove folder maps/?");
+        a.checkAndDismiss("content-remove-folder", "Remove folder maps/?");
 
         alpha.rest().beginUpload("half.bin", 1000);
         a.press("Discard half.bin");

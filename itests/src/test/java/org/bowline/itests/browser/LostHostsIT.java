@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Three packed agents, of which a person sees two die: Activity, Run check, Forget, Take over. */
+/** Tests Activity, Run check, Forget and Take over in the browser, with three packaged agents of which two are lost. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostHostsIT {
     private static final String PASSWORD = "correct horse battery";
     private static final Duration LINK = Site.SOON;
-    private static final Duration LOST = Site.SOON.plusSeconds(30); // 30 s of silence, and to see it
+    private static final Duration LOST = Site.SOON.plusSeconds(30); // the 30 s timeout, plus time to display it
 
     @AutoClose
     private static Site site;
@@ -84,7 +84,7 @@ class LostHostsIT {
 
     @Test
     @Order(3)
-    void aHostThatAnswersIsCheckedButNotForgotten() {
+    void aReachableHostCanBeCheckedButNotForgotten() {
         a.menu("Linked Edge Hosts");
         a.choose("gamma", "Run check");
         a.see("Connection check for gamma");
@@ -131,13 +131,14 @@ class LostHostsIT {
     @Test
     @Order(6)
     void aFollowerWhoseLeaderIsLostTakesOver() throws Exception {
-        Site.link(gamma, Site.token(alpha), LINK); // a member that follows nobody, so that alpha will have to ask
+        Site.link(
+                gamma, Site.token(alpha), LINK); // a member that follows no leader, so that alpha must ask the operator
         b.seeRow("gamma", "Follower");
         gamma.kill();
         alpha.kill();
         a.press("User admin");
         a.entry("Sign out").click();
-        a.lookAndLeave("still-signed-in", "You are still signed in");
+        a.checkAndDismiss("still-signed-in", "You are still signed in");
         b.see("Linked to alpha", "alpha has been unreachable for");
         b.look("leader-lost");
 
@@ -155,7 +156,7 @@ class LostHostsIT {
 
     @Test
     @Order(7)
-    void theOldLeaderAsksAndSetsAsideWhatItAloneAccepted() throws Exception {
+    void theOldLeaderAsksTheOperatorAndSetsAsideUnreplicatedChanges() throws Exception {
         beta.kill();
         alpha.start().awaitReady();
         alpha.rest().send("PUT", "/uploads/alone.txt", BodyPublishers.ofString("only on alpha"));
@@ -166,7 +167,7 @@ class LostHostsIT {
         a.see("beta has taken over this group");
         a.look("challenged");
         a.press("Take over");
-        a.lookAndLeave("challenged-take-over", "Planned changes");
+        a.checkAndDismiss("challenged-take-over", "Planned changes");
         a.press("Follow beta");
         a.see("Planned changes");
         a.look("challenged-follow");
@@ -178,7 +179,7 @@ class LostHostsIT {
         a.see("Set-aside changes", "alone.txt");
         a.look("old-leader");
         a.press("Delete");
-        a.lookAndLeave("aside-delete", "Planned changes");
+        a.checkAndDismiss("aside-delete", "Planned changes");
     }
 
     @Test

@@ -11,22 +11,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** What every page and dialog must pass: axe finds nothing, and nothing is cut off in a narrow window. */
+/** The checks for every page and dialog: axe reports no violations, and nothing is clipped in a narrow window. */
 final class PageCheck {
-    private static final int TELEPHONE = 360; // pixels
-    private static final List<Integer> NARROW = List.of(1024, 768, TELEPHONE);
+    private static final int PHONE_WIDTH = 360; // pixels
+    private static final List<Integer> NARROW = List.of(1024, 768, PHONE_WIDTH);
     private static final Path SHOTS = Path.of("target", "screenshots");
 
     /**
-     * Lists the boxes whose content is wider than they are, and that hide it or scroll. Typed and preformatted text may
-     * scroll, and so may the picture of content on hosts, whose table says the same.
+     * Lists the elements that clip or scroll their content horizontally. Input fields and preformatted text may scroll,
+     * and so may the content diagram, because a table shows the same data.
      */
     private static final String CUT_OFF = """
             () => [...document.querySelectorAll('html, body *:not(pre, input, textarea, select, .matrix)')]
               .filter((box) => {
                 const { overflowX, textOverflow, clipPath } = getComputedStyle(box);
                 const clips = box === document.documentElement || overflowX !== 'visible';
-                const shown = clipPath === 'none'; // else it is only for screen readers
+                const shown = clipPath === 'none'; // clipped elements are only for screen readers
                 return clips && shown && textOverflow !== 'ellipsis' && box.scrollWidth > box.clientWidth + 1;
               })
               .map((box) => `${box.localName}.${box.className} lacks ${box.scrollWidth - box.clientWidth} px: `
@@ -34,7 +34,7 @@ final class PageCheck {
               .join('\\n')
             """;
 
-    /** Lists what axe finds, by all rules or by those about colours. */
+    /** Lists axe violations, for all rules or only the colour rules. */
     private static final String VIOLATIONS = """
             async (all) => {
               const only = all ? {} : { runOnly: ['color-contrast', 'link-in-text-block'] };
@@ -51,7 +51,7 @@ final class PageCheck {
         this.page = page;
     }
 
-    /** Checks the window as it is, and then narrower ones. That closes a menu that is open. */
+    /** Checks the current window size, and then narrower ones. Resizing closes any open menu. */
     void allWidths(String name) {
         bothThemes(name, new Page.ScreenshotOptions());
         ViewportSize wide = page.viewportSize();
@@ -59,7 +59,7 @@ final class PageCheck {
             for (int width : NARROW) {
                 page.setViewportSize(width, wide.height);
                 assertThat((String) page.evaluate(CUT_OFF))
-                        .as("what is cut off on %s at %d px", name, width)
+                        .as("clipped elements on %s at %d px", name, width)
                         .isEmpty();
             }
         } finally {
@@ -67,10 +67,10 @@ final class PageCheck {
         }
     }
 
-    /** Pictures and axe on a telephone, from the top of the page to its end. */
+    /** Takes full-page screenshots and runs axe at phone width. */
     void telephone(String name) {
         ViewportSize wide = page.viewportSize();
-        page.setViewportSize(TELEPHONE, wide.height);
+        page.setViewportSize(PHONE_WIDTH, wide.height);
         bothThemes(name + "-narrow", new Page.ScreenshotOptions().setFullPage(true));
         page.setViewportSize(wide.width, wide.height);
     }
@@ -86,7 +86,7 @@ final class PageCheck {
             page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
             boolean allRules = scheme == ColorScheme.LIGHT; // the themes differ only in their colours
             assertThat((String) page.evaluate(VIOLATIONS, allRules))
-                    .as("what axe finds on %s", file)
+                    .as("axe violations on %s", file)
                     .isEmpty();
         }
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tutorial in docs/plugins.md, on three hosts and with a browser that stays open. */
+/** Follows the tutorial in docs/plugins.md on three hosts, with a browser that stays open. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PluginIT {
     private static final String PASSWORD = "correct horse battery";
@@ -69,7 +69,7 @@ class PluginIT {
 
     @Test
     @Order(1)
-    void itsPageAppearsInTheOpenBrowser() throws Exception {
+    void thePluginPageAppearsInTheOpenBrowser() throws Exception {
         laptop.on(0, "alpha", "deploy", "--key", "acme.key", "-y", JAR.toString());
 
         follower.menu("Hello");
@@ -85,7 +85,7 @@ class PluginIT {
 
     @Test
     @Order(2)
-    void itsCommandRouteFormAndMetricWork() throws Exception {
+    void thePluginsCommandRouteFormAndMetricWork() throws Exception {
         assertThat(laptop.on(0, "alpha", "hello:greet", "beta").output()).isEqualToIgnoringNewLines("hello from beta");
         assertThat(laptop.on(4, "alpha", "hello:greet", "nobody").errors()).contains("Nobody to greet", "link:hosts");
         assertThat(site.agent("beta").rest().get("/metrics").asText()).contains("hello_replies_total 1\n");
@@ -106,7 +106,7 @@ class PluginIT {
 
     @Test
     @Order(3)
-    void itIsRemovedFromAllHostsWithoutARestart() throws Exception {
+    void thePluginIsRemovedFromAllHostsWithoutARestart() throws Exception {
         follower.menu("Hello");
         LocalUi leader = chromium.signedIn(alpha, "/updates", PASSWORD);
         leader.press("Remove " + NAME);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two packed agents and a person who brings them to a release and back, on the Updates page. */
+/** A user rolls out a release to two packaged agents and rolls it back, on the Updates page. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdatesIT {
     private static final String PASSWORD = "correct horse battery";
@@ -103,7 +103,7 @@ class UpdatesIT {
 
     @Test
     @Order(3)
-    void thePlanIsReadAndConfirmedByKeyboardAlone() {
+    void thePlanCanBeReadAndConfirmedWithOnlyTheKeyboard() {
         a.keys().press(a.button("Roll out bowline 0.1.1"));
         a.see("Roll out bowline 0.1.1?", "Canary", "Wave 1", "Not affected");
         a.look("updates-plan");
@@ -120,8 +120,8 @@ class UpdatesIT {
 
     @Test
     @Order(4)
-    void aPausedRolloutGoesOnWhenItIsResumed() {
-        a.press("Pause"); // first of all: the canary is done in half a minute
+    void aPausedRolloutCanBeResumed() {
+        a.press("Pause"); // pause right away: the canary finishes in half a minute
         a.look("updates-rollout-begun");
 
         a.see(ROLLOUT, "Paused", "no others will start", "1 of 2 hosts done");
@@ -130,7 +130,7 @@ class UpdatesIT {
         a.lookNarrow("updates-paused");
         a.menu("Activity");
         a.named(AriaRole.BUTTON, Pattern.compile("^Cancel ")).click();
-        a.lookAndLeave("activity-cancel", "Cancel ");
+        a.checkAndDismiss("activity-cancel", "Cancel ");
         a.menu("Updates");
 
         a.press("Resume");
@@ -158,7 +158,7 @@ class UpdatesIT {
 
     @Test
     @Order(6)
-    void versionsBundlesAndHistoryAreThereForEveryHost() {
+    void versionsModulesAndHistoryAreShownForEveryHost() {
         a.press("Versions");
         a.seeRow("beta", "Up to date", "0.1.0", "0.1.1");
         a.look("updates-versions");
@@ -195,7 +195,7 @@ class UpdatesIT {
 
     @Test
     @Order(8)
-    void aReleaseThatThrowsGoesBackAtTheCanaryWithItsReason() throws Exception {
+    void aReleaseThatThrowsIsRolledBackOnTheCanaryWithTheReason() throws Exception {
         a.upload(releases.bad("bowline-content", "0.1.2", 3, Fault.THROWS, Duration.ZERO));
         a.seeRow("bowline 0.1.2", "Ready to roll out");
 
@@ -254,7 +254,7 @@ class UpdatesIT {
 
     @Test
     @Order(11)
-    void diagnosticsTellHealthReachabilityAndBundles() {
+    void diagnosticsShowHealthReachabilityAndModules() {
         a.menu("Diagnostics");
         a.seeRow("beta " + IP, "Healthy", "not checked yet");
 
@@ -294,7 +294,7 @@ class UpdatesIT {
 
     @Test
     @Order(13)
-    void aTestOfAlertsSaysWhyItDidNotArrive() throws Exception {
+    void aFailedTestAlertShowsTheReason() throws Exception {
         a.press("Send test alert");
         a.see("No alert receiver is configured");
         alpha.rest().change("/config/bowline.alerts", "*", Map.of("values", Map.of("command", List.of("/bin/true"))));
@@ -307,9 +307,9 @@ class UpdatesIT {
 
     @Test
     @Order(14)
-    void aRebootSaysWhatItCostsAndWhyItIsRefused() {
+    void aRebootShowsItsImpactAndWhyItIsRefused() {
         a.menu("This host");
         a.press("Reboot");
-        a.lookAndLeave("reboot-off", "the only leader", "bowline manage-host");
+        a.checkAndDismiss("reboot-off", "the only leader", "bowline manage-host");
     }
 }

@@ -1,4 +1,4 @@
-/** The Local UI of packed agents in a real browser; run by the profile {@code browser}. */
+/** Tests the Local UI of packaged agents in a real browser. Run by the {@code browser} profile. */
 @NullMarked
 package org.bowline.itests.browser;
 

@@ -40,11 +40,16 @@ import org.osgi.service.component.runtime.ServiceComponentRuntime;
 import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
 import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 
-/** Inside the packed Karaf: each module is taken out, put back and replaced while the others live. */
+/**
+ * Runs inside the packaged Karaf. Each module is uninstalled, reinstalled and replaced while the others keep running.
+ */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
 public class ModuleReplacementSlowIT {
-    /** The installer never changes, others import from the spi, and SSH is not configured here. */
+    /**
+     * Excluded because the installer is never replaced, other modules import from the SPI, and SSH is not configured
+     * here.
+     */
     private static final Set<String> EXCLUDED = Set.of("bowline-installer", "bowline-spi", "bowline-transport-ssh");
 
     private static final int SATISFIED = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;
@@ -63,7 +68,7 @@ public class ModuleReplacementSlowIT {
         return PackedKaraf.packed();
     }
 
-    /** A test may begin while the agent still starts. */
+    /** Waits for the agent, which may still be starting when a test begins. */
     @Before
     public void agentHasStarted() throws Exception {
         awaitAllSatisfied();
@@ -91,7 +96,7 @@ public class ModuleReplacementSlowIT {
 
             features.installFeature(feature, version(), EnumSet.noneOf(FeaturesService.Option.class));
             awaitSatisfied(bundle(feature));
-            assertEquals(feature + " put back", others, othersThan(feature));
+            assertEquals(feature + " reinstalled", others, othersThan(feature));
         }
         awaitAllSatisfied();
     }
@@ -134,7 +139,7 @@ public class ModuleReplacementSlowIT {
         }
     }
 
-    /** Bundle ids and states of all of Bowline but that one. */
+    /** The IDs and states of all of Bowline's OSGi bundles except the given feature's. */
     private Map<String, String> othersThan(String feature) {
         Map<String, String> found = new TreeMap<>();
         for (Bundle bundle : context.getBundles()) {
@@ -188,7 +193,7 @@ public class ModuleReplacementSlowIT {
         return features.getFeature("bowline-api").getVersion();
     }
 
-    /** Writes a repository with the same feature, one version on. */
+    /** Writes a repository with the next version of the feature. */
     private URI nextVersion(String feature) throws Exception {
         Path folder = Files.createTempDirectory("bowline-next-");
         Path jar = folder.resolve(feature + ".jar");

@@ -17,7 +17,7 @@ import java.time.Duration;
 import org.bowline.itests.Ports;
 import org.ops4j.pax.exam.Option;
 
-/** The packed product as Pax Exam starts it, with a base folder and free ports of its own. */
+/** The Pax Exam configuration for the packaged agent, with its own base directory and free ports. */
 final class PackedKaraf {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
 
@@ -34,7 +34,7 @@ final class PackedKaraf {
                         .unpackDirectory(TARGET.resolve("exam").toFile())
                         .useDeployFolder(false),
                 keepRuntimeFolder(),
-                vmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), // it does not live long
+                vmOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), // tuned for a short-lived JVM
                 systemTimeout(Duration.ofMinutes(10).toMillis()),
                 configureConsole().ignoreLocalConsole().ignoreRemoteShell(),
                 editConfigurationFilePut("etc/system.properties", "bowline.base", base.toString()),
@@ -46,7 +46,7 @@ final class PackedKaraf {
                         "etc/system.properties",
                         "bowline.data",
                         base.resolve("data").toString()),
-                // Pax Exam's own bundles come from a repository that the build made of them
+                // Pax Exam's own OSGi bundles come from a repository that the build creates
                 editConfigurationFilePut(
                         "etc/org.ops4j.pax.url.mvn.cfg",
                         "org.ops4j.pax.url.mvn.localRepository",

@@ -9,10 +9,10 @@ import javax.net.ssl.SSLContext;
 import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 
-/** Says hello on {@code pair/1} for a token whose one-time password it does not know. */
+/** Sends a {@code pair/1} hello for a token without knowing its one-time password. */
 record ForgedHello(SSLContext context, Agent leader, StolenToken token, String from) {
 
-    /** The named cause of the refusal; empty if it was let in. */
+    /** Returns the refusal code; empty if the hello was accepted. */
     String refusal() throws IOException {
         byte[] nonce = new byte[32];
         byte[] mac = new byte[32];
@@ -26,7 +26,7 @@ record ForgedHello(SSLContext context, Agent leader, StolenToken token, String f
                 "looking", false);
         try (RawTlsConnection line = RawTlsConnection.open(context, leader, "pair/1", from)) {
             if (line.read() != RawTlsConnection.SERVED) {
-                throw new IOException("the leader serves no pairing");
+                throw new IOException("the leader does not accept pairing connections");
             }
             JsonNode answer =
                     line.ask(Map.of("kind", "hello", "body", Json.MAPPER.writeValueAsString(hello), "mac", mac));

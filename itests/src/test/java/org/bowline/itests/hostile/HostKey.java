@@ -39,7 +39,7 @@ import org.bowline.itests.Agent;
 record HostKey(PrivateKey key, X509Certificate certificate) {
     private static final char[] NO_PASSWORD = new char[0];
 
-    /** A new one, of the kind that agents have. */
+    /** Generates a key of the same type that agents use. */
     static HostKey fresh() throws GeneralSecurityException, IOException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -47,7 +47,7 @@ record HostKey(PrivateKey key, X509Certificate certificate) {
         return new HostKey(keys.getPrivate(), certificate(new ByteArrayInputStream(selfSigned(keys))));
     }
 
-    /** An agent's own, stolen from its disk. */
+    /** Steals an agent's key from its disk. */
     static HostKey stolenFrom(Agent agent) throws GeneralSecurityException, IOException {
         Path file = agent.base().resolve("data/identity/host.key");
         InputStream in = new ByteArrayInputStream(Files.readAllBytes(file));
@@ -56,12 +56,12 @@ record HostKey(PrivateKey key, X509Certificate certificate) {
         return new HostKey(KeyFactory.getInstance("EC").generatePrivate(key), certificate);
     }
 
-    /** The certificate of somebody else, without the key that belongs to it. */
+    /** Uses another host's certificate without the matching private key. */
     HostKey behind(X509Certificate other) {
         return new HostKey(key, other);
     }
 
-    /** TLS with this key, that accepts any other. */
+    /** Creates a TLS context that presents this key and trusts any peer. */
     SSLContext context() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, NO_PASSWORD);

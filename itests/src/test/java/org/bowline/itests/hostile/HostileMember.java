@@ -18,12 +18,12 @@ import org.bowline.itests.Agent;
 import org.bowline.testkit.Fuzz;
 
 /**
- * Has the key of a member, and sends an agent random messages on every protocol, a thread for each; some it sends
- * whole, some in part, and it keeps the last few channels open.
+ * An attacker that uses a member's key to send random messages to an agent, with one thread per protocol. Some messages
+ * are truncated, and the last few channels are left open.
  */
 final class HostileMember implements AutoCloseable {
-    private static final int KEPT = 7; // of each protocol; an agent serves 64 in all
-    private static final int PAUSE_MS = 50; // at most; handshakes alone would take all processors
+    private static final int OPEN_CHANNELS = 7; // open channels per protocol; an agent serves 64 in total
+    private static final int PAUSE_MS = 50; // maximum pause; without it, handshakes would use all the CPU
 
     private final SSLContext context;
     private final Agent victim;
@@ -33,11 +33,11 @@ final class HostileMember implements AutoCloseable {
     private volatile boolean stopped;
 
     /**
-     * Begins.
+     * Starts the attack.
      *
-     * @param id of the host whose key it has
-     * @param group in which that is
-     * @param content digest of something that the agent has
+     * @param id the ID of the host whose key was stolen
+     * @param group the ID of that host's group
+     * @param content the digest of a content item that the agent has
      */
     HostileMember(SSLContext context, Agent victim, String id, String group, String content, long seed)
             throws IOException {
@@ -55,7 +55,7 @@ final class HostileMember implements AutoCloseable {
         }
     }
 
-    /** How many messages went out, by protocol. */
+    /** The number of messages sent, by protocol. */
     Map<String, AtomicLong> sent() {
         return sent;
     }
@@ -75,11 +75,11 @@ final class HostileMember implements AutoCloseable {
                     }
                 }
             } catch (IOException e) {
-                continue; // the agent has had enough of that channel
+                continue; // the agent closed the channel
             } catch (InterruptedException e) {
                 return;
             } finally {
-                while (kept.size() > KEPT) {
+                while (kept.size() > OPEN_CHANNELS) {
                     kept.remove().close();
                 }
             }
@@ -87,7 +87,7 @@ final class HostileMember implements AutoCloseable {
         kept.forEach(RawTlsConnection::close);
     }
 
-    /** What an honest host might say. */
+    /** Valid messages that an honest host might send. */
     private static Map<String, byte[][]> valid(String id, String group, String content) throws IOException {
         byte[] hash = HexFormat.of().parseHex(content.substring("sha256:".length()));
         String report = "{\"revision\":1,\"state\":\"synced\",\"percent\":100,\"reason\":\"\",\"fix\":\"\","
@@ -97,12 +97,12 @@ final class HostileMember implements AutoCloseable {
                 + "\",\"health\":\""
                 + Base64.getEncoder().encodeToString("{\"state\":\"healthy\"}".getBytes())
                 + "\"}";
-        String said = "\"id\":\"" + id + "\",\"boot\":\"x\",\"count\":1,\"beat\":1,\"age\":0,";
+        String fields = "\"id\":\"" + id + "\",\"boot\":\"x\",\"count\":1,\"beat\":1,\"age\":0,";
         Map<String, byte[][]> valid = new LinkedHashMap<>();
         valid.put("presence/1", new byte[][] {
             framed("{\"boot\":\"x\",\"beat\":1}"),
             framed("{\"boot\":\"x\",\"beat\":2,\"hosts\":[{"
-                    + said
+                    + fields
                     + "\"reachable\":true,\"values\":"
                     + values
                     + "}],\"fresh\":[]}")

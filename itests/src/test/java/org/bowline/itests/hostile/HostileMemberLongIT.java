@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A stolen host sends its leader whatever it can think of, for {@code -Dhostile.minutes=10} with
- * {@code -Dhostile.seed=1}: the others go on as if nothing were.
+ * A stolen host sends random messages to its leader; the other hosts must be unaffected. Configure it with
+ * {@code -Dhostile.minutes=10} and {@code -Dhostile.seed=1}.
  */
 class HostileMemberLongIT {
     private static final long MINUTES = Long.getLong("hostile.minutes", 10);
     private static final long SEED = Long.getLong("hostile.seed", 1);
-    private static final long MOST_HEAP = 24 << 10; // KB more than before
-    private static final int MOST_THREADS = 10; // more than before
+    private static final long MAX_HEAP_GROWTH = 24 << 10; // KB
+    private static final int MAX_THREAD_GROWTH = 10;
     private static final Duration SOON = Duration.ofMinutes(1);
 
     @TempDir
@@ -34,7 +34,7 @@ class HostileMemberLongIT {
     private final Random random = new Random(SEED);
 
     @Test
-    void randomMessagesOfAStolenHostDisturbNobody() throws Exception {
+    void randomMessagesFromAStolenHostDoNotAffectOtherHosts() throws Exception {
         try (ThreeHosts trio = ThreeHosts.start()) {
             Agent leader = trio.leader();
             Agent stolen = trio.first();
@@ -55,9 +55,9 @@ class HostileMemberLongIT {
                     reaches(leader, other, round);
                     for (Agent agent : List.of(leader, other)) {
                         Site.await(
-                                agent.name() + " shows the others well, seed " + SEED,
+                                agent.name() + " shows the other hosts as healthy, seed " + SEED,
                                 SOON,
-                                () -> isWell(agent, leader) && isWell(agent, other));
+                                () -> isHealthyAndSynced(agent, leader) && isHealthyAndSynced(agent, other));
                         assertThat(names(agent)).isEqualTo(before);
                     }
                 }
@@ -65,16 +65,17 @@ class HostileMemberLongIT {
                 assertThat(member.sent().values()).allMatch(sent -> sent.get() > 0);
             }
 
-            Site.await("the leader holds no more than before, seed " + SEED, Site.SOON, () -> {
+            Site.await("the leader's resource usage is back to normal, seed " + SEED, Site.SOON, () -> {
                 ProcessUsage now = ProcessUsage.of(leader);
-                return now.heap() < usage.heap() + MOST_HEAP && now.threadCount() < usage.threadCount() + MOST_THREADS;
+                return now.heap() < usage.heap() + MAX_HEAP_GROWTH
+                        && now.threadCount() < usage.threadCount() + MAX_THREAD_GROWTH;
             });
             stolen.start().awaitReady();
             Site.awaitHosts(other, 3, Site::synced, "all Synced", Site.SOON);
         }
     }
 
-    /** Uploads a little, which is soon on the other host. */
+    /** Uploads a small file and waits until it reaches the other host. */
     private String reaches(Agent leader, Agent other, int round) throws IOException {
         Path file = RandomFile.write(files.resolve("round-" + round), 300_000, random);
         String digest =
@@ -89,7 +90,7 @@ class HostileMemberLongIT {
         return digest;
     }
 
-    private static boolean isWell(Agent asked, Agent shown) throws IOException {
+    private static boolean isHealthyAndSynced(Agent asked, Agent shown) throws IOException {
         JsonNode row = Site.row(asked, shown.name());
         return Site.synced(row) && row.at("/health/state").asText().equals("healthy");
     }

@@ -32,14 +32,17 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A hostile LAN around three packed agents that link: what is tried fails by name and harms nobody. */
+/**
+ * Attacks three packaged agents from the LAN while they link. Each attack must fail with a specific refusal and cause
+ * no damage.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostileSlowIT {
     private static final Duration SOON = Site.SOON;
 
     /**
-     * Two seconds are promised; a busy machine has ten. A silent feed would end by itself soon after: that no stream
-     * opens any more is asked as well.
+     * The documented limit is two seconds; a busy machine gets ten. An idle feed would time out soon afterwards anyway,
+     * so the test also checks that no new stream can be opened.
      */
     private static final long OUT_MS = 10_000;
 
@@ -89,17 +92,17 @@ class HostileSlowIT {
         assertThat(trio.states()).isEqualTo(before);
     }
 
-    /** The follower comes, refuses that key, and tells it nothing. */
+    /** Asserts that the follower connects, rejects the key, and sends no data. */
     private static void assertUnmasked(ManInTheMiddle man, StolenToken token) throws Exception {
         assertThat(trio.failure(b, token.at(man.port()))).isEqualTo("wrong-key");
         assertThat(man.met()).isPositive();
-        assertThat(man.believed()).isZero();
-        assertThat(man.heard()).isZero();
+        assertThat(man.completedHandshakes()).isZero();
+        assertThat(man.receivedBytes()).isZero();
     }
 
     @Test
     @Order(3)
-    void aRelayThatOnlyLooksLearnsNothing() throws Exception {
+    void anEavesdropperLearnsNothing() throws Exception {
         try (RelayedLink detour = trio.detour(b, TlsRecord::bytes)) {
             trio.link(b, detour);
 
@@ -108,7 +111,7 @@ class HostileSlowIT {
             for (Direction way : Direction.values()) {
                 wire += text(relay.captured(0, way)) + text(relay.captured(1, way));
             }
-            assertThat(wire).as("what TLS shows of a link").contains("pair/1");
+            assertThat(wire).as("the plaintext visible on the wire").contains("pair/1");
             for (StolenToken token : trio.tokens()) {
                 for (Map.Entry<String, byte[]> secret : token.secrets().entrySet()) {
                     assertThat(wire).as(secret.getKey()).doesNotContain(text(secret.getValue()));
@@ -128,19 +131,19 @@ class HostileSlowIT {
     void replayedBytesAreRefused() throws Exception {
         Position prove = spots().get("prove");
         List<JsonNode> before = trio.states();
-        List<JsonNode> meanwhile = new ArrayList<>();
+        List<JsonNode> statesDuringReplay = new ArrayList<>();
         List<Replay> replays = new ArrayList<>();
         RelayedLink[] own = new RelayedLink[1];
         Relay.Attack attack = sight -> {
-            if (sight.spot().equals(prove)) { // the token is proven, but not used yet
+            if (sight.spot().equals(prove)) { // the token has been proven but not yet consumed
                 byte[] follower = own[0].relay().captured(0, Direction.TO_LEADER);
                 byte[] leader = own[0].relay().captured(0, Direction.TO_FOLLOWER);
-                replays.clear(); // of a try that the leader missed
-                meanwhile.clear();
+                replays.clear(); // discard the results of an attempt that timed out
+                statesDuringReplay.clear();
                 replays.add(Replay.of(a, follower));
                 replays.add(Replay.of(a, leader));
                 replays.add(Replay.of(b, follower));
-                meanwhile.addAll(trio.states());
+                statesDuringReplay.addAll(trio.states());
             }
             return sight.bytes();
         };
@@ -149,7 +152,7 @@ class HostileSlowIT {
             trio.link(b, detour);
 
             assertThat(replays).hasSize(3).allMatch(Replay::wasClosed, "closed");
-            assertThat(meanwhile).isEqualTo(before);
+            assertThat(statesDuringReplay).isEqualTo(before);
             List<JsonNode> linked = trio.states();
             Relay relay = detour.relay();
             assertThat(Replay.of(a, relay.captured(0, Direction.TO_LEADER)).wasClosed())
@@ -170,7 +173,7 @@ class HostileSlowIT {
             Relay.Attack attack = sight -> sight.spot().equals(flipped.getValue()) ? sight.flipped() : sight.bytes();
             try (RelayedLink detour = trio.detour(b, attack)) {
                 String cause = detour.outcome();
-                if (cause.isEmpty()) { // the proof was out, so its answer was asked for again
+                if (cause.isEmpty()) { // the proof was already sent, so the follower requested the response again
                     assertThat(flipped.getKey()).isIn("prove", "admitted");
                     trio.unlink(b);
                     before = trio.states();
@@ -209,7 +212,7 @@ class HostileSlowIT {
             long at = end.getValue().get(1, TimeUnit.MINUTES);
             assertThat((at - out) / 1_000_000).as(end.getKey()).isLessThan(OUT_MS);
         }
-        Site.await("two seconds are over", SOON, () -> millisSince(out) > 2000);
+        Site.await("two seconds have passed", SOON, () -> millisSince(out) > 2000);
         SSLContext fresh = HostKey.stolenFrom(b).context();
         for (Agent agent : List.of(a, c)) {
             for (String protocol : MEMBERS_ONLY) {
@@ -218,7 +221,7 @@ class HostileSlowIT {
                         .as("again, " + stream)
                         .isFalse();
                 assertThat(RawTlsConnection.isServed(fresh, agent, protocol))
-                        .as("anew, " + stream)
+                        .as("reopened, " + stream)
                         .isFalse();
             }
         }
@@ -248,7 +251,7 @@ class HostileSlowIT {
                 all.addAll(attacker.get(5, TimeUnit.MINUTES));
             }
             assertThat(all).hasSize(200).containsOnly("token-refused", "pairing-throttled");
-            long minutes = millisSince(begun) / 60_000 + 1; // 30 a minute are listened to
+            long minutes = millisSince(begun) / 60_000 + 1; // the leader processes 30 attempts per minute
             assertThat(all.stream().filter("token-refused"::equals).count()).isLessThanOrEqualTo(30 * (minutes + 1));
         } finally {
             pool.shutdownNow();
@@ -266,7 +269,7 @@ class HostileSlowIT {
 
     @Test
     @Order(8)
-    void aFlippedBitInATokenIsRefusedByName() throws Exception {
+    void aTokenWithAFlippedBitIsRefusedWithItsCode() throws Exception {
         List<JsonNode> before = trio.states();
 
         assertThat(trio.failure(c, trio.shown().withAnotherPin())).isEqualTo("wrong-key");
@@ -279,7 +282,7 @@ class HostileSlowIT {
     @Order(9)
     void noFileContainsATokenOrPassword() throws Exception {
         assertThat(trio.tokens()).hasSizeGreaterThan(20);
-        a.stop(); // in order: with whatever a host writes at its end
+        a.stop(); // a clean stop, to include files written during shutdown
         b.kill();
         c.kill();
         int files = 0;
@@ -298,7 +301,7 @@ class HostileSlowIT {
         assertThat(files).isGreaterThan(30);
     }
 
-    /** Where in the exchange what goes over the wire, as a link that nobody disturbs shows it. */
+    /** The position of each message on the wire, taken from an undisturbed link. */
     private static Map<String, Position> spots() throws IOException {
         Map<String, Position> spots = new LinkedHashMap<>();
         try (RelayedLink detour = trio.detour(b, TlsRecord::bytes)) {
@@ -318,7 +321,7 @@ class HostileSlowIT {
         return spots;
     }
 
-    /** The public key's own bytes, as a certificate contains them. */
+    /** The raw public key bytes, as they appear in a certificate. */
     private static String key(Agent agent) throws Exception {
         byte[] spki = HostKey.stolenFrom(agent).certificate().getPublicKey().getEncoded();
         return text(spki).substring(spki.length - 64);
@@ -336,7 +339,7 @@ class HostileSlowIT {
         return (System.nanoTime() - nanos) / 1_000_000;
     }
 
-    /** Bytes as text, a letter each. */
+    /** Decodes bytes as text, one character per byte. */
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }

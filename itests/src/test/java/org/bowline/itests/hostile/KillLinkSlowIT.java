@@ -28,15 +28,15 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A link that ends before its end leaves no half member. A power cut of either host comes right after one TLS record of
- * the link went over the wire: by default after each message from the proof on, since nothing is stored before; after
- * every single one, handshakes included, with {@code -Dkill.all=true}, which takes some 15 minutes.
+ * An interrupted link must not leave a half-linked member. The test cuts the power of either host right after a chosen
+ * TLS record. By default it does so after each message from the proof onwards, because nothing is stored earlier. With
+ * {@code -Dkill.all=true} it does so after every record, including handshakes, which takes about 15 minutes.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KillLinkSlowIT {
     private static final Duration SOON = Site.SOON;
 
-    /** A leader takes out who has not confirmed for 60 s. */
+    /** A leader removes a host that has not confirmed within 60 s. */
     private static final Duration UNCONFIRMED_REMOVED = SOON.plusSeconds(60);
 
     @AutoClose
@@ -65,7 +65,7 @@ class KillLinkSlowIT {
         return tests.stream();
     }
 
-    /** The follower stays off after it was admitted, and never learned of it. */
+    /** The follower is admitted, but loses power before it receives the response, and stays off. */
     @Test
     @Order(2)
     void aHostThatNeverConfirmsIsRemovedAndCanLinkAgain() throws Exception {
@@ -83,10 +83,10 @@ class KillLinkSlowIT {
         unlink();
     }
 
-    /** Somebody in between breaks the leader's last answer, however often it is asked for. */
+    /** A relay corrupts the leader's final response on every retry. */
     @Test
     @Order(3)
-    void anAnswerThatNeverArrivesLeavesNoMember() throws Exception {
+    void aLostFinalResponseLeavesNoHalfLinkedMember() throws Exception {
         int admitted = everyWord().get("admitted").index();
         JsonNode before = Site.state(follower);
         Relay.Attack attack = sight -> {
@@ -109,7 +109,7 @@ class KillLinkSlowIT {
         try (PowerCut knife = PowerCut.at(spot, victim)) {
             knife.cut();
             victim.start().awaitReady();
-            Site.await("the link ends", UNCONFIRMED_REMOVED, () -> !isLinking());
+            Site.await("the link attempt finishes", UNCONFIRMED_REMOVED, () -> !isLinking());
         }
         if (!follows()) {
             assertThat(Site.row(follower, "beta").path("leader").asBoolean()).isFalse();
@@ -149,7 +149,7 @@ class KillLinkSlowIT {
         }
     }
 
-    /** The record that carries that word of the exchange. */
+    /** Finds the record that carries the given message. */
     private static Map<String, Position> everyWord() throws IOException {
         try (RelayedLink detour = undisturbed()) {
             Relay relay = detour.relay();
@@ -172,7 +172,7 @@ class KillLinkSlowIT {
         }
     }
 
-    /** A link that nobody disturbed, with what went over the wire. */
+    /** Runs an undisturbed link and records its traffic. */
     private static RelayedLink undisturbed() throws IOException {
         RelayedLink detour = detour(TlsRecord::bytes);
         assertThat(detour.outcome()).isEmpty();
@@ -186,7 +186,7 @@ class KillLinkSlowIT {
                 leader, follower, port -> StolenToken.of(Site.token(leader)).at(port), attack);
     }
 
-    /** A relay that ends a host right after one record went on, and passes on all the rest. */
+    /** A relay that kills a host right after forwarding a chosen record, and forwards all other records. */
     private static final class PowerCut implements AutoCloseable {
         private final Position spot;
         private final Agent victim;
@@ -203,23 +203,23 @@ class KillLinkSlowIT {
             return new PowerCut(spot, victim);
         }
 
-        /** Links until the victim is dead. */
+        /** Retries the link until the victim has been killed. */
         void cut() throws IOException {
             ask(detour::begin);
             Site.await("reached " + spot, SOON, () -> {
-                ask(this::goOn);
+                ask(this::retryIfMissed);
                 return cut.getCount() == 0;
             });
         }
 
-        /** A link that was missed before it came to the spot begins anew. */
-        private void goOn() throws IOException {
+        /** Restarts a link that timed out before it reached the chosen record. */
+        private void retryIfMissed() throws IOException {
             if (detour.isMissed() && !detour.relay().saw(spot)) {
                 detour.beginAnew();
             }
         }
 
-        /** A follower that is the victim may be dead before it has answered. */
+        /** If the follower is the victim, it may be killed before it responds. */
         private void ask(Question question) throws IOException {
             try {
                 question.ask();

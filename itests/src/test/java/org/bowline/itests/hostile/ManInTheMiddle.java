@@ -11,18 +11,18 @@ import javax.net.ssl.SSLSocket;
 import org.bowline.itests.Agent;
 
 /**
- * Ends the joining host's TLS with a key of its own and opens another connection to the leader: a man in the middle,
- * who passes on what he was told if anybody tells him.
+ * A man in the middle. It terminates the joining host's TLS connection with its own key, opens a second connection to
+ * the leader, and forwards any data it receives.
  */
 final class ManInTheMiddle implements AutoCloseable {
-    private static final int PATIENCE_MS = 5000;
+    private static final int TIMEOUT_MS = 5000;
 
     private final ServerSocket port;
     private final SSLContext context;
     private final Agent leader;
     private final AtomicInteger met = new AtomicInteger();
-    private final AtomicInteger believed = new AtomicInteger();
-    private final AtomicInteger heard = new AtomicInteger();
+    private final AtomicInteger completedHandshakes = new AtomicInteger();
+    private final AtomicInteger receivedBytes = new AtomicInteger();
 
     private ManInTheMiddle(ServerSocket port, SSLContext context, Agent leader) {
         this.port = port;
@@ -30,7 +30,7 @@ final class ManInTheMiddle implements AutoCloseable {
         this.leader = leader;
     }
 
-    /** Opens on a free port of loopback. */
+    /** Listens on a free loopback port. */
     static ManInTheMiddle of(Agent leader, HostKey key) throws GeneralSecurityException, IOException {
         InetAddress loopback = InetAddress.getByName("127.0.0.1");
         ManInTheMiddle impostor = new ManInTheMiddle(new ServerSocket(0, 50, loopback), key.context(), leader);
@@ -44,26 +44,26 @@ final class ManInTheMiddle implements AutoCloseable {
         return port.getLocalPort();
     }
 
-    /** Connections that came. */
+    /** The number of accepted connections. */
     int met() {
         return met.get();
     }
 
-    /** Handshakes that the other side went through with. */
-    int believed() {
-        return believed.get();
+    /** The number of handshakes that the client completed. */
+    int completedHandshakes() {
+        return completedHandshakes.get();
     }
 
-    /** Bytes that were said to it. */
-    int heard() {
-        return heard.get();
+    /** The number of application bytes received. */
+    int receivedBytes() {
+        return receivedBytes.get();
     }
 
     private void accept() {
         while (!port.isClosed()) {
             try (Socket raw = port.accept()) {
                 met.incrementAndGet();
-                raw.setSoTimeout(PATIENCE_MS);
+                raw.setSoTimeout(TIMEOUT_MS);
                 impersonate(raw);
             } catch (IOException e) {
                 continue; // the host hung up, or the test is over
@@ -78,10 +78,10 @@ final class ManInTheMiddle implements AutoCloseable {
         tls.setHandshakeApplicationProtocolSelector((socket, offered) -> offered.get(0));
         try (RawTlsConnection onward = RawTlsConnection.open(context, leader, "pair/1", "127.0.0.1")) {
             tls.startHandshake();
-            believed.incrementAndGet();
+            completedHandshakes.incrementAndGet();
             tls.getOutputStream().write(onward.read());
             while (tls.getInputStream().read() >= 0) {
-                heard.incrementAndGet();
+                receivedBytes.incrementAndGet();
             }
         }
     }

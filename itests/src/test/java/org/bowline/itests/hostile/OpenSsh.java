@@ -16,25 +16,25 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 
 /**
- * Debian's {@code ssh} in front of an agent's SSH port, with one key under one user's name. Asks nobody, reads no
- * settings and no other key.
+ * Runs Debian's {@code ssh} against an agent's SSH port with one key and user name. It never prompts, and ignores
+ * configuration files and other keys.
  */
 final class OpenSsh {
-    /** What it ends with where the connection, or what it was made for, failed. */
+    /** The exit code of {@code ssh} when the connection or the request fails. */
     static final int FAILED = 255;
 
-    private static final int PATIENCE = 60; // seconds
+    private static final int TIMEOUT = 60; // seconds
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
-    private static final int NAME = 26; // letters
+    private static final int ID_LENGTH = 26; // characters
 
-    /** What came back. */
+    /** The result of an {@code ssh} run. */
     record Outcome(int code, byte[] output, String errors) {
-        /** Whether the agent began to speak a protocol: its first byte says so. */
+        /** Whether the agent accepted the stream, as indicated by its first byte. */
         boolean isServed() {
             return output.length > 0 && output[0] == RawTlsConnection.SERVED;
         }
 
-        /** What kept it out, for a failed assertion. */
+        /** Describes the failure, for assertion messages. */
         @Override
         public String toString() {
             return "exit " + code + ", " + output.length + " bytes; " + errors;
@@ -51,32 +51,32 @@ final class OpenSsh {
         this.key = key;
     }
 
-    /** As the host that owns this key. */
+    /** Connects as the host that owns the key. */
     static OpenSsh as(HostKey owner, Agent agent) throws IOException, GeneralSecurityException {
         return new OpenSsh(agent, nameOf(owner), file(owner));
     }
 
-    /** With this key, under a name of one's choice. */
+    /** Connects with the key and an arbitrary user name. */
     static OpenSsh as(String user, HostKey key, Agent agent) throws IOException {
         return new OpenSsh(agent, user, file(key));
     }
 
-    /** With a key of another kind: {@code rsa}, {@code ed25519}. */
+    /** Connects with a new key of another type, such as {@code rsa} or {@code ed25519}. */
     static OpenSsh withNew(String kind, String user, Agent agent) throws IOException, InterruptedException {
         Path key = Files.createTempDirectory("openssh").resolve("id");
         Process made = start(List.of("ssh-keygen", "-q", "-t", kind, "-N", "", "-f", key.toString()));
-        if (!made.waitFor(PATIENCE, TimeUnit.SECONDS) || made.exitValue() != 0) {
-            throw new IOException("ssh-keygen made no key of kind " + kind);
+        if (!made.waitFor(TIMEOUT, TimeUnit.SECONDS) || made.exitValue() != 0) {
+            throw new IOException("ssh-keygen could not create a key of type " + kind);
         }
         return new OpenSsh(agent, user, key);
     }
 
-    /** What hosts call the owner of a key: SHA-256 of it, as base32, cut. */
+    /** Derives the host ID from a key: its SHA-256 in base32, truncated. */
     static String nameOf(HostKey owner) throws GeneralSecurityException {
         byte[] digest = MessageDigest.getInstance("SHA-256")
                 .digest(owner.certificate().getPublicKey().getEncoded());
         StringBuilder name = new StringBuilder();
-        for (int bit = 0; bit < NAME * 5; bit += 5) {
+        for (int bit = 0; bit < ID_LENGTH * 5; bit += 5) {
             int value = 0;
             for (int i = bit; i < bit + 5; i++) {
                 value = value << 1 | digest[i / 8] >> 7 - i % 8 & 1;
@@ -94,31 +94,31 @@ final class OpenSsh {
         return Files.writeString(file, "-----BEGIN PRIVATE KEY-----\n" + body + "\n-----END PRIVATE KEY-----\n");
     }
 
-    /** Runs it with these options, and the command for the other side if there is one. */
+    /** Runs {@code ssh} with the given options and an optional remote command. */
     Outcome run(Optional<String> command, String... options) throws Exception {
         Process ssh = start(command, options);
-        ssh.getOutputStream().close(); // no more input: so what was opened ends
-        boolean ended = ssh.waitFor(PATIENCE, TimeUnit.SECONDS);
+        ssh.getOutputStream().close(); // closing the input ends the session
+        boolean ended = ssh.waitFor(TIMEOUT, TimeUnit.SECONDS);
         if (!ended) {
             ssh.destroyForcibly().waitFor();
         }
         return new Outcome(ended ? ssh.exitValue() : 0, bytes(ssh.getInputStream()), errors(ssh));
     }
 
-    /** Asks for a stream to that target, and waits for what comes first. */
+    /** Requests a stream to the target, and waits for the first response. */
     Outcome stream(String target) throws Exception {
         Process ssh = start(Optional.empty(), "-W", target);
         try {
             int first = ssh.getInputStream().read();
             byte[] output = first < 0 ? new byte[0] : new byte[] {(byte) first};
-            boolean ended = ssh.waitFor(first < 0 ? PATIENCE : 0, TimeUnit.SECONDS);
+            boolean ended = ssh.waitFor(first < 0 ? TIMEOUT : 0, TimeUnit.SECONDS);
             return new Outcome(ended ? ssh.exitValue() : 0, output, ended ? errors(ssh) : "");
         } finally {
             ssh.destroyForcibly().waitFor();
         }
     }
 
-    /** Starts it with these options; whoever starts it ends it. */
+    /** Starts {@code ssh} with the given options. The caller must stop the process. */
     Process start(Optional<String> command, String... options) throws IOException {
         List<String> line = new ArrayList<>(List.of("ssh", "-F", "none", "-i", key.toString()));
         for (String option : List.of(

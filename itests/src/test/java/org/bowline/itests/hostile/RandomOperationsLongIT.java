@@ -26,22 +26,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random operations on a group of five hosts: uploads, settings, links, power cuts and full disks. Meanwhile somebody
- * with the key of a sixth host sends random messages to the leader. At the end all five hosts are healthy and equal,
- * and no acknowledged change is lost.
+ * Runs random operations on a group of five hosts: uploads, settings, links, power cuts and full disks. At the same
+ * time an attacker with the key of a sixth host sends random messages to the leader. At the end all five hosts must be
+ * healthy and consistent, and no acknowledged change may be lost.
  *
- * <p>{@code -Drandom.minutes=60 -Drandom.seed=7}. As root each host has a small disk of its own, which is filled now
- * and then; without root no disk fills up.
+ * <p>Configure it with {@code -Drandom.minutes=60 -Drandom.seed=7}. When run as root, each host gets its own small
+ * disk, which is filled occasionally; otherwise full disks are not tested.
  */
 class RandomOperationsLongIT {
     private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("random.minutes", 60));
     private static final long SEED = Long.getLong("random.seed", System.nanoTime());
 
-    /** As long as a host may need that was killed on a full disk while others sync. */
+    /** The recovery time allowed for a host that was killed with a full disk while others sync. */
     private static final Duration HEALED = Duration.ofMinutes(5);
 
     private static final String NTP = "/config/bowline.ntp";
-    private static final int MOST_CONTENTS = 12;
+    private static final int MAX_CONTENT_ITEMS = 12;
 
     private final Random random = new Random(SEED);
     private final List<Agent> followers = new ArrayList<>();
@@ -117,7 +117,7 @@ class RandomOperationsLongIT {
     void allHostsEndHealthyAndEqualAndNothingAcknowledgedIsLost() throws Exception {
         Map<Agent, ProcessUsage> before;
         try (HostileMember thief = thief()) {
-            operateFor(LENGTH.dividedBy(4)); // pools and caches have their size then
+            operateFor(LENGTH.dividedBy(4)); // warm up, so that pools and caches reach their steady size
             before = usage();
             operateFor(LENGTH.multipliedBy(3).dividedBy(4));
             System.out.println("done: " + done + "; hostile messages: " + thief.sent());
@@ -134,8 +134,8 @@ class RandomOperationsLongIT {
     private void operateFor(Duration length) throws Exception {
         long end = System.nanoTime() + length.toNanos();
         while (System.nanoTime() < end) {
-            doAnything();
-            TimeUnit.MILLISECONDS.sleep(random.nextInt(3000)); // the pace of the site
+            runRandomOperation();
+            TimeUnit.MILLISECONDS.sleep(random.nextInt(3000)); // the pause between operations
         }
     }
 
@@ -143,7 +143,7 @@ class RandomOperationsLongIT {
         for (Agent agent : five()) {
             agent.awaitReady();
         }
-        TimeUnit.SECONDS.sleep(45); // pools of all modules let idle threads go within 30 s
+        TimeUnit.SECONDS.sleep(45); // all pools stop their idle threads within 30 s
         Map<Agent, ProcessUsage> all = new LinkedHashMap<>();
         for (Agent agent : five()) {
             ProcessUsage usage = ProcessUsage.of(agent);
@@ -153,19 +153,19 @@ class RandomOperationsLongIT {
         return all;
     }
 
-    private void doAnything() throws Exception {
+    private void runRandomOperation() throws Exception {
         int dice = random.nextInt(100);
         if (dice < 45) {
             tried("upload", this::upload);
         } else if (dice < 65) {
             tried("setting", this::set);
         } else if (dice < 80) {
-            tried("unlink and link", this::moveOut);
+            tried("unlink and link", this::unlinkAndRelink);
         } else if (dice < 92 || disks.isEmpty()) {
             Agent agent = five().get(random.nextInt(5));
             cutPower(agent);
             if (random.nextBoolean()) {
-                agent.awaitReady(); // otherwise the next operation meets it while it starts
+                agent.awaitReady(); // otherwise the next operation could reach it during startup
             }
             done.merge("power cut", 1, Integer::sum);
         } else {
@@ -174,7 +174,7 @@ class RandomOperationsLongIT {
         }
     }
 
-    /** Something that may be refused while hosts are away; what was answered with yes must hold. */
+    /** Runs an operation that may be refused while hosts are down. If it is acknowledged, it must persist. */
     private void tried(String what, Site.Condition operation) {
         try {
             done.merge(operation.holds() ? what : what + ", not possible", 1, Integer::sum);
@@ -184,9 +184,9 @@ class RandomOperationsLongIT {
     }
 
     private boolean upload() throws IOException {
-        if (acknowledged.size() >= MOST_CONTENTS) {
+        if (acknowledged.size() >= MAX_CONTENT_ITEMS) {
             String oldest = acknowledged.keySet().iterator().next();
-            acknowledged.remove(oldest); // also if the answer is lost: nobody knows then
+            acknowledged.remove(oldest); // also if the response is lost, because the outcome is then unknown
             leader.rest().delete("/content/" + oldest);
         }
         String name = "content-" + number++;
@@ -204,12 +204,12 @@ class RandomOperationsLongIT {
     private boolean set() throws IOException {
         String server = "192.0.2." + (1 + random.nextInt(250));
         Rest.Answer answer = leader.rest().change(NTP, "*", Map.of("values", Map.of("servers", server)));
-        timeServer = answer.status() == 200 ? server : ""; // else it may have been taken or not
+        timeServer = answer.status() == 200 ? server : ""; // otherwise the outcome is unknown
         return answer.status() == 200;
     }
 
-    /** Unlinks a follower and links it again. After an interrupted operation it may already be alone. */
-    private boolean moveOut() throws IOException {
+    /** Unlinks a follower and links it again. After an interrupted operation it may already be standalone. */
+    private boolean unlinkAndRelink() throws IOException {
         Agent follower = followers.get(random.nextInt(followers.size()));
         if (!follower.rest().get("/link").path("follower").asBoolean()) {
             Site.link(follower, Site.token(leader), HEALED);
@@ -222,14 +222,14 @@ class RandomOperationsLongIT {
                     .delete("/hosts/"
                             + Site.row(leader, follower.name()).path("id").asText());
         }
-        Site.awaitAlone(follower);
+        Site.awaitStandalone(follower);
         Site.link(follower, Site.token(leader), HEALED);
         return true;
     }
 
     private void cutPower(Agent agent) throws Exception {
         agent.kill();
-        TimeUnit.MILLISECONDS.sleep(random.nextInt(8000)); // how long it is off
+        TimeUnit.MILLISECONDS.sleep(random.nextInt(8000)); // the downtime
         agent.start();
     }
 
@@ -252,7 +252,7 @@ class RandomOperationsLongIT {
         Files.delete(filler);
     }
 
-    /** All are there again, and have the same. */
+    /** Waits until all hosts are back and consistent. */
     private void settle() throws IOException {
         for (Agent agent : five()) {
             agent.awaitReady();
@@ -267,12 +267,12 @@ class RandomOperationsLongIT {
                         < 300);
         for (Agent follower : followers) {
             if (!follower.rest().get("/link").path("follower").asBoolean()) {
-                Site.awaitAlone(follower);
+                Site.awaitStandalone(follower);
                 Site.link(follower, Site.token(leader), HEALED);
             }
         }
         for (Agent agent : five()) {
-            Site.awaitHosts(agent, 5, RandomOperationsLongIT::isWell, "five healthy, Synced hosts", HEALED);
+            Site.awaitHosts(agent, 5, RandomOperationsLongIT::isHealthyAndSynced, "five healthy, Synced hosts", HEALED);
             Site.awaitSame(leader, agent);
             for (String digest : acknowledged.keySet()) {
                 assertThat(Site.digestOf(agent, digest)).as(agent.name()).isEqualTo(digest);
@@ -287,7 +287,7 @@ class RandomOperationsLongIT {
         }
     }
 
-    private static boolean isWell(JsonNode row) {
+    private static boolean isHealthyAndSynced(JsonNode row) {
         return Site.synced(row) && row.at("/health/state").asText().equals("healthy");
     }
 }

@@ -16,12 +16,12 @@ import javax.net.ssl.SSLSocket;
 import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 
-/** One TLS connection to the transport of an agent, asking for one protocol. */
+/** A TLS connection to an agent's transport that requests one protocol. */
 final class RawTlsConnection implements AutoCloseable {
-    /** An agent's first byte on a channel that it serves. */
+    /** The first byte that an agent sends on an accepted channel. */
     static final int SERVED = 0;
 
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     private final SSLSocket socket;
 
@@ -30,17 +30,17 @@ final class RawTlsConnection implements AutoCloseable {
     }
 
     /**
-     * Connects. The agent may have refused the key all the same: in TLS 1.3 the client learns that only when it reads.
+     * Connects. The agent may still have rejected the key: in TLS 1.3 the client finds out only when it reads.
      *
-     * @param from a loopback address to come from
+     * @param from the loopback source address
      */
     static RawTlsConnection open(SSLContext context, Agent agent, String protocol, String from) throws IOException {
         String ip = agent.files().ip();
         Socket raw = new Socket();
         raw.bind(new InetSocketAddress(InetAddress.getByName(from), 0));
-        raw.connect(new InetSocketAddress(ip, agent.files().tls()), PATIENCE_MS);
-        raw.setSoTimeout(PATIENCE_MS);
-        // with host and port, by which the platform finds a session that it could resume
+        raw.connect(new InetSocketAddress(ip, agent.files().tls()), TIMEOUT_MS);
+        raw.setSoTimeout(TIMEOUT_MS);
+        // pass the host and port, which the JDK uses to look up a resumable session
         SSLSocket tls = (SSLSocket)
                 context.getSocketFactory().createSocket(raw, ip, agent.files().tls(), true);
         SSLParameters parameters = tls.getSSLParameters();
@@ -55,7 +55,7 @@ final class RawTlsConnection implements AutoCloseable {
         return new RawTlsConnection(tls);
     }
 
-    /** Whether the agent serves that key that protocol: its first byte says so. */
+    /** Whether the agent accepts this key for this protocol, as indicated by its first byte. */
     static boolean isServed(SSLContext context, Agent agent, String protocol) {
         try (RawTlsConnection line = open(context, agent, protocol, "127.0.0.1")) {
             return line.read() == SERVED;
@@ -64,17 +64,17 @@ final class RawTlsConnection implements AutoCloseable {
         }
     }
 
-    /** The next byte; -1 at the end. */
+    /** Reads the next byte; -1 at the end of the stream. */
     int read() throws IOException {
         return socket.getInputStream().read();
     }
 
-    /** The certificate that the agent shows. */
+    /** The agent's certificate. */
     X509Certificate certificate() throws IOException {
         return (X509Certificate) socket.getSession().getPeerCertificates()[0];
     }
 
-    /** Sends bytes with their number in front. */
+    /** Sends bytes with a length prefix. */
     void send(byte[] bytes) throws IOException {
         write(ByteBuffer.allocate(4 + bytes.length)
                 .putInt(bytes.length)
@@ -82,29 +82,29 @@ final class RawTlsConnection implements AutoCloseable {
                 .array());
     }
 
-    /** Sends bytes as they are. */
+    /** Sends raw bytes. */
     void write(byte[] bytes) throws IOException {
         socket.getOutputStream().write(bytes);
         socket.getOutputStream().flush();
     }
 
-    /** Says something on {@code pair/1} and answers what comes back. */
+    /** Sends a {@code pair/1} message and returns the response. */
     JsonNode ask(Object envelope) throws IOException {
         send(Json.MAPPER.writeValueAsBytes(envelope));
         DataInputStream in = new DataInputStream(socket.getInputStream());
         return Json.MAPPER.readTree(in.readNBytes(in.readInt()));
     }
 
-    /** Reads on to the end; completes with the time of it, as of {@link System#nanoTime}. */
+    /** Reads until the connection closes, and completes with the {@link System#nanoTime} of that moment. */
     CompletableFuture<Long> end() {
         return CompletableFuture.supplyAsync(() -> {
             try {
-                socket.setSoTimeout(PATIENCE_MS);
+                socket.setSoTimeout(TIMEOUT_MS);
                 while (read() >= 0) {
                     continue;
                 }
             } catch (SocketTimeoutException e) {
-                return Long.MAX_VALUE; // it lives on
+                return Long.MAX_VALUE; // the connection is still open
             } catch (IOException e) {
                 return System.nanoTime();
             }

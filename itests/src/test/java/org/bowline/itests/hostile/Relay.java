@@ -19,8 +19,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lies between a joining host and its leader and passes on every TLS record (RFC 8446, section 5.1), one at a time:
- * while one is dealt with, all others wait. It has no key, so it sees what anybody on the wire sees.
+ * A relay between a joining host and its leader that forwards TLS records (RFC 8446, section 5.1) one at a time; all
+ * other records wait while one is handled. It has no key, so it sees only what an eavesdropper would.
  */
 final class Relay implements AutoCloseable {
     private static final int HEAD = 5; // bytes: type, version, length
@@ -33,23 +33,26 @@ final class Relay implements AutoCloseable {
     private final AtomicInteger connections = new AtomicInteger();
     private final Object wire = new Object();
 
-    /** Which way a record goes. */
+    /** The direction of a record. */
     enum Direction {
         TO_LEADER,
         TO_FOLLOWER
     }
 
     /**
-     * Where in all that passes.
+     * The position of a record in the traffic.
      *
-     * @param connection counted from 0
-     * @param index of the record that way on that connection, from 0
+     * @param connection the zero-based connection index
+     * @param index the zero-based index of the record in that direction on that connection
      */
     record Position(int connection, Direction way, int index) {}
 
-    /** A record as it came. */
+    /** A record as received. */
     record TlsRecord(Position spot, byte[] bytes) {
-        /** The same with one bit flipped; never in its head, for a false length is waited for. */
+        /**
+         * Returns a copy with one bit flipped. The header is left intact, because a wrong length would make the
+         * receiver wait.
+         */
         byte[] flipped() {
             byte[] flipped = bytes.clone();
             flipped[HEAD + (bytes.length - HEAD) / 2] ^= 1;
@@ -62,12 +65,12 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** What is done to the records. */
+    /** Intercepts records. */
     interface Attack {
-        /** What goes on in its place. */
+        /** Returns the bytes to forward instead of the record. */
         byte[] before(TlsRecord sight) throws IOException;
 
-        /** It went on. */
+        /** Called after the record was forwarded. */
         default void after(TlsRecord sight) throws IOException {}
     }
 
@@ -78,9 +81,9 @@ final class Relay implements AutoCloseable {
     }
 
     /**
-     * Opens a relay on a free port of loopback.
+     * Opens a relay on a free loopback port.
      *
-     * @param leader the port that it leads to
+     * @param leader the port to forward to
      */
     static Relay to(int leader, Attack attack) throws IOException {
         InetAddress loopback = InetAddress.getByName("127.0.0.1");
@@ -93,17 +96,17 @@ final class Relay implements AutoCloseable {
         return port.getLocalPort();
     }
 
-    /** Every record so far, in the order in which they came. */
+    /** All records so far, in arrival order. */
     List<TlsRecord> seen() {
         return List.copyOf(seen);
     }
 
-    /** Whether a record has come there. */
+    /** Whether a record has been seen at the position. */
     boolean saw(Position spot) {
         return seen.stream().anyMatch(sight -> sight.spot().equals(spot));
     }
 
-    /** All bytes that way on that connection, as they came. */
+    /** All bytes received in one direction on one connection. */
     byte[] captured(int connection, Direction way) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         seen.stream()
@@ -113,7 +116,7 @@ final class Relay implements AutoCloseable {
         return all.toByteArray();
     }
 
-    /** The last record but so many that way on that connection. */
+    /** The position of the n-th record from the end, in one direction on one connection. */
     Position last(int connection, Direction way, int but) {
         int count =
                 (int) seen.stream().filter(s -> isOn(s.spot(), connection, way)).count();
@@ -135,7 +138,7 @@ final class Relay implements AutoCloseable {
                 thread("relay-in", () -> passage.pump(follower, there, Direction.TO_LEADER));
                 thread("relay-out", () -> passage.pump(there, follower, Direction.TO_FOLLOWER));
             } catch (IOException e) {
-                follower.close(); // the leader is not there: neither is the relay
+                follower.close(); // the leader is down, so the relay refuses too
             }
         }
     }
@@ -148,7 +151,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** One connection on both of its legs. */
+    /** One relayed connection with its two sockets. */
     private final class Passage {
         private final int number;
         private final Socket follower;
@@ -167,7 +170,7 @@ final class Relay implements AutoCloseable {
                 while (true) {
                     pass(record(in), to.getOutputStream(), way);
                 }
-            } finally { // what ends one leg ends the other
+            } finally { // closing one side closes the other
                 follower.close();
                 there.close();
             }
@@ -187,7 +190,7 @@ final class Relay implements AutoCloseable {
         private static byte[] record(DataInputStream in) throws IOException {
             byte[] head = in.readNBytes(HEAD);
             if (head.length < HEAD) {
-                throw new EOFException("the connection has ended");
+                throw new EOFException("the connection was closed");
             }
             int length = (head[3] & 0xff) << 8 | head[4] & 0xff;
             byte[] body = in.readNBytes(length);
@@ -205,7 +208,7 @@ final class Relay implements AutoCloseable {
                     try {
                         work.run();
                     } catch (IOException e) {
-                        return; // a socket was closed, and this work is done
+                        return; // a socket was closed, so there is nothing left to forward
                     }
                 },
                 name);

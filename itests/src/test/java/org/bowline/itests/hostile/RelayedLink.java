@@ -8,9 +8,9 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
 
 /**
- * A link by way of a relay. The leader has three seconds to dial the host back; where a busy machine takes longer, that
- * says nothing of what the relay does, and the link begins anew. It then has a relay and a token of its own, so that
- * its connections are counted from 0.
+ * A link through a relay. The leader has three seconds to connect back to the host. If a busy machine takes longer, the
+ * failure is unrelated to the relay, so the link is retried. Each retry gets a new relay and token, so that its
+ * connections are counted from 0.
  */
 final class RelayedLink implements AutoCloseable {
     private final Agent leader;
@@ -19,7 +19,7 @@ final class RelayedLink implements AutoCloseable {
     private final Relay.Attack attack;
     private volatile Relay relay;
 
-    /** What the leader shows, made to lead to another port. */
+    /** The leader's token, redirected to another port. */
     interface Tokens {
         StolenToken at(int port) throws IOException;
     }
@@ -46,16 +46,16 @@ final class RelayedLink implements AutoCloseable {
         begin();
     }
 
-    /** Whether it ended because the leader did not reach the host back. */
+    /** Whether the link failed because the leader could not connect back to the host. */
     boolean isMissed() throws IOException {
         return isMissed(last());
     }
 
-    /** Links; the named cause if that fails, empty if it is Completed. */
+    /** Runs the link, and returns the refusal code, or an empty string if it is Completed. */
     String outcome() throws IOException {
         begin();
         JsonNode[] last = new JsonNode[1];
-        Site.await("an end of the link", Site.SOON, () -> {
+        Site.await("the link attempt finishes", Site.SOON, () -> {
             last[0] = last();
             if (isMissed(last[0])) {
                 beginAnew();

@@ -7,16 +7,16 @@ import java.net.SocketTimeoutException;
 import org.bowline.itests.Agent;
 
 /**
- * Captured bytes, sent to an agent from a socket that knows no TLS.
+ * Replays captured bytes to an agent over a plain socket.
  *
- * @param wasClosed whether the agent ended the connection
+ * @param wasClosed whether the agent closed the connection
  */
 record Replay(boolean wasClosed) {
-    private static final int PATIENCE_MS = 40_000; // an agent gives a handshake 10 s
+    private static final int TIMEOUT_MS = 40_000; // the agent's handshake timeout is 10 s
 
     static Replay of(Agent agent, byte[] captured) throws IOException {
         try (Socket socket = new Socket(agent.files().ip(), agent.files().tls())) {
-            socket.setSoTimeout(PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             return new Replay(sentAndClosed(socket, captured));
         }
     }

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * What Debian's {@code ssh-audit} thinks of the SSH port, and what Debian's {@code ssh} gets there: with the key of a
- * linked host, with that of a stranger, and with none.
+ * Scans the SSH port with Debian's {@code ssh-audit}, and checks what {@code ssh} can do there with a linked host's
+ * key, with an unknown key, and without a key.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SshScanSlowIT {
@@ -62,7 +62,7 @@ class SshScanSlowIT {
     /** The MAC algorithm is never used, since AES-GCM includes one, but the list must not be empty. */
     @Test
     @Order(1)
-    void sshAuditSeesTheListedAlgorithmsAlone() throws Exception {
+    void sshAuditSeesOnlyTheListedAlgorithms() throws Exception {
         JsonNode found = audit();
 
         assertThat(found.at("/banner/raw").asText()).isEqualTo("SSH-2.0-Bowline");
@@ -95,7 +95,7 @@ class SshScanSlowIT {
                 "bowline:1",
                 ".bowline:1",
                 "example.org:80")) {
-            assertThat(ssh.stream(target)).as(target).matches(this::isKeptOut);
+            assertThat(ssh.stream(target)).as(target).matches(this::isRejected);
         }
         for (String unknown : List.of("presence.bowline:2", "nothing.bowline:1")) {
             assertThat(ssh.stream(unknown).output()).as(unknown).isEqualTo(NOT_SERVED);
@@ -108,12 +108,12 @@ class SshScanSlowIT {
     void theKeyOfALinkedHostOpensNoShell() throws Exception {
         OpenSsh ssh = OpenSsh.as(good, agent);
 
-        assertThat(ssh.run(Optional.empty(), "-T")).as("shell").matches(this::isKeptOut);
-        assertThat(ssh.run(Optional.empty(), "-tt")).as("terminal").matches(this::isKeptOut);
-        assertThat(ssh.run(Optional.of("id"))).as("command").matches(this::isKeptOut);
-        assertThat(ssh.run(Optional.of("id"), "-A")).as("agent").matches(this::isKeptOut);
+        assertThat(ssh.run(Optional.empty(), "-T")).as("shell").matches(this::isRejected);
+        assertThat(ssh.run(Optional.empty(), "-tt")).as("terminal").matches(this::isRejected);
+        assertThat(ssh.run(Optional.of("id"))).as("command").matches(this::isRejected);
+        assertThat(ssh.run(Optional.of("id"), "-A")).as("agent").matches(this::isRejected);
         for (String subsystem : List.of("sftp", "netconf", "bowline")) {
-            assertThat(ssh.run(Optional.of(subsystem), "-s")).matches(this::isKeptOut);
+            assertThat(ssh.run(Optional.of(subsystem), "-s")).matches(this::isRejected);
         }
     }
 
@@ -127,7 +127,7 @@ class SshScanSlowIT {
 
         assertThat(ssh.run(Optional.empty(), "-N", "-o", "ExitOnForwardFailure=yes", "-R", "127.0.0.1:0:" + ui))
                 .as("remote forward")
-                .matches(this::isKeptOut);
+                .matches(this::isRejected);
         assertThat(OpenPorts.of(agent.pid())).isEqualTo(before);
         for (String target : List.of(ui, shellSocket)) {
             assertThat(throughLocalForward(ssh, target)).as(target).isEmpty();
@@ -141,8 +141,8 @@ class SshScanSlowIT {
         OpenSsh ssh = OpenSsh.as(stranger, agent);
 
         assertThat(ssh.stream(PAIRING)).matches(OpenSsh.Outcome::isServed);
-        assertThat(ssh.stream(MEMBERS)).matches(this::isKeptOut);
-        assertThat(ssh.run(Optional.of("id"))).matches(this::isKeptOut);
+        assertThat(ssh.stream(MEMBERS)).matches(this::isRejected);
+        assertThat(ssh.run(Optional.of("id"))).matches(this::isRejected);
 
         String member = OpenSsh.nameOf(good);
         assertThat(OpenSsh.as(member, stranger, agent).stream(MEMBERS)).matches(this::isDenied);
@@ -176,23 +176,25 @@ class SshScanSlowIT {
 
             agent.rest().delete("/hosts/" + OpenSsh.nameOf(good));
 
-            assertThat(stream.waitFor(10, TimeUnit.SECONDS)).as("ended at once").isTrue();
+            assertThat(stream.waitFor(10, TimeUnit.SECONDS))
+                    .as("stream closed promptly")
+                    .isTrue();
         } finally {
             stream.destroyForcibly();
         }
-        await().atMost(SOON).until(() -> ssh.stream(MEMBERS), this::isKeptOut);
-        assertThat(ssh.stream(PAIRING)).as("as any stranger").matches(OpenSsh.Outcome::isServed);
+        await().atMost(SOON).until(() -> ssh.stream(MEMBERS), this::isRejected);
+        assertThat(ssh.stream(PAIRING)).as("pairing with an unknown key").matches(OpenSsh.Outcome::isServed);
     }
 
-    private boolean isKeptOut(OpenSsh.Outcome outcome) {
+    private boolean isRejected(OpenSsh.Outcome outcome) {
         return outcome.code() == OpenSsh.FAILED && outcome.output().length == 0;
     }
 
     private boolean isDenied(OpenSsh.Outcome outcome) {
-        return isKeptOut(outcome) && outcome.errors().contains("Permission denied");
+        return isRejected(outcome) && outcome.errors().contains("Permission denied");
     }
 
-    /** What comes back of a request to the agent's own interface by way of its SSH port. */
+    /** Requests the agent's REST API through its SSH port, and returns the response. */
     private static String throughLocalForward(OpenSsh ssh, String target) throws Exception {
         int port = Ports.free("127.0.0.1");
         String forward = "127.0.0.1:" + port + ":" + target;
@@ -205,7 +207,7 @@ class SshScanSlowIT {
                 socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
             } catch (java.net.SocketException e) {
-                return ""; // ssh itself was thrown out
+                return ""; // the agent disconnected ssh
             }
         } finally {
             forwarding.destroyForcibly().waitFor();
@@ -231,7 +233,7 @@ class SshScanSlowIT {
         }
         if (!process.waitFor(2, TimeUnit.MINUTES)) {
             process.destroyForcibly();
-            throw new IOException("ssh-audit did not end in 2 min; see " + output);
+            throw new IOException("ssh-audit did not exit within 2 min; see " + output);
         }
         return Json.MAPPER.readTree(output.toFile());
     }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bowline.base.json.Json;
 
-/** A pairing token that an attacker has seen, and changed copies of it. */
+/** A pairing token that an attacker has seen, with methods to tamper with it. */
 record StolenToken(ObjectNode json) {
 
     static StolenToken of(String text) throws IOException {
@@ -17,7 +17,7 @@ record StolenToken(ObjectNode json) {
                 (ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(text)));
     }
 
-    /** As an operator pastes it. */
+    /** The token in the form that an operator pastes. */
     String text() {
         byte[] bytes = json.toString().getBytes(StandardCharsets.UTF_8);
         return Base64.getEncoder().encodeToString(bytes);
@@ -39,14 +39,14 @@ record StolenToken(ObjectNode json) {
         return Base64.getUrlDecoder().decode(json.path("otp").asText());
     }
 
-    /** The same that leads to another port. */
+    /** Returns a copy that points to another port. */
     StolenToken at(int port) {
         ObjectNode other = json.deepCopy();
         other.putObject("port").put("tls", port);
         return new StolenToken(other);
     }
 
-    /** The same with the lowest bit of the pin's first letter flipped. */
+    /** Returns a copy with the lowest bit of the pin's first character flipped. */
     StolenToken withAnotherPin() {
         String letters = "abcdefghijklmnopqrstuvwxyz234567";
         char flipped = letters.charAt(letters.indexOf(issuer().charAt(0)) ^ 1);
@@ -55,7 +55,7 @@ record StolenToken(ObjectNode json) {
         return new StolenToken(other);
     }
 
-    /** The same with one bit of the one-time password flipped. */
+    /** Returns a copy with one bit of the one-time password flipped. */
     StolenToken withAnotherOtp() {
         byte[] otp = otp();
         otp[0] ^= 1;

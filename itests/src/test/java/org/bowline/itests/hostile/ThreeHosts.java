@@ -11,7 +11,7 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 
-/** A leader and two hosts that join it, with every token that was shown or made out of one. */
+/** A leader and two joining hosts. Records every token that was shown or derived from one. */
 final class ThreeHosts implements AutoCloseable {
     private static final Duration SOON = Site.SOON;
 
@@ -22,7 +22,7 @@ final class ThreeHosts implements AutoCloseable {
         this.site = site;
     }
 
-    /** Starts all three; the leader shows a token. */
+    /** Starts all three agents and generates a token on the leader. */
     static ThreeHosts start() throws IOException {
         Site site = TestAgents.site("hostile");
         for (String name : List.of("alpha-leads", "beta-joins", "gamma-joins")) {
@@ -56,7 +56,7 @@ final class ThreeHosts implements AutoCloseable {
         return tokens;
     }
 
-    /** The token shown now. */
+    /** The leader's current token. */
     StolenToken shown() throws IOException {
         StolenToken token = StolenToken.of(Site.token(leader()));
         tokens.add(token);
@@ -74,13 +74,13 @@ final class ThreeHosts implements AutoCloseable {
         awaitLinked(agent);
     }
 
-    /** The same by way of a relay. */
+    /** Links a host through a relay. */
     void link(Agent agent, RelayedLink detour) throws IOException {
         assertThat(detour.outcome()).isEmpty();
         awaitLinked(agent);
     }
 
-    /** A way for that host to the leader, past whoever does this. */
+    /** Creates a link from the host to the leader through a relay with the given interceptor. */
     RelayedLink detour(Agent agent, Relay.Attack attack) throws IOException {
         return new RelayedLink(
                 leader(),

@@ -24,18 +24,18 @@ import org.junit.jupiter.api.Test;
 class TlsScanSlowIT {
     private static final Set<String> FINE = Set.of("OK", "INFO", "DEBUG");
 
-    /** Findings of testssl.sh that are as designed, or about itself, each with the reason. */
+    /** Findings of testssl.sh that are intended or concern the scanner itself, each with the reason. */
     private static final Map<String, String> BY_DESIGN = Map.ofEntries(
-            Map.entry("cert_chain_of_trust", "self-signed: membership is trust, not a CA"),
-            Map.entry("cert_trust", "it names the key, not an address: ids are pinned"),
-            Map.entry("cert_subjectAltName", "it names the key, and addresses may change"),
-            Map.entry("cert_validityPeriod", "dates never decide: clocks are years off"),
-            Map.entry("cert_revocation", "an unlinked host is disconnected at once, without a list"),
-            Map.entry("cert_serialNumberLen", "nobody issues a second one for that key"),
+            Map.entry("cert_chain_of_trust", "self-signed: trust comes from group membership, not from a CA"),
+            Map.entry("cert_trust", "the certificate identifies a pinned key, not an address"),
+            Map.entry("cert_subjectAltName", "the certificate identifies a key, and addresses may change"),
+            Map.entry("cert_validityPeriod", "dates are ignored because clocks can be years off"),
+            Map.entry("cert_revocation", "an unlinked host is disconnected immediately, without a CRL"),
+            Map.entry("cert_serialNumberLen", "only one certificate is issued per key"),
             Map.entry("DNS_CAArecord", "no DNS in an airgap"),
-            Map.entry("HSTS", "browsers ignore it for addresses; nothing answers HTTP"),
+            Map.entry("HSTS", "browsers ignore it for addresses; no content is served over HTTP"),
             Map.entry("sessionresumption_ticket", "the agent may hang up before a ticket is sent"),
-            Map.entry("optimal_proto", "the agent may hang up early, which OpenSSL takes for a failure"),
+            Map.entry("optimal_proto", "the agent may hang up early, which OpenSSL treats as a failure"),
             Map.entry("engine_problem", "about the scanner's own OpenSSL"));
 
     @AutoClose
@@ -60,7 +60,7 @@ class TlsScanSlowIT {
     }
 
     @Test
-    void sslscanFindsTls13WithAeadAloneOnBothPorts() throws Exception {
+    void sslscanFindsOnlyTls13WithAeadOnBothPorts() throws Exception {
         for (int port : List.of(agent.files().ui(), agent.files().tls())) {
             Path output = run("sslscan", "--no-colour", "127.0.0.1:" + port);
             List<String> lines = Files.readAllLines(output);
@@ -79,7 +79,7 @@ class TlsScanSlowIT {
         }
     }
 
-    /** Findings that are not fine, by their ids. */
+    /** The findings that indicate a problem, by ID. */
     private static Map<String, String> testssl(int port) throws Exception {
         Path json = Files.createTempDirectory("testssl").resolve("found.json");
         run(
@@ -99,7 +99,7 @@ class TlsScanSlowIT {
                 found.put(id, text);
             }
         }
-        assertThat(all).as("what was looked at").containsEntry("TLS1_3", "OK: offered with final");
+        assertThat(all).as("all findings").containsEntry("TLS1_3", "OK: offered with final");
         assertThat(all).containsKeys("TLS1_2", "heartbleed", "secure_client_renego", "LUCKY13");
         return found;
     }
@@ -113,7 +113,7 @@ class TlsScanSlowIT {
         return run(tool, command.toArray(String[]::new));
     }
 
-    /** Runs a tool of Debian's and answers what it printed; where there is none, the test fails. */
+    /** Runs a Debian tool and returns its output. The test fails if the tool is not installed. */
     private static Path run(String tool, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(tool));
         command.addAll(List.of(arguments));
@@ -129,7 +129,7 @@ class TlsScanSlowIT {
         }
         if (!process.waitFor(20, TimeUnit.MINUTES)) {
             process.destroyForcibly();
-            throw new IOException(tool + " did not end in 20 min; see " + output);
+            throw new IOException(tool + " did not exit within 20 min; see " + output);
         }
         return output;
     }

@@ -1,4 +1,4 @@
-/** What an attacker on the LAN tries, made without any of Bowline's own code. */
+/** Simulates attacks from the LAN. The attackers use none of Bowline's own code. */
 @NullMarked
 package org.bowline.itests.hostile;
 

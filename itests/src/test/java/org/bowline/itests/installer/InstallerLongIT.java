@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Packed agents that are killed in the middle of an order, hang in one, or lose Karaf's cache. */
+/** Tests packaged agents that are killed or hang during an installation, or lose Karaf's cache. */
 class InstallerLongIT {
     private static final Duration SOON = Site.SOON;
     private static final StagedModule NEXT = new StagedModule("bowline-content", "0.1.99");
@@ -39,7 +39,7 @@ class InstallerLongIT {
     private Orders orders;
     private Map<String, String> product;
 
-    /** Removes bowline-update from the product, since it would write orders of its own. */
+    /** Removes bowline-update from the agent, because it would write its own install requests. */
     @BeforeAll
     static void makeHome() throws IOException {
         home = TestAgents.fresh("installer-home");
@@ -59,7 +59,7 @@ class InstallerLongIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"before-call", "in-call", "after-call", "gate", "installed"})
-    void anAgentKilledInTheMiddleOfAnOrderEndsOnTheNewSet(String step) throws Exception {
+    void anAgentKilledDuringAnInstallEndsUpWithTheNewModules(String step) throws Exception {
         begin("-Dbowline.installer.halt=" + step);
         stage(Optional.empty());
 
@@ -76,7 +76,7 @@ class InstallerLongIT {
     }
 
     @Test
-    void anAgentKilledOnItsWayBackEndsOnTheOldSet() throws Exception {
+    void anAgentKilledDuringARollbackEndsUpWithTheOldModules() throws Exception {
         begin("-Dbowline.installer.halt=returning");
         stage(Optional.of(Fault.THROWS));
 
@@ -88,14 +88,14 @@ class InstallerLongIT {
         agent.awaitReady();
     }
 
-    /** At moments that nobody chose: bundles may be stopped, gone, or there and not started. */
+    /** Kills at arbitrary times, when OSGi bundles may be stopped, uninstalled, or installed but not started. */
     @ParameterizedTest
     @ValueSource(ints = {100, 250, 400, 600})
-    void anAgentKilledAtAnyMomentEndsOnOneOfTheTwoSets(int millis) throws Exception {
+    void anAgentKilledAtAnyTimeEndsUpWithEitherTheOldOrTheNewModules(int millis) throws Exception {
         begin("");
         stage(Optional.empty());
         String id = orders.give(order());
-        Thread.sleep(millis); // not to wait for something: the moment is the test
+        Thread.sleep(millis); // this delay is the test input, not a wait for a condition
 
         agent.kill();
         agent.start();
@@ -107,7 +107,7 @@ class InstallerLongIT {
     }
 
     @Test
-    void anAgentThatHangsDuringAnOrderRestartsWithTheOldSet() throws Exception {
+    void anAgentThatHangsDuringAnInstallRestartsWithTheOldModules() throws Exception {
         begin("");
         stage(Optional.of(Fault.HANGS));
         long before = agent.pid();
@@ -142,7 +142,7 @@ class InstallerLongIT {
 
         agent.awaitReady();
         Site.await(
-                "what was kept",
+                "the updated modules are restored",
                 SOON,
                 () -> !Files.getLastModifiedTime(state).equals(old)
                         && orders.state().getProperty("features").contains("bowline-content/0.1.99"));
@@ -150,20 +150,23 @@ class InstallerLongIT {
     }
 
     @Test
-    void anAgentWithoutItsLauncherEnds() throws Exception {
+    void anAgentExitsWhenItsLauncherDies() throws Exception {
         begin("");
         ProcessHandle jvm = ProcessHandle.of(agent.pid()).orElseThrow();
 
         jvm.parent().orElseThrow().destroyForcibly();
 
-        Site.await("the end of the JVM", SOON, () -> !jvm.isAlive());
+        Site.await("the JVM exits", SOON, () -> !jvm.isAlive());
         agent.start().awaitReady();
     }
 
-    /** With what the product brings, and that option of the JVM. */
+    /** Starts the agent with its original modules and the given JVM option. */
     private void begin(String option) throws IOException {
         agent.with(OPTIONS, option).start().awaitReady();
-        Site.await("what the product brought", SOON, () -> !orders.state().isEmpty());
+        Site.await(
+                "the installer records the initial modules",
+                SOON,
+                () -> !orders.state().isEmpty());
         product = new TreeMap<>();
         for (String part : orders.state().getProperty("kept").split(" ")) {
             product.put(part.replaceFirst("/.*", ""), part.replaceFirst(".*/", ""));
@@ -182,21 +185,21 @@ class InstallerLongIT {
     }
 
     private void awaitEnd() throws IOException {
-        Site.await("the end of the agent", SOON, () -> !agent.alive());
+        Site.await("the agent exits", SOON, () -> !agent.alive());
     }
 
     private boolean hasAnotherPid(long before) {
         try {
             return agent.pid() != before;
         } catch (IOException e) {
-            return false; // between the two
+            return false; // between the old and the new JVM
         }
     }
 
     private void assertOld(Properties state, String reason) throws IOException {
         assertThat(state).containsEntry("phase", "returned");
         assertThat(state.getProperty("reason")).contains(reason);
-        Site.await("what was kept", SOON, () -> {
+        Site.await("the updated modules are restored", SOON, () -> {
             Properties now = orders.state();
             return now.getProperty("features").equals(now.getProperty("kept"));
         });

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Writes orders to the installer's folder and reads its answers, as bowline-update does. */
+/** Writes install requests to the installer's directory and reads the results, as bowline-update does. */
 final class Orders {
     private static final long LIMIT_SECONDS = 150;
 
     private final Path update;
     private int count;
 
-    /** @param data the agent's data folder */
+    /** @param data the agent's data directory */
     Orders(Path data) {
         this.update = data.resolve("update");
     }
@@ -31,7 +31,7 @@ final class Orders {
         return update.resolve("repository");
     }
 
-    /** An order to install these features, with short time limits. */
+    /** Creates a request to install the features, with short timeouts. */
     static Properties of(Map<String, String> features, StagedModule... modules) {
         Properties order = new Properties();
         order.setProperty("features", words(features));
@@ -43,7 +43,7 @@ final class Orders {
         }
         order.setProperty("bundles", words(bundles));
         order.setProperty("repositories", repositories.toString().strip());
-        order.setProperty("install.seconds", "90"); // a busy machine
+        order.setProperty("install.seconds", "90"); // allows for a busy machine
         order.setProperty("steady.seconds", "1");
         order.setProperty("verdict.seconds", "60");
         order.setProperty("watch.seconds", "1");
@@ -56,7 +56,7 @@ final class Orders {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Writes it under a new id, which it answers. */
+    /** Writes the request with a new ID, and returns the ID. */
     String give(Properties order) throws IOException {
         String id = "order-" + System.nanoTime() + "-" + ++count;
         order.setProperty("id", id);
@@ -72,7 +72,7 @@ final class Orders {
         write("verdict.properties", verdict);
     }
 
-    /** Waits until that order has come to one of the phases; answers the state's file. */
+    /** Waits until the request has reached one of the phases, and returns the installer's state. */
     Properties await(String id, String... phases) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         while (true) {
@@ -87,7 +87,7 @@ final class Orders {
         }
     }
 
-    /** Empty where there is none yet. */
+    /** The installer's state; empty if there is none yet. */
     Properties state() throws IOException {
         Properties state = new Properties();
         try (Reader in = Files.newBufferedReader(update.resolve("state.properties"), StandardCharsets.UTF_8)) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bowline.itests.release.Fault;
 import org.bowline.itests.release.JarCopy;
 
-/** The next version of a module in a Maven repository, with a feature repository of its own. */
+/** The next version of a module in a Maven repository, with its own feature repository. */
 record StagedModule(String feature, String version) {
     String symbolicName() {
         return "org." + feature.replace('-', '.');
@@ -18,7 +18,7 @@ record StagedModule(String feature, String version) {
         return "mvn:org.bowline.release/%s/%s/xml/features".formatted(feature, version);
     }
 
-    /** Writes both, with that fault in the module if there is one. */
+    /** Writes the module and its feature repository, optionally injecting a fault. */
     void stage(Path repository, Path original, Optional<Fault> fault) throws IOException {
         Path jar = repository.resolve(path("org/bowline", ".jar"));
         Files.createDirectories(jar.getParent());

@@ -1,3 +1,3 @@
-/** Orders to the installer, written by hand, to packed agents that are killed meanwhile. */
+/** Tests the installer with hand-written requests, on packaged agents that are killed during the installation. */
 @org.jspecify.annotations.NullMarked
 package org.bowline.itests.installer;

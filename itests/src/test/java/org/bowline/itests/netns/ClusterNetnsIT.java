@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Three control-plane nodes on a LAN that splits, and of which two are lost. The tests run in order. */
+/** Tests three control-plane nodes through a network partition and the loss of two nodes. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterNetnsIT {
     @AutoClose
@@ -49,15 +49,15 @@ class ClusterNetnsIT {
         VirtualNetwork.split(lan.hosts(a, b), lan.hosts(c));
 
         Site.await(
-                "gamma says that it has lost the majority",
+                "gamma reports that it has no quorum",
                 Site.SOON,
-                // what was asked for a moment before may still come true
+                // a change requested just before the partition was detected may still be committed
                 () -> upload(c, "perhaps.txt").refusal().equals("majority-lost"));
         Rest.Answer never = upload(c, "never.txt");
         assertThat(never.refusal()).isEqualTo("majority-lost");
         assertThat(never.body().path("detail").asText()).contains("alpha and beta have been unreachable since ");
         Site.await(
-                "the larger side goes on",
+                "the majority side accepts changes",
                 Site.SOON,
                 () -> upload(a, "kept.txt").status() < 300);
 
@@ -67,7 +67,7 @@ class ClusterNetnsIT {
             assertThat(names(agent)).contains("kept.txt").doesNotContain("never.txt");
         }
         Site.await(
-                "gamma takes content again",
+                "gamma accepts uploads again",
                 Site.SOON,
                 () -> upload(c, "again.txt").status() == 201);
     }
@@ -99,7 +99,7 @@ class ClusterNetnsIT {
         }
     }
 
-    /** By the shell of a node that did not create the cluster. */
+    /** Deletes the cluster from the shell of a node that did not create it. */
     @Test
     @Order(3)
     void theNodeThatDeletesTheClusterLeadsAndContentStays() throws Exception {
@@ -109,7 +109,7 @@ class ClusterNetnsIT {
         for (Agent agent : lan.agents()) {
             ClusterCalls.awaitGone(agent);
             Site.await(
-                    "beta alone leads, seen by " + agent.name(),
+                    "beta is the only leader, seen by " + agent.name(),
                     Site.SOON,
                     () -> ClusterCalls.leaders(agent).equals(List.of("beta"))
                             && ClusterCalls.hasToken(agent) == (agent == b));
@@ -124,7 +124,7 @@ class ClusterNetnsIT {
     private static void awaitThreeLeaders() throws IOException {
         for (Agent agent : lan.agents()) {
             Site.await(
-                    agent.name() + " leads, of three",
+                    agent.name() + " is one of three leaders",
                     Site.SOON.plusSeconds(60),
                     () -> ClusterCalls.hasToken(agent)
                             && ClusterCalls.leaders(agent).size() == 3);

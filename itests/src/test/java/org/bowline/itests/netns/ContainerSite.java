@@ -15,12 +15,12 @@ import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 
 /**
- * Three packed agents, each with a network namespace and a podman storage of its own, and without a way to any other
- * network. Needs root, podman and busybox.
+ * Three packaged agents on an isolated network, each with its own network namespace and podman storage. Requires root,
+ * podman and busybox.
  */
 public final class ContainerSite implements AutoCloseable {
     private final VirtualNetwork network = new VirtualNetwork();
-    private final Path folder = Files.createTempDirectory("bowline"); // podman takes no long paths
+    private final Path folder = Files.createTempDirectory("bowline"); // podman rejects long paths
     private final Map<Agent, List<String>> entering = new LinkedHashMap<>();
     private final Site site;
 
@@ -58,7 +58,7 @@ public final class ContainerSite implements AutoCloseable {
     }
 
     /**
-     * Writes a file of {@code examples/providers/containers} in that version; the ending is {@code tar} or
+     * Writes a file of {@code examples/providers/containers} in the given version. The extension is {@code tar} or
      * {@code yaml}.
      */
     public Path example(int version, String ending) throws IOException {
@@ -70,7 +70,7 @@ public final class ContainerSite implements AutoCloseable {
         return file;
     }
 
-    /** Runs that host's podman. */
+    /** Runs podman with the host's storage. */
     public String podman(Agent agent, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(entering.get(agent));
         command.add("podman");
@@ -78,7 +78,7 @@ public final class ContainerSite implements AutoCloseable {
         return ExternalProgram.run(command).strip();
     }
 
-    /** Ends the agents, their pods, and the network. */
+    /** Stops the agents, and removes their pods and the network. */
     @Override
     public void close() throws IOException {
         site.close();

@@ -30,7 +30,7 @@ class ContainersNetnsIT {
     private static final String HOSTS = " --control-plane alpha --worker beta,gamma";
     private static final String WAIT = " -y --wait 240";
 
-    /** Beside the example: an init container, a Service of another node, and a container that floods its log. */
+    /** Additions to the example: an init container, a Service on another node, and a container that floods its log. */
     private static final String MORE = """
             ---
             apiVersion: apps/v1
@@ -99,17 +99,17 @@ class ContainersNetnsIT {
         run(0, "content:add " + site.example(2, "tar"));
     }
 
-    /** Both of its outputs. */
+    /** Runs a command and returns its standard output and standard error. */
     private static String run(int exitCode, String line) throws Exception {
         Shell.Outcome outcome = Shell.run(alpha, "", line.split(" "));
-        String said = outcome.output() + outcome.errors();
+        String printed = outcome.output() + outcome.errors();
         assertThat(outcome.exitCode())
-                .as("exit code of %s, which said:%n%s", line, said)
+                .as("exit code of %s, which printed:%n%s", line, printed)
                 .isEqualTo(exitCode);
-        return said;
+        return printed;
     }
 
-    /** Uploads it, and waits until the hosts that run have it. */
+    /** Uploads a file, and waits until all running hosts have it. */
     private static void add(String name, byte[] bytes) throws Exception {
         alpha.rest().upload(Files.write(files.resolve(name), bytes), name);
         Site.await("all hosts Synced", Site.SOON, () -> {
@@ -148,14 +148,14 @@ class ContainersNetnsIT {
                 () -> node(agent).at(field).asText().contains(text));
     }
 
-    /** Of a container that runs. */
+    /** Inspects a running container. */
     private static String id(Agent agent, String container) throws IOException {
         return site.podman(agent, "ps", "-q", "--filter", "name=_" + container + "$");
     }
 
     @Test
     @Order(1)
-    void thePlanNamesAllThatIsInTheWay() throws Exception {
+    void thePlanListsEveryBlockingProblem() throws Exception {
         TestImages other = new TestImages();
         other.list("example.org/other:1", other.image("s390x", TestImages.layer(100, 1)));
         add("other.tar", other.tar());
@@ -177,12 +177,12 @@ class ContainersNetnsIT {
 
     @Test
     @Order(2)
-    void itRunsOnTheChosenHostsThoughOneIsKilledMeanwhile() throws Exception {
+    void theWorkloadStartsOnTheChosenHostsEvenIfOneIsKilled() throws Exception {
         addManifest("one.yaml", 1, text -> text);
 
         assertThat(run(0, "cluster:create site -y --provider one.yaml" + HOSTS)).contains("Pods: hello, db");
         Site.await(
-                "beta has begun",
+                "beta has started the workload",
                 Site.SOON,
                 () -> !site.podman(beta, "pod", "ps", "-q").isEmpty());
         beta.kill();
@@ -197,7 +197,7 @@ class ContainersNetnsIT {
         try (Stream<Path> all = Files.walk(gamma.base().resolve("data/containers"))) {
             assertThat(all.filter(file -> file.endsWith("job_ask.log"))
                             .map(file -> file.toFile().length()))
-                    .as("what is left of a log of 20 MiB")
+                    .as("the retained part of a 20 MiB log")
                     .singleElement()
                     .matches(size -> size <= 10 << 20);
         }
@@ -205,11 +205,11 @@ class ContainersNetnsIT {
 
     @Test
     @Order(3)
-    void whatIsKilledOrUnhealthyIsStartedAgain() throws Exception {
+    void killedOrUnhealthyContainersAreRestarted() throws Exception {
         String pids = site.podman(gamma, "inspect", "-f", "{{.State.ConmonPid}} {{.State.Pid}}", id(gamma, "web"));
         ExternalProgram.run("sh", "-c", "kill -9 " + pids);
         site.podman(beta, "exec", "--user=0", id(beta, "db"), "/bin/busybox", "chmod", "0", "/www");
-        site.podman(alpha, "pod", "stop", "--all"); // as a reboot leaves it
+        site.podman(alpha, "pod", "stop", "--all"); // simulates the state after a reboot
 
         awaitNode(beta, "/reason", "db/db ended with exit code 1: httpd: can't change directory");
         assertThat(beta.base().resolve("log/bowline.log"))
@@ -219,7 +219,7 @@ class ContainersNetnsIT {
         TestImages other = new TestImages();
         other.list("example.org/hello:1", other.image("amd64", TestImages.layer(100, 2)));
         add("takes-the-tag.tar", other.tar());
-        run(0, "cluster:restart beta" + WAIT); // with the image that was chosen, not with the newest of its tag
+        run(0, "cluster:restart beta" + WAIT); // must use the pinned image, not the newest one with its tag
         run(0, "content:remove takes-the-tag.tar -y");
 
         assertThat(node(beta).at("/facts/db").asText()).isEqualTo("running, 5432/tcp");
@@ -251,7 +251,7 @@ class ContainersNetnsIT {
 
     @Test
     @Order(5)
-    void anUpgradeKeepsTheDataAndReachesHostsThatWereAway() throws Exception {
+    void anUpgradeKeepsTheDataAndReachesHostsThatWereOffline() throws Exception {
         gamma.stop();
         assertThat(site.podman(gamma, "ps", "-aq")).isEmpty();
         awaitNode(gamma, "/state", "away");
@@ -278,7 +278,7 @@ class ContainersNetnsIT {
 
     @Test
     @Order(6)
-    void deleteLeavesNoContainerThoughAHostIsKilledMeanwhile() throws Exception {
+    void deleteRemovesAllContainersEvenIfAHostIsKilled() throws Exception {
         run(0, "cluster:delete -y");
         beta.kill();
         beta.start().awaitReady();

@@ -38,9 +38,9 @@ class EnginesNetnsIT {
 
     private static Agent leader;
     private static Agent follower;
-    private static final Map<String, String> DIGESTS = new TreeMap<>(); // by the names of the images
+    private static final Map<String, String> DIGESTS = new TreeMap<>(); // by image name
 
-    /** The archives are podman's own. */
+    /** The image archives are created by podman itself. */
     @BeforeAll
     static void start() throws Exception {
         site = new NetworkedSite("engines");
@@ -59,7 +59,7 @@ class EnginesNetnsIT {
             DIGESTS.put(image.at("/names/0").asText(), image.path("digest").asText());
         }
         Site.await(
-                "both are listed",
+                "both images are in the catalog",
                 Site.SOON,
                 () -> follower.rest().get("/content").path("items").size() == 2);
         assertThat(DIGESTS).containsOnlyKeys(SAVED, KEPT);
@@ -70,7 +70,10 @@ class EnginesNetnsIT {
                 .toList();
     }
 
-    /** With a storage of that host's own. Podman needs the machine's cgroups, so only the network is entered. */
+    /**
+     * Runs podman with the host's own storage. Podman needs the machine's cgroups, so only the network namespace is
+     * entered.
+     */
     private static String podman(Agent agent, String... arguments) throws IOException {
         String own = files + "/" + agent.name();
         List<String> command = new ArrayList<>(

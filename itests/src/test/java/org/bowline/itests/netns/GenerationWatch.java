@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 
 /**
- * Looks twice a second which group and generation every host follows, and remembers each host's way. So it is known
- * afterwards whether a host ever went back, or followed two groups of one generation.
+ * Polls every host's group and generation twice a second and records the history. This shows afterwards whether a host
+ * ever returned to an older generation, or followed two groups of the same generation.
  */
 final class GenerationWatch implements AutoCloseable {
     private final List<Agent> agents;
-    private final Map<String, List<String>> ways = new TreeMap<>(); // guarded by itself
+    private final Map<String, List<String>> histories = new TreeMap<>(); // guarded by itself
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
 
     GenerationWatch(List<Agent> agents) {
@@ -35,25 +35,25 @@ final class GenerationWatch implements AutoCloseable {
                         group.path("generation").asLong() + " "
                                 + group.path("id").asText());
             } catch (IOException e) {
-                step(agent.name(), ""); // it moved or is being asked too early
+                step(agent.name(), ""); // the host changed its address or is not ready yet
             }
         }
     }
 
     private void step(String name, String place) {
-        synchronized (ways) {
-            List<String> way = ways.computeIfAbsent(name, key -> new ArrayList<>());
+        synchronized (histories) {
+            List<String> way = histories.computeIfAbsent(name, key -> new ArrayList<>());
             if (!place.isEmpty() && (way.isEmpty() || !way.get(way.size() - 1).equals(place))) {
                 way.add(place);
             }
         }
     }
 
-    /** The steps that must never be: back, or sideways within one generation. */
+    /** The forbidden transitions that occurred: to an older generation, or to another group of the same generation. */
     List<String> faults() {
         List<String> faults = new ArrayList<>();
-        synchronized (ways) {
-            ways.forEach((name, way) -> {
+        synchronized (histories) {
+            histories.forEach((name, way) -> {
                 Map<Long, String> seen = new HashMap<>();
                 long last = 0;
                 for (String place : way) {
@@ -68,10 +68,10 @@ final class GenerationWatch implements AutoCloseable {
         return faults;
     }
 
-    /** How many generations that host went through. */
+    /** The number of generations that the host went through. */
     int steps(Agent agent) {
-        synchronized (ways) {
-            return ways.getOrDefault(agent.name(), List.of()).size();
+        synchronized (histories) {
+            return histories.getOrDefault(agent.name(), List.of()).size();
         }
     }
 

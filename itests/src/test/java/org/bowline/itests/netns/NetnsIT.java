@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Four packed agents on a LAN that loses packets, splits, and moves addresses. The tests run in order. */
+/** Tests four packaged agents on a LAN with packet loss, partitions and address changes. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NetnsIT {
     private static final Duration SOON = Site.SOON;
@@ -80,12 +80,12 @@ class NetnsIT {
 
     @Test
     @Order(3)
-    void oneWayLossIsShownAndHealsByItself() throws Exception {
+    void oneWayPacketLossIsShownAndRecoversAutomatically() throws Exception {
         lan.host(b).hearNothingOf(lan.hosts(a));
 
         awaitRow(a, "beta", row -> health(row).equals("unreachable"), SOON);
         awaitRow(b, "alpha", row -> health(row).equals("unreachable"), SOON);
-        awaitRow(b, "gamma", NetnsIT::isHealthy, SOON); // followers go on seeing each other
+        awaitRow(b, "gamma", NetnsIT::isHealthy, SOON); // the followers can still reach each other
         lan.heal();
         awaitGreen(HEALED);
     }
@@ -95,7 +95,9 @@ class NetnsIT {
     void withAFifthOfThePacketsLostAHostLinksAndContentArrives() throws Exception {
         rest(c).delete("/link");
         Site.await(
-                "gamma alone", SOON, () -> rest(c).get("/hosts").path("items").size() == 1);
+                "gamma is standalone",
+                SOON,
+                () -> rest(c).get("/hosts").path("items").size() == 1);
         for (VirtualNetwork.Host host : lan.hosts(a, b, c, d)) {
             host.lose(0.2);
         }
@@ -107,15 +109,15 @@ class NetnsIT {
         awaitGreen(HEALED);
     }
 
-    /** Each host dials the other for seconds only; if all packets are lost in them, then again. */
+    /** Makes one link attempt. The connection timeouts are short, so packet loss can make an attempt fail. */
     private static boolean linksGamma() throws IOException {
         JsonNode token = rest(a).get("/leader/token");
         if (token.path("leftSeconds").asDouble() < 40) {
-            return false; // a fresh one comes by itself
+            return false; // the leader generates a new token automatically
         }
         Map<String, String> pasted = Map.of("token", token.path("text").asText());
         rest(c).post("/link", pasted);
-        Site.await("that link ends", HEALED, () -> ENDED.contains(status(rest(c).get("/link"))));
+        Site.await("the link attempt finishes", HEALED, () -> ENDED.contains(status(rest(c).get("/link"))));
         JsonNode link = rest(c).get("/link");
         boolean linked = status(link).equals("completed");
         if (!linked) {
@@ -132,7 +134,7 @@ class NetnsIT {
 
     @Test
     @Order(5)
-    void aSlowLinkSlowsNobodyElseDown() throws Exception {
+    void aSlowLinkDoesNotSlowOtherHosts() throws Exception {
         lan.host(d).slow("1mbit");
         lan.host(c).slow("1mbit");
 
@@ -211,7 +213,7 @@ class NetnsIT {
         awaitGreen(HEALED);
     }
 
-    /** REST where the host is now. */
+    /** A REST client for the host's current address. */
     private static Rest rest(Agent agent) {
         String url = "https://" + lan.host(agent).ip() + ":5080";
         return RESTS.computeIfAbsent(url, key -> new Rest(url, agent.token()));
@@ -236,7 +238,7 @@ class NetnsIT {
     private static void awaitRow(Agent reader, String name, Wanted wanted, Duration limit) throws IOException {
         JsonNode[] last = new JsonNode[1];
         try {
-            Site.await(name + " as wanted on " + reader.name(), limit, () -> {
+            Site.await(name + " has the expected state on " + reader.name(), limit, () -> {
                 for (JsonNode row : rest(reader).get("/hosts").path("items")) {
                     if (row.path("name").asText().equals(name)) {
                         last[0] = row;

@@ -11,20 +11,20 @@ import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 
-/** Packed agents, each at an address of its own in a {@link VirtualNetwork}. */
+/** Packaged agents, each with its own address in a {@link VirtualNetwork}. */
 final class NetworkedSite implements AutoCloseable {
-    private final VirtualNetwork lab = new VirtualNetwork();
+    private final VirtualNetwork virtualNetwork = new VirtualNetwork();
     private final Site site;
     private final Map<Agent, VirtualNetwork.Host> places = new LinkedHashMap<>();
 
-    /** @param name of the folder in which the agents write */
+    /** @param name the name of the directory for the agents' files */
     NetworkedSite(String name) throws IOException {
         site = TestAgents.site(name);
     }
 
-    /** Starts an agent at the address of that number; does not wait. */
+    /** Starts an agent at the address with the given host number, without waiting for it. */
     Agent start(String name, int number) throws IOException {
-        VirtualNetwork.Host host = lab.host(number);
+        VirtualNetwork.Host host = virtualNetwork.host(number);
         AgentFiles files =
                 new AgentFiles(name, host.ip(), 5080, 5082, "", AgentFiles.secret(), "").with("bind: 0.0.0.0");
         Agent agent = site.add(files).inside(host.command());
@@ -51,10 +51,10 @@ final class NetworkedSite implements AutoCloseable {
     }
 
     void heal() throws IOException {
-        lab.heal();
+        virtualNetwork.heal();
     }
 
-    /** Ends all agents, then the network. */
+    /** Stops all agents, then removes the network. */
     @Override
     public void close() throws IOException {
         for (Agent agent : agents()) {
@@ -62,6 +62,6 @@ final class NetworkedSite implements AutoCloseable {
                 agent.kill();
             }
         }
-        lab.close();
+        virtualNetwork.close();
     }
 }

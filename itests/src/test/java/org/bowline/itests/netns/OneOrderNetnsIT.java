@@ -28,17 +28,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Operators at three control-plane nodes change one setting, and give, take and unlink one host, at the same time,
- * while a node is cut off, another is killed, and the third leaves the control plane and comes back: what was accepted
- * must have had one order. {@code -Dorder.seed=7} for another course.
+ * Checks that accepted changes are linearizable. Operators on three control-plane nodes concurrently change one
+ * setting, and add, remove and unlink a fourth host. During that time one node is partitioned, another is killed, and
+ * the third leaves and rejoins the control plane. Use {@code -Dorder.seed=7} for a different sequence.
  */
 class OneOrderNetnsIT {
     private static final String BANNER = "/config/bowline.banner";
 
-    /** After these nobody knows whether the order still comes true; all others changed nothing. */
+    /** Refusals after which the request may still be committed. All other refusals guarantee that nothing changed. */
     private static final Set<String> UNKNOWN = Set.of("no-quorum", "internal");
 
-    /** The role of the fourth host. It may be removed twice, with the effect of once. */
+    /** The role of the fourth host. Removing it is idempotent. */
     private enum Place {
         FREE,
         NODE,
@@ -81,12 +81,12 @@ class OneOrderNetnsIT {
     }
 
     @Test
-    void acceptedChangesHadOneOrder() throws Exception {
+    void acceptedChangesAreLinearizable() throws Exception {
         ExecutorService operators = Executors.newCachedThreadPool();
         List<Future<?>> busy = new ArrayList<>();
         for (Agent leader : List.of(a, b, c)) {
             Random dice = new Random(random.nextLong());
-            busy.add(operators.submit(() -> untilOver(() -> changeAnything(leader, dice))));
+            busy.add(operators.submit(() -> untilOver(() -> makeRandomChange(leader, dice))));
         }
         busy.add(operators.submit(() -> untilOver(this::linkAgain)));
         operators.shutdown();
@@ -112,7 +112,7 @@ class OneOrderNetnsIT {
         banner.done("swap", System.nanoTime(), SharedRegister.write("last"));
         banner.done("read", System.nanoTime(), SharedRegister.read(SharedRegister.NOTHING));
         assertThat(banner.isLinearizable(SharedRegister.NOTHING))
-                .as("a stale read fits")
+                .as("a stale read passes the check")
                 .isFalse();
     }
 
@@ -129,7 +129,7 @@ class OneOrderNetnsIT {
         awaitChanges(6);
 
         String gamma = "/cluster/nodes/" + ClusterCalls.id(a, c);
-        Site.await( // refused until alpha hears beta again
+        Site.await( // refused until alpha can reach beta again
                 "gamma loses its role",
                 Site.SOON,
                 () -> delete(a, gamma).status() < 300
@@ -145,10 +145,10 @@ class OneOrderNetnsIT {
         awaitChanges(12);
     }
 
-    /** Until so many more orders were accepted. */
+    /** Waits until the given number of additional requests have been accepted. */
     private void awaitChanges(int more) throws IOException {
-        int wanted = accepted() + more;
-        Site.await(wanted + " orders", Site.SOON, () -> accepted() >= wanted);
+        int target = accepted() + more;
+        Site.await(target + " accepted requests", Site.SOON, () -> accepted() >= target);
     }
 
     private int accepted() {
@@ -159,18 +159,18 @@ class OneOrderNetnsIT {
         void run() throws IOException;
     }
 
-    /** A host that is dead or cut off is asked again. */
+    /** Retries requests to a host that is down or partitioned. */
     private void untilOver(Step step) {
         while (!over) {
             try {
                 step.run();
-            } catch (IOException e) { // dead, cut off, or just back
-                LockSupport.parkNanos(100_000_000); // it needs the CPU to come back
+            } catch (IOException e) { // down, partitioned, or still starting
+                LockSupport.parkNanos(100_000_000); // back off, so that the host has CPU time to recover
             }
         }
     }
 
-    private void changeAnything(Agent leader, Random dice) throws IOException {
+    private void makeRandomChange(Agent leader, Random dice) throws IOException {
         switch (dice.nextInt(5)) {
             case 0 -> swap(leader);
             case 1 -> read(leader);
@@ -216,7 +216,7 @@ class OneOrderNetnsIT {
                 history.perhaps(name, begin, effect);
             }
         } catch (java.net.ConnectException e) {
-            throw e; // it never came there
+            throw e; // the request never reached the host
         } catch (IOException e) {
             history.perhaps(name, begin, effect);
             throw e;
@@ -238,7 +238,7 @@ class OneOrderNetnsIT {
         return setting.at("/values/text/0").asText();
     }
 
-    /** Who commits anything has seen all that was there before. */
+    /** A host that commits a change has seen all earlier changes. */
     private void read(Agent leader) throws IOException {
         long begin = System.nanoTime();
         Map<String, Object> other = Map.of("searchDomains", "n" + number.incrementAndGet());
@@ -249,9 +249,9 @@ class OneOrderNetnsIT {
         }
     }
 
-    /** The operator of the fourth host links it whenever it is alone. */
+    /** Links the fourth host again whenever it is standalone. */
     private void linkAgain() throws IOException {
-        Site.await("delta is unlinked", Site.SOON, () -> over || isAlone());
+        Site.await("delta is unlinked", Site.SOON, () -> over || isStandalone());
         if (over) {
             return;
         }
@@ -266,7 +266,7 @@ class OneOrderNetnsIT {
         }
     }
 
-    private static boolean isAlone() throws IOException {
+    private static boolean isStandalone() throws IOException {
         return d.rest().get("/link").path("cannotLink").isNull();
     }
 }

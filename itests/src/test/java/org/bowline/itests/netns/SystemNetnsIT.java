@@ -14,11 +14,14 @@ import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.Test;
 
 /**
- * Settings of the group that the operating system's own programs take up: an agent that may change the running system,
- * which sees copies of its folders in a mount namespace.
+ * Checks that the operating system's programs pick up the group's settings. The agent changes the running system, but
+ * works on copies of the system directories in a mount namespace.
  */
 class SystemNetnsIT {
-    /** Copies what settings write to, starts a chronyd that leaves the clock alone, then the rest. */
+    /**
+     * Copies the directories that settings write to, starts a chronyd that does not adjust the clock, then runs the
+     * agent.
+     */
     private static final String OWN_FOLDERS = """
             copy=$1
             shift
@@ -76,8 +79,8 @@ class SystemNetnsIT {
         Process process = new ProcessBuilder(command.split(" "))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("%s: %s", command, said).isZero();
-        return said;
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as("%s: %s", command, printed).isZero();
+        return printed;
     }
 }

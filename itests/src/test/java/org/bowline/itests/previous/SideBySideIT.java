@@ -26,13 +26,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two agents of the release before and one of this product, in every role beside each other. The tests run in order.
+ * Runs two agents of the previous release and one of the current release together, in every role. The tests run in
+ * order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SideBySideIT {
     private static final Duration SOON = Site.SOON;
     private static final Duration ROLLOUT = Duration.ofSeconds(150);
-    private static final Duration LOST = SOON.plusSeconds(30); // 30 s of silence, and to see it
+    private static final Duration LOST = SOON.plusSeconds(30); // the 30 s timeout, plus time to display it
     private static final Path PREVIOUS = Path.of(System.getProperty("bowline.previous"));
     private static final String MODULE = "bowline-content";
     private static final String BUNDLE = "org.bowline.content";
@@ -50,13 +51,13 @@ class SideBySideIT {
 
     private static Releases releases;
 
-    /** Of the release before. */
+    /** Runs the previous release. */
     private static Agent alpha;
 
-    /** Of the release before. */
+    /** Runs the previous release. */
     private static Agent beta;
 
-    /** Of this product. */
+    /** Runs the current release. */
     private static Agent gamma;
 
     @BeforeAll
@@ -87,8 +88,8 @@ class SideBySideIT {
         String given = upload(gamma, "of-gamma.bin", 20 * MIB);
         gamma.rest().post("/updates/freeze", Map.of("reason", "Audit week"));
 
-        haveAll(List.of(beta, gamma), brought, given);
-        Site.await("beta knows of the freeze", SOON, () -> frozen(beta).equals("Audit week"));
+        assertAllHave(List.of(beta, gamma), brought, given);
+        Site.await("beta shows the freeze", SOON, () -> frozen(beta).equals("Audit week"));
         assertThat(slice(beta)).isEqualTo(slice(gamma));
     }
 
@@ -96,14 +97,15 @@ class SideBySideIT {
     @Order(2)
     void thisLeaderUnlinksTheFollowerAndStopsLeading() throws Exception {
         gamma.rest().delete("/updates/freeze");
-        Site.await("beta knows of it", SOON, () -> frozen(beta).isEmpty());
+        Site.await(
+                "beta shows that the freeze is lifted", SOON, () -> frozen(beta).isEmpty());
 
         gamma.rest().delete("/hosts/" + Site.row(gamma, "beta").path("id").asText());
 
         for (Agent agent : List.of(beta, gamma)) {
             Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", SOON);
             Site.await(
-                    "what it holds is listed again",
+                    "its content is in the catalog again",
                     SOON,
                     () -> names(agent).stream().sorted().toList().equals(List.of("of-beta.bin", "of-gamma.bin")));
         }
@@ -117,7 +119,7 @@ class SideBySideIT {
         Site.link(beta, Site.token(alpha), SOON);
         String given = upload(alpha, "of-alpha.bin", 20 * MIB);
 
-        haveAll(all(), given);
+        assertAllHave(all(), given);
         for (Agent agent : all()) {
             assertThat(names(agent)).contains("of-beta.bin", "of-gamma.bin");
             assertThat(slice(agent)).isEqualTo(slice(alpha));
@@ -138,7 +140,7 @@ class SideBySideIT {
         assertThat(canary).isEqualTo("beta");
         assertThat(Rollouts.versions(beta, BUNDLE)).containsExactly(NEXT);
         assertThat(Rollouts.versions(alpha, BUNDLE)).doesNotContain(NEXT).hasSize(1);
-        haveAll(all(), upload(alpha, "in-between.bin", 40 * MIB));
+        assertAllHave(all(), upload(alpha, "in-between.bin", 40 * MIB));
 
         alpha.rest().post("/updates/" + id + "/resume", Map.of());
 
@@ -146,7 +148,7 @@ class SideBySideIT {
         for (Agent agent : all()) {
             assertThat(Rollouts.versions(agent, BUNDLE)).containsExactly(NEXT);
         }
-        haveAll(all(), upload(alpha, "afterwards.bin", MIB));
+        assertAllHave(all(), upload(alpha, "afterwards.bin", MIB));
     }
 
     @Test
@@ -167,14 +169,14 @@ class SideBySideIT {
         ClusterCalls.create(beta, "", all(), List.of());
         for (Agent agent : all()) {
             Site.await(agent.name() + " leads", SOON, () -> ClusterCalls.hasToken(agent));
-            haveAll(all(), upload(agent, "brought-to-" + agent.name() + ".bin", MIB));
+            assertAllHave(all(), upload(agent, "brought-to-" + agent.name() + ".bin", MIB));
         }
 
         alpha.kill();
-        String meanwhile = upload(gamma, "without-alpha.bin", MIB);
+        String digestWithoutAlpha = upload(gamma, "without-alpha.bin", MIB);
         alpha.start().awaitReady();
 
-        haveAll(all(), meanwhile);
+        assertAllHave(all(), digestWithoutAlpha);
         beta.rest().delete("/cluster");
         for (Agent agent : all()) {
             ClusterCalls.awaitGone(agent);
@@ -185,7 +187,7 @@ class SideBySideIT {
 
     @Test
     @Order(8)
-    void aFollowerOfThisProductUnlinksItself() throws Exception {
+    void aFollowerOfThisReleaseUnlinksItself() throws Exception {
         gamma.rest().delete("/link");
 
         Site.awaitHosts(gamma, 1, row -> row.path("self").asBoolean(), "alone", SOON);
@@ -193,23 +195,26 @@ class SideBySideIT {
         assertThat(Rollouts.versions(gamma, BUNDLE)).containsExactly(NEXT);
     }
 
-    /** The leader dies; its heir leads, the other follows, and so does the old one when it returns. */
-    private static void takeOver(Agent heir, Agent leader, Agent other) throws Exception {
-        JsonNode wanted = heir.rest().get("/updates").path("wanted");
-        JsonNode history = heir.rest().get("/updates").path("history");
+    /**
+     * Kills the leader and has the successor take over. The third host must follow it, and so must the old leader when
+     * it returns.
+     */
+    private static void takeOver(Agent successor, Agent leader, Agent other) throws Exception {
+        JsonNode wanted = successor.rest().get("/updates").path("wanted");
+        JsonNode history = successor.rest().get("/updates").path("history");
         assertThat(history).isNotEmpty();
         leader.kill();
         Site.await(
-                heir.name() + " may take over",
+                successor.name() + " may take over",
                 LOST,
-                () -> heir.rest().get("/leader").path("cannotTakeOver").isNull());
+                () -> successor.rest().get("/leader").path("cannotTakeOver").isNull());
 
-        heir.rest().post("/leader/takeover", Map.of());
+        successor.rest().post("/leader/takeover", Map.of());
 
-        Site.await("the other follows", LOST, () -> leads(other, heir));
+        Site.await("the other follows", LOST, () -> leads(other, successor));
         leader.start().awaitReady();
-        Site.await("the old leader follows", LOST, () -> leads(leader, heir));
-        haveAll(all(), upload(heir, "led-by-" + heir.name() + ".bin", MIB));
+        Site.await("the old leader follows", LOST, () -> leads(leader, successor));
+        assertAllHave(all(), upload(successor, "led-by-" + successor.name() + ".bin", MIB));
         for (Agent agent : all()) {
             assertThat(agent.rest().get("/updates").path("wanted")).isEqualTo(wanted);
             assertThat(agent.rest().get("/updates").path("history")).isEqualTo(history);
@@ -234,7 +239,7 @@ class SideBySideIT {
         return agent.rest().get("/updates").path("frozen").path("reason").asText();
     }
 
-    /** What the update module keeps in the group, as that host has it. */
+    /** The host's copy of the update module's replicated state. */
     private static JsonNode slice(Agent agent) throws IOException {
         return agent.rest().get("/diagnostics/state").path("slices").path("releases");
     }
@@ -250,8 +255,8 @@ class SideBySideIT {
         return digest;
     }
 
-    /** All those hosts are the group, are Synced in every table, and hand out the same bytes. */
-    private static void haveAll(List<Agent> agents, String... digests) throws IOException {
+    /** Asserts that exactly these hosts form the group, are Synced in every table, and serve the same content. */
+    private static void assertAllHave(List<Agent> agents, String... digests) throws IOException {
         for (Agent agent : agents) {
             for (String digest : digests) {
                 Site.await(

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster of the release before comes to the whole agent of this product, api and group included, by its own update,
- * and goes back: the old launcher starts the new agent, and each reads what the other wrote.
+ * Updates a cluster from the previous release to the current agent, including the API and the group module, and rolls
+ * it back. The previous release performs the update, its launcher starts the new agent, and each version must read the
+ * other's data.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeAgentIT {

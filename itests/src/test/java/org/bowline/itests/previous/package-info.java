@@ -1,6 +1,6 @@
 /**
- * The product beside the release before it, in one group; run by the profile {@code previous}, which builds that
- * release from its commit.
+ * Tests the current and the previous release in one group. Run by the {@code previous} profile, which builds the
+ * previous release from its commit.
  */
 @NullMarked
 package org.bowline.itests.previous;

@@ -11,18 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bowline.itests.Site;
 
-/** The etcd of one host, used as its clients do. */
+/** A client for the etcd member on one host. */
 record Etcd(String address) {
     private static final List<Integer> PORTS = List.of(2379, 2380);
 
-    /** What {@code etcdctl} says to those words. */
+    /** Runs {@code etcdctl} with the given arguments and returns its output. */
     String ctl(String... words) throws IOException {
         Process process =
                 command(words).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
-    /** Waits until this node answers for a cluster that takes changes. */
+    /** Waits until this member is part of a cluster that accepts writes. */
     void awaitHealthy() throws IOException {
         Site.await(
                 "etcd at " + address + " is healthy",
@@ -44,10 +44,10 @@ record Etcd(String address) {
         return new ProcessBuilder(command);
     }
 
-    /** Writes as soon as it takes that: a command that changes something is not tried again. */
+    /** Retries the write until etcd accepts it, because {@code etcdctl} does not retry writes. */
     void write(String key, String value) throws IOException {
         Site.await(
-                "etcd at " + address + " takes " + key,
+                "etcd at " + address + " accepts " + key,
                 Site.SOON,
                 () -> ctl("put", key, value).equals("OK"));
     }
@@ -56,7 +56,7 @@ record Etcd(String address) {
         return ctl("get", key, "--print-value-only");
     }
 
-    /** Waits until this member knows of so many, each of them started and with a vote. */
+    /** Waits until this member sees the given number of started, voting members. */
     void awaitMembers(int count) {
         await().atMost(Site.SOON)
                 .untilAsserted(() -> assertThat(ctl("member", "list").lines())
@@ -65,7 +65,7 @@ record Etcd(String address) {
                         .allMatch(member -> member.endsWith(", false")));
     }
 
-    /** Waits until nobody listens there any more. */
+    /** Waits until the member's port is closed. */
     void awaitFree() throws IOException {
         for (int port : PORTS) {
             InetSocketAddress socket = new InetSocketAddress(address, port);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Packed agents run Debian's etcd, from the order of a cluster to its deletion. The tests run in order. */
+/** Packaged agents run Debian's etcd, from cluster creation to deletion. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EtcdClusterLongIT {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma", "delta", "epsilon", "zeta", "eta");
@@ -40,7 +40,7 @@ class EtcdClusterLongIT {
     @BeforeAll
     static void sevenHostsOfWhichFiveAreACluster() throws Exception {
         site = TestAgents.site("etcd");
-        String network = // one address each, for etcd's ports are the same everywhere
+        String network = // one address per host, because etcd uses the same ports everywhere
                 "127.%d.%d."
                         .formatted(
                                 ThreadLocalRandom.current().nextInt(1, 255),
@@ -68,8 +68,8 @@ class EtcdClusterLongIT {
         return new Etcd(agent.files().ip());
     }
 
-    /** Every node answers, has what was written, and knows that many members. */
-    private static void assertWell(int members, String colour) throws IOException {
+    /** Asserts that every node responds, has the written data, and sees the given number of members. */
+    private static void assertHealthy(int members, String colour) throws IOException {
         List<Agent> nodes = new ArrayList<>(control);
         nodes.addAll(workers);
         for (Agent node : nodes) {
@@ -83,17 +83,17 @@ class EtcdClusterLongIT {
 
     @Test
     @Order(1)
-    void whatOneNodeWritesAllOthersRead() throws Exception {
+    void writesOnOneNodeAreVisibleOnAllOthers() throws Exception {
         etcd(control.get(1)).write("colour", "blue");
-        assertWell(3, "blue");
+        assertHealthy(3, "blue");
 
         etcd(workers.get(0)).write("colour", "red");
-        assertWell(3, "red");
+        assertHealthy(3, "red");
     }
 
     @Test
     @Order(2)
-    void growsToFiveAndGoesBackToThree() throws Exception {
+    void theClusterGrowsToFiveNodesAndShrinksToThree() throws Exception {
         Agent leader = control.get(1);
         List<Map<String, String>> more = new ArrayList<>();
         for (Agent agent : free) {
@@ -102,7 +102,7 @@ class EtcdClusterLongIT {
         leader.rest().post("/cluster/nodes", Map.of("nodes", more));
         ClusterCalls.awaitRunning(leader, 7);
         control.addAll(free);
-        assertWell(5, "red");
+        assertHealthy(5, "red");
 
         control.removeAll(free);
         for (Agent agent : free) {
@@ -114,7 +114,7 @@ class EtcdClusterLongIT {
             ClusterCalls.awaitReady(leader, agent);
             assertNothingRuns(agent);
         }
-        assertWell(3, "red");
+        assertHealthy(3, "red");
     }
 
     @Test
@@ -126,7 +126,7 @@ class EtcdClusterLongIT {
         lost.kill();
         assertThat(ProcessHandle.of(process).orElseThrow().destroyForcibly()).isTrue();
         Site.await(
-                lost.name() + " is away",
+                lost.name() + " is unreachable",
                 Site.SOON,
                 () -> Site.row(leader, lost.name()).at("/health/state").asText().equals("unreachable"));
         etcd(workers.get(1)).write("colour", "green");
@@ -137,12 +137,12 @@ class EtcdClusterLongIT {
                         Map.of("by", ClusterCalls.id(leader, free.get(0))));
 
         control.add(free.get(0));
-        Site.await(free.get(0).name() + " has taken its place", Site.SOON, () -> {
+        Site.await(free.get(0).name() + " has replaced the lost member", Site.SOON, () -> {
             List<String> names = ClusterCalls.now(leader).findValuesAsText("name");
             return names.contains(free.get(0).name()) && !names.contains(lost.name());
         });
         ClusterCalls.awaitRunning(leader, 5);
-        assertWell(3, "green");
+        assertHealthy(3, "green");
     }
 
     @Test

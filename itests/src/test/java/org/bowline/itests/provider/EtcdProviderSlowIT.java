@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Debian's etcd as a cluster's workload: nodes come and go, and what was written stays. */
+/** Runs Debian's etcd as a cluster's workload. Written data must survive nodes joining and leaving. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EtcdProviderSlowIT {
     @TempDir
@@ -44,7 +44,7 @@ class EtcdProviderSlowIT {
 
     @Test
     @Order(1)
-    void whatOneNodeWritesAllOthersRead() throws Exception {
+    void writesOnOneNodeAreVisibleOnAllOthers() throws Exception {
         etcd(CONTROL.get(0)).awaitMembers(3);
         etcd(CONTROL.get(1)).write("colour", "blue");
 
@@ -57,7 +57,7 @@ class EtcdProviderSlowIT {
 
     @Test
     @Order(2)
-    void growsToFiveAndGoesBackToThree() throws Exception {
+    void theClusterGrowsToFiveNodesAndShrinksToThree() throws Exception {
         Node fourth = hosts.join(6, NodeRole.CONTROL_PLANE);
         Node fifth = hosts.join(7, NodeRole.CONTROL_PLANE);
         etcd(CONTROL.get(0)).awaitMembers(5);
@@ -84,7 +84,7 @@ class EtcdProviderSlowIT {
         assertThat(etcd(CONTROL.get(2)).read("colour")).isEqualTo("red");
     }
 
-    /** As when it did not come up the first time, or came up and was never heard. */
+    /** This happens if the node failed to start the first time, or started but never reported back. */
     @Test
     @Order(4)
     void aNodeMayBeAdmittedAgain() throws Exception {
@@ -104,7 +104,7 @@ class EtcdProviderSlowIT {
 
     @Test
     @Order(5)
-    void nothingIsLeftAfterTheEnd() throws Exception {
+    void nothingIsLeftAfterAllNodesLeave() throws Exception {
         hosts.close();
 
         for (Node node : List.of(CONTROL.get(0), CONTROL.get(1), CONTROL.get(2), WORKERS.get(0))) {

@@ -25,15 +25,13 @@ import org.bowline.itests.Site;
 import org.bowline.testkit.MemoryContentStore;
 import org.bowline.testkit.TestHost;
 
-/**
- * Hosts on loopback addresses of their own that are given roles one after the other, as the module of clusters does it.
- */
+/** Simulated hosts on separate loopback addresses that are assigned roles one at a time, as the cluster module does. */
 final class RoleHosts implements AutoCloseable {
     private static final Duration LIMIT = Site.SOON;
     private static final String SECRET = "0123456789abcdef".repeat(4);
     private static final String IDS = "abcdefghijklmnopqrstuvwxyz";
 
-    /** Others may test here at the same time. */
+    /** Avoids address conflicts with concurrent test runs. */
     private final String network = "127.%d.%d."
             .formatted(
                     ThreadLocalRandom.current().nextInt(1, 255),
@@ -47,14 +45,14 @@ final class RoleHosts implements AutoCloseable {
     /** One host with its role. */
     record Node(Peer peer, Path data, RoleDriver driver, boolean first) {}
 
-    /** @param name of a folder in {@code providers} */
+    /** @param name the name of a directory in {@code providers} */
     RoleHosts(String name, Path folder) throws IOException {
         this.folder = folder;
         Path file = ProviderFile.write(folder.resolve(name), Path.of("../examples/providers", name));
         provider = store.put(Files.readAllBytes(file));
     }
 
-    /** Has a host join, and waits until its role runs. */
+    /** Adds a host, and waits until its role is running. */
     Node join(int number, NodeRole role) throws IOException {
         Peer peer = new Peer(
                 new HostId(IDS.substring(number, number + 1).repeat(HostId.LENGTH)),
@@ -75,7 +73,7 @@ final class RoleHosts implements AutoCloseable {
         return node;
     }
 
-    /** Has a host leave; one whose process is dead stays silent. */
+    /** Removes a host. A host whose process is dead does not take part. */
     void leave(Node node) throws IOException {
         Node other = nodes.stream().filter(one -> one != node).findFirst().orElseThrow();
         other.driver().expel(assignment(other), node.peer());
@@ -84,7 +82,7 @@ final class RoleHosts implements AutoCloseable {
         reconcile();
     }
 
-    /** Brings all round to who is there, and waits until all run. */
+    /** Applies the current membership to all hosts, and waits until all are running. */
     void reconcile() throws IOException {
         for (Node node : nodes) {
             Site.await(node.peer().name() + " runs", LIMIT, () -> state(node).state() == RoleState.State.RUNNING);

@@ -1,4 +1,4 @@
-/** The providers in {@code providers}, on several hosts in one JVM. */
+/** Tests the providers in {@code providers} with several hosts in one JVM. */
 @NullMarked
 package org.bowline.itests.provider;
 

@@ -23,16 +23,16 @@ class ManyHostsSlowIT {
     private static final Duration SOON = Site.SOON;
 
     /** The leader and a follower hold a channel for the feed and one for presence. */
-    private static final int SOCKETS_OF_A_LINK = 4;
+    private static final int SOCKETS_PER_LINK = 4;
 
-    /** What a leader has for a follower: a thread for each channel, and who writes to them. */
-    private static final int THREADS_OF_A_LINK = 5;
+    /** The leader's threads per follower: one for each channel, plus the writers. */
+    private static final int THREADS_PER_LINK = 5;
 
     @TempDir
     Path folder;
 
     @Test
-    void ofAHundredHostsWithOneTokenExactlyOneIsLinked() throws Exception {
+    void exactlyOneOfAHundredHostsLinksWithTheSameToken() throws Exception {
         try (ManyHosts group = new ManyHosts(folder, 1)) {
             InProcessAgent leader = group.leader();
             List<InProcessAgent> hosts = group.started(HOSTS);
@@ -46,14 +46,14 @@ class ManyHostsSlowIT {
 
             InProcessAgent in = theLinkedHost(hosts);
             assertThat(leader.pairing().hosts()).extracting(HostRow::name).containsExactly(leader.name(), in.name());
-            await().atMost(SOON).untilAsserted(() -> assertThat(sockets()).isEqualTo(sockets + SOCKETS_OF_A_LINK));
+            await().atMost(SOON).untilAsserted(() -> assertThat(sockets()).isEqualTo(sockets + SOCKETS_PER_LINK));
             await().atMost(SOON)
                     .untilAsserted(
-                            () -> assertThat(leader.threadCount()).isLessThanOrEqualTo(threads + THREADS_OF_A_LINK));
+                            () -> assertThat(leader.threadCount()).isLessThanOrEqualTo(threads + THREADS_PER_LINK));
         }
     }
 
-    /** All others were told why not, and are as they were. */
+    /** Asserts that all other hosts were refused with a reason, and are unchanged. */
     private static InProcessAgent theLinkedHost(List<InProcessAgent> hosts) throws IOException {
         List<InProcessAgent> in = new ArrayList<>();
         for (InProcessAgent host : hosts) {

@@ -28,15 +28,15 @@ import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.transport.WrongKeyException;
 
 /**
- * Proves this host's key to a peer, and has the peer prove its own. Each handshake has a context of its own: so none is
- * resumed, which would pass the peer's key by.
+ * Performs mutually authenticated TLS handshakes. Each handshake uses a new context, because a resumed session would
+ * skip verification of the peer's key.
  *
- * <p>Owns the thread {@code example-tls-deadline}: a socket's own timeout bounds each read, so a peer that sends a byte
- * now and then would never be done.
+ * <p>Owns the thread {@code example-tls-deadline}. A socket timeout applies to each read separately, so a peer that
+ * trickles bytes would otherwise never time out.
  */
 final class Handshakes implements Closeable {
     private static final String VERSION = "TLSv1.3";
-    private static final Duration LONGEST = Duration.ofSeconds(10); // of those who come in
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10); // for inbound handshakes
 
     private final KeyManager[] own;
     private final ScheduledThreadPoolExecutor deadlines =
@@ -54,7 +54,7 @@ final class Handshakes implements Closeable {
     }
 
     private static KeyManager[] keys(Identity identity) {
-        char[] password = {}; // it stays in memory
+        char[] password = {}; // the key store exists only in memory
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -64,11 +64,11 @@ final class Handshakes implements Closeable {
             keys.init(store, password);
             return keys.getKeyManagers();
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this host's key is of no use for TLS", e);
+            throw new IllegalStateException("this host's key cannot be used for TLS", e);
         }
     }
 
-    /** Connects. Whoever answers is turned away before it sees who asks, if it is another host. */
+    /** Connects to a peer. If the wrong host responds, the handshake fails before this host reveals its identity. */
     SSLSocket dial(Socket raw, InetSocketAddress address, HostId expected, String protocol, Duration timeout)
             throws IOException {
         long begun = System.nanoTime();
@@ -83,7 +83,7 @@ final class Handshakes implements Closeable {
             return tls;
         } catch (IOException e) {
             if (System.nanoTime() - begun >= timeout.toNanos()) {
-                String late = "no answer within " + timeout.toMillis() + " ms";
+                String late = "no response within " + timeout.toMillis() + " ms";
                 throw (IOException) new SocketTimeoutException(late).initCause(e);
             }
             if (e.getCause() instanceof CertificateException refusal
@@ -102,9 +102,12 @@ final class Handshakes implements Closeable {
         }
     }
 
-    /** Has whoever came in prove a key and name a protocol: whether it may come in is asked then. */
+    /**
+     * Performs an inbound handshake, in which the peer proves its key and selects a protocol. Authorisation happens
+     * afterwards.
+     */
     SSLSocket accept(Socket raw) throws IOException {
-        Future<?> deadline = closeAfter(LONGEST, raw);
+        Future<?> deadline = closeAfter(HANDSHAKE_TIMEOUT, raw);
         try {
             SSLSocket tls = over(raw, peer -> {});
             tls.setUseClientMode(false);
@@ -113,7 +116,7 @@ final class Handshakes implements Closeable {
                     (socket, offered) -> offered.size() == 1 ? offered.get(0) : null);
             tls.startHandshake();
             if (tls.getApplicationProtocol().isEmpty()) {
-                throw new IOException("who came in names no protocol");
+                throw new IOException("the peer did not select a protocol");
             }
             return tls;
         } finally {
@@ -132,7 +135,7 @@ final class Handshakes implements Closeable {
             tls.setEnabledProtocols(new String[] {VERSION});
             return tls;
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java platform has no " + VERSION, e);
+            throw new IOException("this Java platform does not support " + VERSION, e);
         }
     }
 
@@ -159,7 +162,7 @@ final class Handshakes implements Closeable {
         void check(HostId peer) throws CertificateException;
     }
 
-    /** The key alone says who a host is: issuers, names and dates of certificates mean nothing. */
+    /** Only the key identifies a host; certificate issuers, names and dates are ignored. */
     private record PeerKey(PeerCheck check) implements X509TrustManager {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {

@@ -13,8 +13,8 @@ import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.transport.Channel;
 
 /**
- * One connection after its handshake. What closes it closes the TCP socket underneath: the TLS socket would wait for a
- * writer whose peer reads nothing.
+ * An established connection. Closing it closes the underlying TCP socket, because closing the TLS socket would block
+ * behind a writer whose peer has stopped reading.
  */
 final class JdkChannel implements Channel {
     private final Socket raw;

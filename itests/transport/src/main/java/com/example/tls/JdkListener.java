@@ -18,14 +18,14 @@ import org.bowline.api.identity.Trust;
 import org.bowline.api.transport.Transport.Acceptor;
 
 /**
- * The listening port, and every connection that came through it. Owns the thread {@code example-tls-accept}, and one of
- * {@code example-tls-handshake} for each handshake that goes on.
+ * The listening socket and all connections accepted on it. Owns the thread {@code example-tls-accept}, and one
+ * {@code example-tls-handshake} thread per handshake in progress.
  */
 final class JdkListener implements Closeable {
     static final int BACKLOG = 128;
 
     private static final Logger LOG = System.getLogger(JdkListener.class.getName());
-    private static final int MOST_HANDSHAKES = 64; // at once
+    private static final int MAX_HANDSHAKES = 64; // concurrent
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final ServerSocket port;
@@ -35,7 +35,7 @@ final class JdkListener implements Closeable {
     private final Set<Socket> inside = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = new ThreadPoolExecutor(
             0,
-            MOST_HANDSHAKES,
+            MAX_HANDSHAKES,
             5,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
@@ -56,7 +56,7 @@ final class JdkListener implements Closeable {
             } catch (IOException e) {
                 if (!port.isClosed()) {
                     LOG.log(Level.WARNING, "TLS cannot accept, and tries again", e);
-                    LockSupport.parkNanos(PAUSE); // the machine may be out of files
+                    LockSupport.parkNanos(PAUSE); // the machine may be out of file descriptors
                 }
             }
         }
@@ -66,7 +66,7 @@ final class JdkListener implements Closeable {
         inside.add(raw);
         try {
             threads.execute(() -> receive(raw));
-        } catch (RejectedExecutionException | OutOfMemoryError e) { // or no thread can be made
+        } catch (RejectedExecutionException | OutOfMemoryError e) { // thrown if no thread can be created
             LOG.log(Level.DEBUG, "No thread for a handshake", e);
             leave(raw);
         }
@@ -98,7 +98,7 @@ final class JdkListener implements Closeable {
         inside.remove(raw);
     }
 
-    /** Closes it, and with it every read and write that waits on it. */
+    /** Closes a socket, which aborts any blocked reads and writes. */
     static void shut(Closeable socket) {
         try {
             socket.close();

@@ -25,15 +25,15 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * TLS 1.3 by the Java platform alone. It takes the name, the port and the way of speaking of the project's own
- * {@code tls}, so that hosts with either talk with each other while it is rolled out.
+ * A TLS 1.3 transport that uses only the Java platform. It has the same name, port and wire protocol as the built-in
+ * {@code tls} transport, so that hosts can communicate during the rollout.
  *
- * <p>The project's own bears more, and says more: here one address can use up all handshakes, and who may not come in
- * sees the connection end without a word.
+ * <p>The built-in transport is more robust and reports better errors. Here, one address can exhaust all handshake
+ * slots, and a rejected peer is disconnected without a reason.
  */
 @Component(configurationPid = "bowline.transport.tls", configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class JdkTransport implements Transport {
-    /** What a host's own file says of {@code tls}. */
+    /** The {@code tls} settings from the host's configuration file. */
     public @interface Config {
         int port();
 
@@ -95,6 +95,6 @@ public final class JdkTransport implements Transport {
     }
 
     private static InetAddress address(String ip) throws UnknownHostException {
-        return IpLiteral.parse(ip).orElseThrow(() -> new UnknownHostException(ip + " is no IP address"));
+        return IpLiteral.parse(ip).orElseThrow(() -> new UnknownHostException(ip + " is not an IP address"));
     }
 }
