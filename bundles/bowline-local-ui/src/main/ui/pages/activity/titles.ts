@@ -2,7 +2,7 @@
 export const AUDIT_TITLES: Record<string, string> = {
   'audit.dropped': 'Audit entries dropped',
   'audit.gap': 'Gap in the audit log',
-  'audit.mended': 'Audit log repaired',
+  'audit.repaired': 'Audit log repaired',
   'certificate.install': 'Certificate installed',
   'certificate.remove': 'Certificate removed',
   'cluster.add': 'Nodes added to the cluster',

@@ -82,7 +82,7 @@ class ChainedAuditTest {
         host.audit().tick();
         assertThat(host.audit().complaint()).isEmpty();
         assertThat(host.audit().own(1, Optional.empty()).lines().get(0).event().action())
-                .isIn("audit.gap", "audit.mended");
+                .isIn("audit.gap", "audit.repaired");
         assertThat(host.audit().verify(host.id()).faults()).isEmpty();
     }
 

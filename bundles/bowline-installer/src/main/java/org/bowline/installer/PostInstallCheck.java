@@ -35,7 +35,7 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
                         .formatted(one.name(), one.version(), expected.getValue()));
             }
             if (!one.active()) {
-                return Optional.of("%s %s is %s, not active".formatted(one.name(), one.version(), one.state()));
+                return Optional.of("%s %s is %s".formatted(one.name(), one.version(), one.state()));
             }
         }
         return Optional.empty();

@@ -186,7 +186,7 @@ class InstallerStateMachineTest extends InstallerFixture {
 
         assertThat(state())
                 .containsEntry("phase", "returned")
-                .containsEntry("reason", "org.bowline.a 2 is not started, not active");
+                .containsEntry("reason", "org.bowline.a 2 is not started");
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code prev}: the hexadecimal SHA-256 of the previous raw line, without its line feed; 64 zeros in line 1
  * </ul>
  *
- * <p>The log itself writes {@code audit.mended} (a truncated line or an external modification), {@code audit.gap}
+ * <p>The log itself writes {@code audit.repaired} (a truncated line or an external modification), {@code audit.gap}
  * (lines that could not be written) and {@code audit.dropped} (old files were deleted; the subject is the number of the
  * oldest remaining line). Unknown fields from newer releases are ignored.
  */
@@ -43,7 +43,7 @@ public final class LineCodec {
     /** The maximum size of a line that can be read, in bytes. Written lines are much shorter. */
     public static final int MAX_LINE_SIZE = 8 << 10;
 
-    static final String REPAIRED = "audit.mended";
+    static final String REPAIRED = "audit.repaired";
     static final String GAP = "audit.gap";
     static final String DROPPED = "audit.dropped";
 

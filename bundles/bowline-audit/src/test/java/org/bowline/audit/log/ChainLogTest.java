@@ -122,7 +122,7 @@ class ChainLogTest {
             log.append(TestLog.event("after"));
 
             assertThat(TestLog.verify(log).faults()).as("torn after " + torn).isEmpty();
-            assertThat(TestLog.lines(log, 10).get(1).event().action()).isEqualTo("audit.mended");
+            assertThat(TestLog.lines(log, 10).get(1).event().action()).isEqualTo("audit.repaired");
             assertThat(TestLog.lines(log, 10).get(1).event().detail()).contains(" " + torn + " bytes");
             assertThat(log.newest().number()).isEqualTo(3);
             log.close();
@@ -211,7 +211,7 @@ class ChainLogTest {
         log.append(TestLog.event("two"));
 
         assertThat(testLog.raw()).hasSize(2);
-        assertThat(testLog.raw().get(0)).contains("audit.mended", "was deleted");
+        assertThat(testLog.raw().get(0)).contains("audit.repaired", "was deleted");
         assertThat(testLog.raw().get(1)).contains("two");
         assertThat(TestLog.verify(log).faults()).hasSize(1);
     }
@@ -225,7 +225,7 @@ class ChainLogTest {
         log.append(TestLog.event("two"));
 
         assertThat(testLog.files()).hasSize(2);
-        assertThat(testLog.raw().get(2)).contains("audit.mended", "modified externally");
+        assertThat(testLog.raw().get(2)).contains("audit.repaired", "modified externally");
         assertThat(Files.readString(testLog.files().get(0))).endsWith("foreign\n");
         assertThat(log.newest().number()).isEqualTo(3);
     }
