@@ -112,7 +112,11 @@
         <directory>${ui.docs}</directory>
         <includes>
           <include>*.md</include>
+          <include>*.png</include>
         </includes>
+        <excludes>
+          <exclude>README.md</exclude>
+        </excludes>
         <targetPath>bowline-ui/docs</targetPath>
       </resource>
     </resources>

@@ -43,7 +43,7 @@ function route(state: State, path: string) {
     return { title: page.title, content: denied ? <Notice kind="info">{denied}</Notice> : content };
   }
   const doc = documents(state).find(({ name }) => path === `/docs/${name}`);
-  if (doc) return { title: doc.title, content: <Docs url={doc.url} /> };
+  if (doc) return { title: doc.title, content: <Docs name={doc.name} url={doc.url} /> };
   const complete = uiModules(state)?.every(({ script }) => !script || script in state.extensions);
   return complete ? { title: 'Not found', content: <NotFound /> } : { title: 'Loading', content: LOADING };
 }

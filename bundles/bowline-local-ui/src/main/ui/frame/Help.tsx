@@ -28,14 +28,14 @@ function HelpDialog({ onClose }: { onClose: () => void }) {
   const added = additionsTo(state, path, 'buttons').concat(additionsTo(state, path, 'cards'));
   const parts = [own].concat(added.map(({ help }) => help ?? {}));
   const commands = parts.flatMap((part) => Object.entries(part.commands ?? {}));
-  const mainDoc = own.doc ?? 'operating';
+  const mainDoc = own.doc ?? 'quick-start';
   const otherDocs = documents(state).filter(({ name }) => name !== mainDoc && parts.some(({ doc }) => doc === name));
   return (
     <Dialog title="About this page" onClose={onClose}>
       {parts.map(({ about }) => about && <p>{about}</p>)}
       {commands.length > 0 && (
         <p>
-          You can also run these commands in the <code>bin/bowline</code> shell on this host:
+          You can also run these commands in the <code>bowline</code> shell on this host:
         </p>
       )}
       <dl class="facts">
@@ -43,7 +43,10 @@ function HelpDialog({ onClose }: { onClose: () => void }) {
       </dl>
       <p class="hint">
         Add <code>--help</code> to a command for details. For scripts, use the{' '}
-        <a href="/api/v1/openapi.json">REST API</a>.
+        <Link href="/docs/rest-api" onClick={onClose}>
+          REST API
+        </Link>
+        .
       </p>
       {[{ name: mainDoc, title: 'Read the documentation' }].concat(otherDocs).map(({ name, title }) => (
         <p>

@@ -15,12 +15,12 @@ import { Updates } from './updates/Updates';
 
 const HELP = {
   overview: {
-    doc: 'operating',
+    doc: 'quick-start',
     about: 'Shows the status of this host and its group, and suggests the next step.',
     commands: { 'link:status': 'Show the leader', 'cluster:status': 'Show the cluster and its nodes' },
   },
   hosts: {
-    doc: 'operating',
+    doc: 'linking',
     about:
       'To link two hosts, generate a token on one and paste it on the other, which becomes a follower. ' +
       'A token is valid for two minutes and works once. Linked hosts share content, settings and updates.',
@@ -32,7 +32,7 @@ const HELP = {
     },
   },
   content: {
-    doc: 'operating',
+    doc: 'content',
     about:
       'Files uploaded on a leader are synced to every linked host. Unreachable hosts catch up when ' +
       'they reconnect. Each host verifies the digest of every file it receives.',
@@ -71,7 +71,7 @@ const HELP = {
     },
   },
   config: {
-    doc: 'configuration',
+    doc: 'settings',
     about:
       'A setting applies either to the whole group or only to this host. Every change is recorded in ' +
       'the journal, where you can revert it.',
@@ -93,7 +93,7 @@ const HELP = {
     },
   },
   activity: {
-    doc: 'operating',
+    doc: 'audit',
     about: 'Lists each action, the user who requested it, and its outcome.',
     commands: {
       'diag:audit --all': 'Show the audit log of all hosts',
@@ -102,12 +102,12 @@ const HELP = {
     },
   },
   host: {
-    doc: 'operating',
+    doc: 'manage-host',
     about: 'Shows this host’s CPU, memory and disk usage, and the actions that affect only this host.',
     commands: { 'link:hosts -o wide': 'Show the CPU, memory and disk usage of every host' },
   },
   diagnostics: {
-    doc: 'operating',
+    doc: 'troubleshooting',
     about: 'Shows whether the hosts can reach each other, and which transport they use.',
     commands: {
       'diag:ping HOST': 'Test each address of a host',

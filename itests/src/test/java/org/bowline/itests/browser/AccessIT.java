@@ -173,7 +173,7 @@ class AccessIT {
         ui.go("/host").press("Help");
         ui.see("host:backup", "host:reboot");
         ui.go("/docs/backup").see("Restore a group");
-        ui.go("/docs/configuration").see("The file of a host");
+        ui.go("/docs/configuration").see("Keys of bowline.yaml");
         ui.look("docs");
         ui.go("/docs/none").see("Main Menu");
         ui.look("not-found");

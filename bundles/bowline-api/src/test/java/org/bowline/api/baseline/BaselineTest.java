@@ -33,7 +33,7 @@ class BaselineTest {
     @Test
     void packageVersionsReflectAllApiChanges() throws IOException {
         assertThat(Steps.missing(Files.readAllLines(FILE), current))
-                .as("versions that must be increased; see docs/updates.md")
+                .as("versions that must be increased; see docs/api-versions.md")
                 .isEmpty();
     }
 

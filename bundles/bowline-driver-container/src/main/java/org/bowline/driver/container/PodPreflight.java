@@ -105,8 +105,7 @@ record PodPreflight(Podman podman, Images images, Optional<ImageRegistry.View> r
                 .forEach(claim -> warnings.add("The claim " + claim
                         + " is no longer used on this node. Its data stays here, and does not move with a pod"));
         if (!pods.isEmpty() && !"root".equals(System.getProperty("user.name"))) {
-            warnings.add("The agent does not run as root. Containers need that: see What needs root in"
-                    + " docs/operating.md");
+            warnings.add("The agent does not run as root. Containers require root: run bowline manage-host");
         }
         if (!pods.isEmpty() && !isInstalled("catatonit")) {
             warnings.add("catatonit was not found. Podman needs it for pods");

@@ -76,8 +76,11 @@ final class UiModule {
     }
 
     private static Asset asset(String path, byte[] bytes) {
-        return path.endsWith(".md")
-                ? Asset.of("html", Markdown.render(new String(bytes, UTF_8)).getBytes(UTF_8))
-                : Asset.of(path, bytes);
+        if (!path.endsWith(".md")) {
+            return Asset.of(path, bytes);
+        }
+        String directory = path.substring(0, path.lastIndexOf('/') + 1);
+        String html = Markdown.render(new String(bytes, UTF_8), directory);
+        return Asset.of("html", html.getBytes(UTF_8));
     }
 }

@@ -61,6 +61,10 @@ final class FakeApi extends HttpServlet {
             new FakeClusterApi(state).respond(call, request, this, response);
             return;
         }
+        if (path.equals("/openapi.json")) {
+            respond(response, 200, state.get("openapi"));
+            return;
+        }
         if (path.startsWith("/config")) {
             new FakeConfig(state).respond(call, request, this, response);
             return;

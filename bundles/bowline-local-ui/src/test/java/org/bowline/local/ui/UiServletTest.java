@@ -60,7 +60,7 @@ class UiServletTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/hosts", "/content", "/cluster", "/docs/operating"})
+    @ValueSource(strings = {"/", "/hosts", "/content", "/cluster", "/docs/quick-start"})
     void everyClientRouteReturnsTheUncachedPage(String path) throws Exception {
         HttpResponse<String> page = send("GET", path);
 
