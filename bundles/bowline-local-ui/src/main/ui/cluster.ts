@@ -1,16 +1,16 @@
-import type { ClusterNode, ClusterRunning } from 'rest';
+import type { ClusterNode, ClusterDetails } from 'rest';
 
 export type {
   ClusterCandidate as Candidate,
-  ClusterChoice as Provider,
+  ClusterProviderOption as Provider,
   ClusterNode,
-  ClusterRunning as Cluster,
+  ClusterDetails as Cluster,
   ClusterView as Clusters,
 } from 'rest';
 
 export type NodeRole = ClusterNode['role'];
 export type NodeState = ClusterNode['state'];
-export type ClusterState = ClusterRunning['state'];
+export type ClusterState = ClusterDetails['state'];
 
 /** A host to add to the cluster, and its role. */
 export interface NodeRequest {

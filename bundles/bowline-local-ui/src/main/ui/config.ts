@@ -1,17 +1,17 @@
-import type { Setting, SettingOnHost } from 'rest';
+import type { Setting, SettingHostStatus } from 'rest';
 
 export type {
   Setting,
   SettingChange,
   SettingChangeFieldChange as FieldChange,
   SettingField,
-  SettingOnHost as OnHost,
+  SettingHostStatus as OnHost,
   SettingPlan,
   StaleSetting,
 } from 'rest';
 
 export type Scope = Setting['scope'];
-export type HostState = SettingOnHost['state'];
+export type HostState = SettingHostStatus['state'];
 
 /** Values by field. Secrets are masked. */
 export type Values = Record<string, string[] | undefined>;

@@ -30,7 +30,7 @@ public final class CliException extends IOException {
     }
 
     /** Creates an exception with the exit code {@link ExitCode#PRECONDITION}. */
-    public static CliException unfit(String message, String fix) {
+    public static CliException preconditionFailed(String message, String fix) {
         return new CliException(ExitCode.PRECONDITION, message, fix);
     }
 

@@ -15,7 +15,7 @@ final class ShellDiagnosis {
     /** Returns two lines: the reason and the fix. */
     static List<String> of(Path socket, String cause) {
         Path run = socket.toAbsolutePath().getParent();
-        String trouble = read(run.resolve("trouble"));
+        String problem = read(run.resolve("trouble"));
         if (!isRunning(read(run.resolve("agent.pid")))) {
             String refused = read(run.resolve("refused"));
             if (!refused.isEmpty()) {
@@ -31,9 +31,9 @@ final class ShellDiagnosis {
                             "Start the agent (bin/bowline-agent, or systemctl start bowline),"
                                     + " or specify its base directory with --base DIR.");
         }
-        if (!trouble.isEmpty()) {
+        if (!problem.isEmpty()) {
             return List.of(
-                    "bowline: the agent cannot start: " + trouble,
+                    "bowline: the agent cannot start: " + problem,
                     "Startup continues automatically once you fix the problem.");
         }
         return isFull(run)

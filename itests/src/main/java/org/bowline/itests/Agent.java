@@ -163,14 +163,14 @@ public final class Agent implements AutoCloseable {
     /** Returns why the agent is not ready, or an empty string if it is. */
     private String notReadyReason() {
         try {
-            Rest.Answer hosts = rest.send("GET", "/hosts", BodyPublishers.noBody());
+            Rest.Response hosts = rest.send("GET", "/hosts", BodyPublishers.noBody());
             if (hosts.status() != 200 || !hosts.body().path("ready").asBoolean()) {
                 return "/hosts returned " + hosts.status() + " " + hosts.body();
             }
             for (String path : modulePaths) {
-                Rest.Answer answer = rest.send("GET", path, BodyPublishers.noBody());
-                if (answer.status() >= 500) {
-                    return path + " returned " + answer.body();
+                Rest.Response response = rest.send("GET", path, BodyPublishers.noBody());
+                if (response.status() >= 500) {
+                    return path + " returned " + response.body();
                 }
             }
             return "";

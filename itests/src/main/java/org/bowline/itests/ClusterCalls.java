@@ -23,21 +23,21 @@ public final class ClusterCalls {
      * @param provider the digest of the provider; empty to assign roles only
      */
     public static void create(Agent by, String provider, List<Agent> leaders, List<Agent> workers) throws IOException {
-        submit(by, "/cluster", order(by, provider, leaders, workers));
+        submit(by, "/cluster", createRequest(by, provider, leaders, workers));
         awaitRunning(by, leaders.size() + workers.size());
     }
 
     /** Submits a request once its preconditions are met: a host may still be syncing, or briefly unreachable. */
     public static void submit(Agent by, String path, Object order) throws IOException {
-        Site.await("the preconditions are met for POST " + path, Site.SOON, () -> {
-            Rest.Answer plan = by.rest().send("POST", path + "?dryRun=true", Rest.json(order));
+        Site.await("the preconditions are met for POST " + path, Site.TIMEOUT, () -> {
+            Rest.Response plan = by.rest().send("POST", path + "?dryRun=true", Rest.json(order));
             return plan.status() < 300 && plan.body().path("missing").isEmpty();
         });
         by.rest().post(path, order);
     }
 
     /** The JSON request body for {@link #create}. */
-    public static Map<String, Object> order(Agent by, String provider, List<Agent> leaders, List<Agent> workers)
+    public static Map<String, Object> createRequest(Agent by, String provider, List<Agent> leaders, List<Agent> workers)
             throws IOException {
         List<Map<String, String>> nodes = new ArrayList<>();
         for (Agent leader : leaders) {
@@ -73,8 +73,8 @@ public final class ClusterCalls {
 
     /** Waits until the cluster is running with the given number of nodes. */
     public static void awaitRunning(Agent seenBy, int nodes) throws IOException {
-        Site.await("a running cluster of " + nodes + " nodes, seen by " + seenBy.name(), Site.SOON, () -> {
-            JsonNode cluster = now(seenBy);
+        Site.await("a running cluster of " + nodes + " nodes, seen by " + seenBy.name(), Site.TIMEOUT, () -> {
+            JsonNode cluster = current(seenBy);
             return cluster.path("state").asText().equals("running")
                     && cluster.path("nodes").size() == nodes;
         });
@@ -82,7 +82,7 @@ public final class ClusterCalls {
 
     /** Waits until the host is Ready for a role. */
     public static void awaitReady(Agent seenBy, Agent host) throws IOException {
-        Site.await(host.name() + " is Ready, seen by " + seenBy.name(), Site.SOON, () -> {
+        Site.await(host.name() + " is Ready, seen by " + seenBy.name(), Site.TIMEOUT, () -> {
             JsonNode row = Site.row(seenBy, host.name());
             return row.path("status").asText().equals("ready")
                     && row.path("health").path("state").asText().equals("healthy")
@@ -91,15 +91,15 @@ public final class ClusterCalls {
     }
 
     /** Waits until the cluster has been deleted. */
-    public static void awaitGone(Agent seenBy) throws IOException {
+    public static void awaitDeleted(Agent seenBy) throws IOException {
         Site.await(
                 "no cluster, seen by " + seenBy.name(),
-                Site.SOON,
-                () -> now(seenBy).isNull());
+                Site.TIMEOUT,
+                () -> current(seenBy).isNull());
     }
 
     /** Returns the cluster, or a JSON null if there is none. */
-    public static JsonNode now(Agent seenBy) throws IOException {
+    public static JsonNode current(Agent seenBy) throws IOException {
         return seenBy.rest().get("/cluster").path("cluster");
     }
 

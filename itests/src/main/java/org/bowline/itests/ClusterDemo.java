@@ -63,7 +63,7 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
         worker.start().awaitReady();
         progress.accept(worker.name() + " was removed from the cluster; it is back online and stops its workload");
         leader.rest().delete("/cluster");
-        ClusterCalls.awaitGone(leader);
+        ClusterCalls.awaitDeleted(leader);
         awaitReady(leader);
         progress.accept("Deleted the cluster; all hosts are Ready and still linked");
     }
@@ -119,7 +119,7 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
 
     private String pages(Agent leader) throws IOException {
         StringBuilder pages = new StringBuilder();
-        for (JsonNode node : ClusterCalls.now(leader).path("nodes")) {
+        for (JsonNode node : ClusterCalls.current(leader).path("nodes")) {
             pages.append(pages.isEmpty() ? "" : ", ")
                     .append(page(leader, node.path("name").asText()));
         }
@@ -128,7 +128,7 @@ record ClusterDemo(List<Agent> hosts, List<String> hostIds, Path providers, Path
 
     /** Verifies that the node serves its page, and returns the URL. */
     private static String page(Agent leader, String name) throws IOException {
-        for (JsonNode node : ClusterCalls.now(leader).path("nodes")) {
+        for (JsonNode node : ClusterCalls.current(leader).path("nodes")) {
             if (node.path("name").asText().equals(name)) {
                 String page = node.path("facts").elements().next().asText().replaceFirst(".*(http://)", "$1");
                 read(page, name);

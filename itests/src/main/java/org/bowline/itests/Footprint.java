@@ -83,14 +83,14 @@ public final class Footprint {
         long began = System.nanoTime();
         agent.start();
         if (subject == emptyKaraf) {
-            Site.await("the empty Karaf responds", Site.SOON, () -> answers(agent));
+            Site.await("the empty Karaf responds", Site.TIMEOUT, () -> responds(agent));
         } else {
             agent.awaitReady();
         }
         return new Start((System.nanoTime() - began) / 1e9, agent.cpuSeconds());
     }
 
-    private static boolean answers(Agent agent) {
+    private static boolean responds(Agent agent) {
         try {
             return agent.rest().send("GET", "/", BodyPublishers.noBody()).status() > 0;
         } catch (IOException e) {

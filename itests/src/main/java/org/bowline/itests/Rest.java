@@ -58,7 +58,7 @@ public final class Rest {
     }
 
     /** A raw response. */
-    public record Answer(int status, JsonNode body, java.net.http.HttpHeaders headers) {
+    public record Response(int status, JsonNode body, java.net.http.HttpHeaders headers) {
         /** The refusal code, such as {@code token-expired}; empty if the request was not refused. */
         public String refusal() {
             return body.path("type").asText().replace("urn:bowline:problem:", "");
@@ -66,12 +66,12 @@ public final class Rest {
     }
 
     /** Thrown when the agent refuses a request. */
-    public static final class RefusedAnswer extends IOException {
+    public static final class RefusedResponse extends IOException {
         private static final long serialVersionUID = 1L;
 
         private final String refusal;
 
-        RefusedAnswer(String asked, Answer answer) {
+        RefusedResponse(String asked, Response answer) {
             super(asked + ": " + answer.status() + " " + answer.body());
             this.refusal = answer.refusal();
         }
@@ -82,7 +82,7 @@ public final class Rest {
         }
 
         /** Whether the module is temporarily unavailable because it is being replaced. */
-        public boolean isPassing() {
+        public boolean isTransient() {
             return refusal.equals("being-updated") || refusal.equals("starting");
         }
     }
@@ -122,9 +122,9 @@ public final class Rest {
     }
 
     /** Sends a request and returns the response, even if it is a refusal. */
-    public Answer send(String method, String path, BodyPublisher body) throws IOException {
+    public Response send(String method, String path, BodyPublisher body) throws IOException {
         HttpResponse<byte[]> response = exchange(request(method, path, body), BodyHandlers.ofByteArray());
-        return new Answer(response.statusCode(), read(response.body()), response.headers());
+        return new Response(response.statusCode(), read(response.body()), response.headers());
     }
 
     /**
@@ -132,12 +132,12 @@ public final class Rest {
      *
      * @param match the expected ETag, or {@code *} for any
      */
-    public Answer change(String path, String match, Object body) throws IOException {
+    public Response change(String path, String match, Object body) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(request("PUT", path, json(body)), (name, value) -> true)
                 .header("If-Match", match)
                 .build();
         HttpResponse<byte[]> response = exchange(request, BodyHandlers.ofByteArray());
-        return new Answer(response.statusCode(), read(response.body()), response.headers());
+        return new Response(response.statusCode(), read(response.body()), response.headers());
     }
 
     /** Starts a resumable upload of the given size without sending any data. */
@@ -165,9 +165,9 @@ public final class Rest {
     }
 
     private JsonNode ok(String method, String path, BodyPublisher body) throws IOException {
-        Answer answer = send(method, path, body);
+        Response answer = send(method, path, body);
         if (answer.status() >= 400) {
-            throw new RefusedAnswer(method + " " + base + path, answer);
+            throw new RefusedResponse(method + " " + base + path, answer);
         }
         return answer.body();
     }

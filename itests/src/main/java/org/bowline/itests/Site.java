@@ -17,12 +17,12 @@ import org.bowline.base.hash.Sha256;
 /** A set of packaged agents on this machine, with helpers for common operator tasks over REST. */
 public class Site implements AutoCloseable {
     /** The default timeout. It is generous because a machine that runs many agents is slow. */
-    public static final Duration SOON = Duration.ofMinutes(5);
+    public static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The minimum remaining lifetime of a fresh token, so that a slow machine can still use it. */
     static final Duration MIN_TOKEN_LIFETIME = Duration.ofSeconds(40);
 
-    private static final Set<String> UNREACHED = Set.of("leader-unreachable", "follower-unreachable");
+    private static final Set<String> UNREACHABLE_CODES = Set.of("leader-unreachable", "follower-unreachable");
 
     private final Path home;
     private final Path folder;
@@ -84,7 +84,7 @@ public class Site implements AutoCloseable {
 
     /** Links a ready host to the first host. */
     public void link(Agent follower) throws IOException {
-        link(follower, token(agents.get(0)), SOON);
+        link(follower, token(agents.get(0)), TIMEOUT);
     }
 
     /** Links all other hosts to the first one, and waits until each host shows all of them Synced. */
@@ -98,7 +98,7 @@ public class Site implements AutoCloseable {
     /** Waits until each host shows all of them Synced. */
     public void awaitSynced() throws IOException {
         for (Agent agent : agents) {
-            awaitHosts(agent, agents.size(), Site::synced, agents.size() + " Synced hosts", SOON);
+            awaitHosts(agent, agents.size(), Site::synced, agents.size() + " Synced hosts", TIMEOUT);
         }
     }
 
@@ -122,8 +122,8 @@ public class Site implements AutoCloseable {
         await(follower.name() + " linked", limit, () -> {
             try {
                 return isLinked(follower, token);
-            } catch (Rest.RefusedAnswer e) {
-                if (!e.isPassing()) {
+            } catch (Rest.RefusedResponse e) {
+                if (!e.isTransient()) {
                     throw e;
                 }
                 return false;
@@ -137,7 +137,7 @@ public class Site implements AutoCloseable {
         if (last.isNull()) { // the module was replaced and has no record of the last link
             return link.path("follower").asBoolean();
         }
-        if (UNREACHED.contains(last.at("/reason/code").asText())) {
+        if (UNREACHABLE_CODES.contains(last.at("/reason/code").asText())) {
             follower.rest().post("/link", Map.of("token", token));
         } else if (last.path("status").asText().equals("failed")) {
             throw new IOException(follower.name() + " did not link: " + last);
@@ -149,15 +149,15 @@ public class Site implements AutoCloseable {
     public static void awaitStandalone(Agent agent) throws IOException {
         await(
                 agent.name() + " can be linked",
-                SOON,
+                TIMEOUT,
                 () -> agent.rest().get("/link").path("cannotLink").isNull());
     }
 
     /** Attempts a link that is expected to fail, and returns the refusal code. */
     public static String failure(Agent agent, String token, Duration limit) throws IOException {
-        Rest.Answer answer = agent.rest().send("POST", "/link", Rest.json(Map.of("token", token)));
-        if (answer.status() >= 400) {
-            return answer.refusal();
+        Rest.Response response = agent.rest().send("POST", "/link", Rest.json(Map.of("token", token)));
+        if (response.status() >= 400) {
+            return response.refusal();
         }
         String[] cause = {""};
         await("the link fails", limit, () -> {
@@ -185,7 +185,7 @@ public class Site implements AutoCloseable {
     public static void awaitSame(Agent leader, Agent follower) throws IOException {
         await(
                 follower.name() + " has caught up with " + leader.name(),
-                SOON,
+                TIMEOUT,
                 () -> state(follower).path("slices").equals(state(leader).path("slices")));
     }
 
@@ -195,7 +195,7 @@ public class Site implements AutoCloseable {
      */
     public static JsonNode state(Agent agent) throws IOException {
         JsonNode[] state = new JsonNode[1];
-        await("the first entry of the group of " + agent.name(), SOON, () -> {
+        await("the first entry of the group of " + agent.name(), TIMEOUT, () -> {
             state[0] = agent.rest().get("/diagnostics/state");
             return !state[0].at("/slices/group").isEmpty();
         });

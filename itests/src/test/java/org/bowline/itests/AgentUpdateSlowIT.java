@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.bowline.itests.release.ProductCopy;
+import org.bowline.itests.release.AgentCopy;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.AutoClose;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AgentUpdateSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final String API = "org.bowline.api";
     private static final String MODULE = "org.bowline.content";
     private static final String NEXT_MODULE = "0.1.901";
@@ -52,7 +52,7 @@ class AgentUpdateSlowIT {
         canary = site.start(TestAgents.agent("beta"));
         site.awaitReady();
         site.linkAll();
-        rollouts = new Rollouts(leader, SOON.multipliedBy(2));
+        rollouts = new Rollouts(leader, TIMEOUT.multipliedBy(2));
     }
 
     @Test
@@ -60,7 +60,7 @@ class AgentUpdateSlowIT {
     void aRolloutOfAModuleCompletesThoughBothHostsLosePower() throws Exception {
         String onCanary = UpdateStep.order(canary);
         String onLeader = UpdateStep.order(leader);
-        String id = rollouts.order(rollouts.upload(site.releases().next("bowline-content", NEXT_MODULE, 1)));
+        String id = rollouts.start(rollouts.upload(site.releases().next("bowline-content", NEXT_MODULE, 1)));
 
         UpdateStep.INSTALLING.kill(canary, onCanary);
         canary.start();
@@ -69,20 +69,20 @@ class AgentUpdateSlowIT {
 
         site.awaitReady();
         Rollouts.done(rollouts.ended(id));
-        assertThat(site.notEverywhere(MODULE, NEXT_MODULE)).isEmpty();
+        assertThat(site.versionMismatch(MODULE, NEXT_MODULE)).isEmpty();
     }
 
     @Test
     @Order(2)
     void theTrialOfANewAgentContinuesAfterAPowerCut() throws Exception {
-        rollout = rollouts.order(rollouts.upload(site.releases().agent(copy(NEXT_AGENT), NEXT_AGENT, 2)));
-        Site.await("beta starts the trial", SOON, () -> Files.exists(releaseFile(canary, "trial")));
+        rollout = rollouts.start(rollouts.upload(site.releases().agent(copy(NEXT_AGENT), NEXT_AGENT, 2)));
+        Site.await("beta starts the trial", TIMEOUT, () -> Files.exists(releaseFile(canary, "trial")));
 
         canary.cutPower();
         rollouts.pause(rollout); // keeps alpha on the old agent for the next test
         canary.start().awaitReady();
 
-        Site.await("beta keeps the new agent", SOON, () -> Files.exists(releaseFile(canary, "kept")));
+        Site.await("beta keeps the new agent", TIMEOUT, () -> Files.exists(releaseFile(canary, "kept")));
         assertThat(Rollouts.versions(canary, API)).containsExactly(NEXT_AGENT);
     }
 
@@ -92,11 +92,11 @@ class AgentUpdateSlowIT {
         leader.rest().change(SETTING, "*", Map.of("values", Map.of("servers", "192.0.2.7")));
         site.uploadReachesAll("between.bin");
 
-        Site.await("beta has the setting", SOON, () -> hasTheSetting(canary));
+        Site.await("beta has the setting", TIMEOUT, () -> hasTheSetting(canary));
         for (Agent agent : site.group()) {
             Site.await(
                     agent.name() + " shows both versions",
-                    SOON,
+                    TIMEOUT,
                     () -> agent.rest()
                             .get("/updates")
                             .path("hosts")
@@ -111,8 +111,8 @@ class AgentUpdateSlowIT {
         leader.rest().post("/updates/" + rollout + "/resume", Map.of());
 
         Rollouts.done(rollouts.ended(rollout));
-        assertThat(site.notEverywhere(API, NEXT_AGENT)).isEmpty();
-        Site.await("alpha keeps the new agent", SOON, () -> Files.exists(releaseFile(leader, "kept")));
+        assertThat(site.versionMismatch(API, NEXT_AGENT)).isEmpty();
+        Site.await("alpha keeps the new agent", TIMEOUT, () -> Files.exists(releaseFile(leader, "kept")));
         assertThat(Duration.between(
                         Files.getLastModifiedTime(releaseFile(leader, "trial")).toInstant(),
                         Files.getLastModifiedTime(releaseFile(leader, "kept")).toInstant()))
@@ -125,8 +125,8 @@ class AgentUpdateSlowIT {
         Rollouts.done(rollouts.ended(rollouts.rollBack()));
 
         site.awaitReady();
-        assertThat(site.notEverywhere(API, TestAgents.product())).isEmpty();
-        assertThat(site.notEverywhere(MODULE, NEXT_MODULE)).isEmpty();
+        assertThat(site.versionMismatch(API, TestAgents.product())).isEmpty();
+        assertThat(site.versionMismatch(MODULE, NEXT_MODULE)).isEmpty();
         for (Agent agent : site.group()) {
             assertThat(agent.rest().get("/content").findValuesAsText("name")).contains("between.bin");
             assertThat(hasTheSetting(agent)).isTrue();
@@ -138,11 +138,11 @@ class AgentUpdateSlowIT {
     void anAgentThatCannotStartIsRolledBackOnTheFirstHost() throws Exception {
         Path broken = site.releases().agent(copy("91.0.0").withoutMain(), "91.0.0", 3);
 
-        JsonNode ended = rollouts.ended(rollouts.order(rollouts.upload(broken)));
+        JsonNode ended = rollouts.ended(rollouts.start(rollouts.upload(broken)));
 
         assertThat(ended.path("lanes").findValuesAsText("state")).containsExactly("returned", "waiting");
         canary.awaitReady();
-        assertThat(site.notEverywhere(API, TestAgents.product())).isEmpty();
+        assertThat(site.versionMismatch(API, TestAgents.product())).isEmpty();
         site.uploadReachesAll("afterwards.bin");
     }
 
@@ -150,8 +150,8 @@ class AgentUpdateSlowIT {
         return agent.rest().get(SETTING).path("values").toString().contains("192.0.2.7");
     }
 
-    private static ProductCopy copy(String version) throws IOException {
-        return ProductCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + version), version);
+    private static AgentCopy copy(String version) throws IOException {
+        return AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + version), version);
     }
 
     /** A marker file that the agent and the launcher use to agree on the release; see {@code bin/bowline-agent}. */

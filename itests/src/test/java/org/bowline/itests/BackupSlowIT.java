@@ -74,14 +74,14 @@ class BackupSlowIT {
     }
 
     private static void awaitVoters(Agent seenBy, int count) throws IOException {
-        Site.await(count + " voters, seen by " + seenBy.name(), Site.SOON, () -> {
+        Site.await(count + " voters, seen by " + seenBy.name(), Site.TIMEOUT, () -> {
             JsonNode group = seenBy.rest().get("/diagnostics/state");
             return group.findPath("leader").asBoolean()
                     && group.findPath("voters").size() == count;
         });
     }
 
-    private static Rest.Answer restore(Agent agent, Path backup) throws IOException {
+    private static Rest.Response restore(Agent agent, Path backup) throws IOException {
         return agent.rest().send("PUT", "/host/restore", BodyPublishers.ofFile(backup));
     }
 
@@ -90,7 +90,8 @@ class BackupSlowIT {
     }
 
     private static void awaitRestart(Agent agent, long pid) throws IOException {
-        Site.await("the agent restarts", Site.SOON, () -> ProcessHandle.of(pid).isEmpty());
+        Site.await(
+                "the agent restarts", Site.TIMEOUT, () -> ProcessHandle.of(pid).isEmpty());
         agent.awaitReady();
     }
 
@@ -149,13 +150,13 @@ class BackupSlowIT {
         assertThat(Files.readString(a.base().resolve("log/bowline.log"))
                         + Files.readString(c.base().resolve("log/bowline.log")))
                 .contains(id + " was restored or has lost its Raft log");
-        Site.awaitHosts(a, 3, Site::synced, "three Synced hosts", Site.SOON);
+        Site.awaitHosts(a, 3, Site::synced, "three Synced hosts", Site.TIMEOUT);
         assertThat(Site.digestOf(newB, digest)).isEqualTo(digest);
         assertThat(newB.rest().get("/audit").findValuesAsText("action")).contains("host.restore", "link.join");
         ClusterCalls.awaitRunning(newB, 3);
 
         c.kill();
-        Site.await("alpha and the new beta are a majority", Site.SOON, () -> upload(newB, "later") == 201);
+        Site.await("alpha and the new beta are a majority", Site.TIMEOUT, () -> upload(newB, "later") == 201);
     }
 
     /** A copy of a backup in which one file is well-formed JSON, but not what its module expects. */
@@ -202,7 +203,7 @@ class BackupSlowIT {
         Rest asBefore = new Rest(newA.url(), token);
         Site.await(
                 "alpha may take over",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> asBefore.get("/leader").path("cannotTakeOver").isNull());
         asBefore.post("/leader/takeover", Map.of());
 

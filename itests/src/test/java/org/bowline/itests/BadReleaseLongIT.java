@@ -91,7 +91,7 @@ class BadReleaseLongIT {
     private static void assertRolledBack(String feature, Fault fault, int number, String reason) throws IOException {
         Path bad = releases.bad(feature, "0.1." + number, number, fault, Duration.ofSeconds(20));
         ClusterCalls.awaitReady(site.leader(), canary); // otherwise another host becomes the canary
-        String id = rollouts.order(rollouts.upload(bad));
+        String id = rollouts.start(rollouts.upload(bad));
         site.uploadReaches(other, "during-rollout-" + fault);
 
         JsonNode rollout = rollouts.ended(id);
@@ -104,8 +104,8 @@ class BadReleaseLongIT {
         assertThat(rollout.path("lanes").findValuesAsText("state")).containsExactly("returned", "waiting", "waiting");
         assertThat(rollout.path("lanes").path(0).path("reason").asText()).contains(reason);
         JsonNode shown = rollout.path("reason");
-        Site.await("another host shows the reason", Site.SOON, () -> elsewhere("/rollout/reason", shown));
-        Site.await("the history shows the reason", Site.SOON, () -> elsewhere("/history/0/outcome", shown));
+        Site.await("another host shows the reason", Site.TIMEOUT, () -> elsewhere("/rollout/reason", shown));
+        Site.await("the history shows the reason", Site.TIMEOUT, () -> elsewhere("/history/0/outcome", shown));
         assertGroupUnchanged();
         assertGroupWorks("after-" + fault);
     }
@@ -115,9 +115,9 @@ class BadReleaseLongIT {
     }
 
     private static void assertGroupUnchanged() throws IOException {
-        assertThat(site.notEverywhere("org.bowline.content", GOOD)).isEmpty();
+        assertThat(site.versionMismatch("org.bowline.content", GOOD)).isEmpty();
         for (String bundle : new String[] {"org.bowline.pairing", TestAgents.transportBundle()}) {
-            assertThat(site.notEverywhere(bundle, TestAgents.product())).isEmpty();
+            assertThat(site.versionMismatch(bundle, TestAgents.product())).isEmpty();
         }
     }
 

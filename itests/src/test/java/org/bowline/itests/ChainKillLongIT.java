@@ -60,7 +60,7 @@ class ChainKillLongIT {
         FutureTask<Optional<String>> upload =
                 new FutureTask<>(() -> upload(site.agents().get(0), file));
         new Thread(upload).start();
-        Site.await(watched.name() + " has " + bytes + " bytes", Site.SOON, () -> stored(watched) >= bytes);
+        Site.await(watched.name() + " has " + bytes + " bytes", Site.TIMEOUT, () -> stored(watched) >= bytes);
         killed.kill();
         Optional<String> accepted = upload.get();
         killed.start().awaitReady();
@@ -111,7 +111,7 @@ class ChainKillLongIT {
             leader.delete("/content/" + item.path("digest").asText());
         }
         for (Agent agent : site.agents()) {
-            Site.await(agent.name() + " has freed its disk", Site.SOON, () -> stored(agent) == 0);
+            Site.await(agent.name() + " has freed its disk", Site.TIMEOUT, () -> stored(agent) == 0);
         }
     }
 }

@@ -42,7 +42,8 @@ class ClusterKillLongIT {
             for (Agent host : all) {
                 ClusterCalls.awaitReady(active, host);
             }
-            active.rest().post("/cluster", ClusterCalls.order(active, "", all.subList(0, 3), all.subList(3, 4)));
+            active.rest()
+                    .post("/cluster", ClusterCalls.createRequest(active, "", all.subList(0, 3), all.subList(3, 4)));
             killed = killAfter(changes, active, "running");
             for (Agent host : all) {
                 ClusterCalls.awaitRunning(host, 4);
@@ -53,12 +54,12 @@ class ClusterKillLongIT {
             active.rest().delete("/cluster");
             killed |= killAfter(changes, active, "");
             for (Agent host : all) {
-                ClusterCalls.awaitGone(host);
+                ClusterCalls.awaitDeleted(host);
             }
             String last = active.name();
             Site.await(
                     last + " is the only leader",
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> ClusterCalls.leaders(all.get(3)).equals(List.of(last)));
             assertThat(changes).as("the number of changes for a cluster").isLessThan(60);
         }
@@ -75,7 +76,7 @@ class ClusterKillLongIT {
                 ClusterCalls.awaitReady(active, host);
             }
             ClusterCalls.submit(
-                    active, "/cluster", ClusterCalls.order(active, "", all.subList(0, 3), all.subList(3, 4)));
+                    active, "/cluster", ClusterCalls.createRequest(active, "", all.subList(0, 3), all.subList(3, 4)));
             killSome(random);
             for (Agent host : all) {
                 ClusterCalls.awaitRunning(host, 4);
@@ -85,7 +86,7 @@ class ClusterKillLongIT {
             active.rest().delete("/cluster");
             killSome(random);
             for (Agent host : all) {
-                ClusterCalls.awaitGone(host);
+                ClusterCalls.awaitDeleted(host);
             }
             awaitLeading(active);
         }
@@ -119,14 +120,14 @@ class ClusterKillLongIT {
     }
 
     private static void awaitLeading(Agent agent) throws IOException {
-        Site.await(agent.name() + " leads", Site.SOON, () -> ClusterCalls.hasToken(agent));
+        Site.await(agent.name() + " leads", Site.TIMEOUT, () -> ClusterCalls.hasToken(agent));
     }
 
     /** Returns whether the host was killed. The operation may finish before that many changes occur. */
     private static boolean killAfter(int changes, Agent active, String ended) throws Exception {
         JsonNode seen = Site.state(active);
         for (int left = changes; left > 0; ) {
-            if (ClusterCalls.now(active).path("state").asText().equals(ended)) {
+            if (ClusterCalls.current(active).path("state").asText().equals(ended)) {
                 return false;
             }
             JsonNode now = Site.state(active);

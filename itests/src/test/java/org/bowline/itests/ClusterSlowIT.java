@@ -47,32 +47,33 @@ class ClusterSlowIT {
         assertThat(refusal(a, List.of(a, b), List.of(d))).isEqualTo("control-plane-even");
         assertThat(refusal(a, List.of(b, c, d), List.of())).isEqualTo("control-plane-without-leader");
         assertThat(refusal(b, List.of(b), List.of())).isEqualTo("use-the-leader");
-        JsonNode plan = a.rest().post("/cluster?dryRun=true", ClusterCalls.order(a, "", List.of(a, b, c), List.of(d)));
+        JsonNode plan =
+                a.rest().post("/cluster?dryRun=true", ClusterCalls.createRequest(a, "", List.of(a, b, c), List.of(d)));
         assertThat(plan.path("missing")).isEmpty();
         assertThat(plan.path("changes")).hasSize(4);
         assertThat(Site.state(a)).isEqualTo(before);
     }
 
     private static String refusal(Agent by, List<Agent> leaders, List<Agent> workers) throws IOException {
-        Map<String, Object> order = ClusterCalls.order(by, "", leaders, workers);
+        Map<String, Object> order = ClusterCalls.createRequest(by, "", leaders, workers);
         return by.rest().send("POST", "/cluster", Rest.json(order)).refusal();
     }
 
     @Test
     @Order(2)
     void everyControlPlaneNodeLeadsThoughTheCreatorWasKilled() throws Exception {
-        ClusterCalls.submit(a, "/cluster", ClusterCalls.order(a, "", List.of(a, b, c), List.of(d)));
+        ClusterCalls.submit(a, "/cluster", ClusterCalls.createRequest(a, "", List.of(a, b, c), List.of(d)));
         a.kill();
         a.start().awaitReady();
         ClusterCalls.awaitRunning(a, 4);
 
         for (Agent leader : List.of(a, b, c)) {
-            Site.await(leader.name() + " has a token", Site.SOON, () -> ClusterCalls.hasToken(leader));
+            Site.await(leader.name() + " has a token", Site.TIMEOUT, () -> ClusterCalls.hasToken(leader));
         }
         for (Agent agent : site.agents()) {
             Site.await(
                     "three leaders, seen by " + agent.name(),
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> ClusterCalls.leaders(agent).equals(List.of("alpha", "beta", "gamma")));
         }
         assertThat(ClusterCalls.hasToken(d)).isFalse();
@@ -90,12 +91,12 @@ class ClusterSlowIT {
 
         f = site.start(TestAgents.agent("zeta").with(join)).awaitReady();
 
-        Site.awaitHosts(c, 6, Site::synced, "six Synced hosts", Site.SOON);
+        Site.awaitHosts(c, 6, Site::synced, "six Synced hosts", Site.TIMEOUT);
         assertThat(GroupAccess.usesLeft(c)).isEqualTo(1);
         c.rest().delete("/join-tokens/rack-7");
         Site.await(
                 "the join token revoked on beta",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> b.rest().get("/join-tokens").path("items").isEmpty());
         GroupAccess.signIn(b, "ann");
         GroupAccess.signIn(f, "ann");
@@ -105,24 +106,24 @@ class ClusterSlowIT {
     @Order(3)
     void simultaneousUploadsOfOneNameAreBothKept() throws Exception {
         assertThat(upload(d, "no").refusal()).isEqualTo("use-the-leader");
-        CompletableFuture<Rest.Answer> other = CompletableFuture.supplyAsync(() -> upload(a, "of alpha"));
+        CompletableFuture<Rest.Response> other = CompletableFuture.supplyAsync(() -> upload(a, "of alpha"));
 
         assertThat(upload(c, "of gamma").status()).isEqualTo(201);
 
         assertThat(other.get().status()).isEqualTo(201);
         List<String> order = new ArrayList<>();
         for (Agent agent : site.agents()) {
-            Site.awaitHosts(agent, 6, Site::synced, "six Synced hosts", Site.SOON);
+            Site.awaitHosts(agent, 6, Site::synced, "six Synced hosts", Site.TIMEOUT);
             Site.await(
                     "two revisions of both.txt on " + agent.name(),
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> revisions(agent).size() == 2);
             order.add(revisions(agent).toString());
         }
         assertThat(order).allMatch(order.get(0)::equals);
     }
 
-    private static Rest.Answer upload(Agent agent, String text) {
+    private static Rest.Response upload(Agent agent, String text) {
         try {
             return agent.rest().send("PUT", "/uploads/both.txt", BodyPublishers.ofString(text));
         } catch (IOException cause) {
@@ -155,7 +156,7 @@ class ClusterSlowIT {
         for (Agent agent : site.agents()) {
             Site.await(
                     agent.name() + " has the time server, and sees the name",
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> agent.rest().get(shared).toString().contains("192.0.2.7")
                             && hosts(agent).contains("gate-7"));
         }
@@ -166,7 +167,7 @@ class ClusterSlowIT {
         for (Agent agent : site.agents()) {
             Site.await(
                     "the name is reverted to epsilon",
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> hosts(agent).contains("epsilon"));
         }
     }
@@ -187,10 +188,10 @@ class ClusterSlowIT {
     void conflictingRequestsOnTwoLeadersAreSerialised() throws Exception {
         String id = ClusterCalls.id(a, e);
         Map<String, Object> role = Map.of("nodes", List.of(ClusterCalls.node(a, e, "worker")));
-        CompletableFuture<Rest.Answer> added =
+        CompletableFuture<Rest.Response> added =
                 CompletableFuture.supplyAsync(() -> send(b, "POST", "/cluster/nodes", role));
 
-        Rest.Answer unlinked = send(c, "DELETE", "/hosts/" + id, Map.of());
+        Rest.Response unlinked = send(c, "DELETE", "/hosts/" + id, Map.of());
 
         boolean isNode = added.get().status() < 300;
         assertThat(unlinked.status() < 300).isNotEqualTo(isNode);
@@ -202,12 +203,12 @@ class ClusterSlowIT {
         } else {
             assertThat(added.get().refusal()).isEqualTo("host-unknown");
             Site.awaitStandalone(e);
-            Site.link(e, Site.token(c), Site.SOON);
+            Site.link(e, Site.token(c), Site.TIMEOUT);
         }
         ClusterCalls.awaitReady(a, e);
     }
 
-    private static Rest.Answer send(Agent agent, String verb, String path, Object body) {
+    private static Rest.Response send(Agent agent, String verb, String path, Object body) {
         try {
             return agent.rest().send(verb, path, Rest.json(body));
         } catch (IOException cause) {
@@ -225,20 +226,20 @@ class ClusterSlowIT {
 
         c.rest().delete("/hosts/" + ClusterCalls.id(c, e));
         Site.awaitStandalone(e);
-        Site.link(e, Site.token(c), Site.SOON);
+        Site.link(e, Site.token(c), Site.TIMEOUT);
         e.rest().delete("/link");
 
-        Site.awaitHosts(a, 5, row -> true, "epsilon gone", Site.SOON);
+        Site.awaitHosts(a, 5, row -> true, "epsilon gone", Site.TIMEOUT);
         c.rest().delete("/cluster/nodes/" + ClusterCalls.id(c, d));
         ClusterCalls.awaitRunning(a, 3);
         ClusterCalls.awaitReady(a, d);
         ClusterCalls.awaitReady(d, d);
         d.rest().delete("/link");
         ClusterCalls.create(d, "", List.of(d), List.of());
-        Site.await("delta leads", Site.SOON, () -> ClusterCalls.hasToken(d));
+        Site.await("delta leads", Site.TIMEOUT, () -> ClusterCalls.hasToken(d));
         assertThat(refused(d, "DELETE", "/leader")).isEqualTo("in-use");
         d.rest().delete("/cluster");
-        ClusterCalls.awaitGone(d);
+        ClusterCalls.awaitDeleted(d);
         ClusterCalls.awaitReady(d, d);
         d.rest().delete("/leader");
     }
@@ -253,7 +254,7 @@ class ClusterSlowIT {
         a.kill();
         Site.await(
                 "alpha is unreachable",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> Site.row(b, "alpha").path("health").path("state").asText().equals("unreachable"));
 
         ClusterCalls.submit(
@@ -262,9 +263,9 @@ class ClusterSlowIT {
         b.start().awaitReady();
 
         ClusterCalls.awaitRunning(c, 3);
-        Site.await("zeta has a token", Site.SOON, () -> ClusterCalls.hasToken(f));
+        Site.await("zeta has a token", Site.TIMEOUT, () -> ClusterCalls.hasToken(f));
         a.start().awaitReady();
-        Site.await("alpha is no longer a leader", Site.SOON, () -> !ClusterCalls.hasToken(a));
+        Site.await("alpha is no longer a leader", Site.TIMEOUT, () -> !ClusterCalls.hasToken(a));
         ClusterCalls.awaitReady(a, a);
         ClusterCalls.awaitReady(b, a);
     }
@@ -282,17 +283,17 @@ class ClusterSlowIT {
         c.start().awaitReady();
 
         for (Agent agent : List.of(b, c, f)) {
-            ClusterCalls.awaitGone(agent);
+            ClusterCalls.awaitDeleted(agent);
         }
         // gamma, or its successor if gamma was down long enough to be replaced
-        Site.await("one host leads, seen by all", Site.SOON, () -> {
+        Site.await("one host leads, seen by all", Site.TIMEOUT, () -> {
             List<String> leaders = ClusterCalls.leaders(b);
             return leaders.size() == 1
                     && leaders.equals(ClusterCalls.leaders(c))
                     && leaders.equals(ClusterCalls.leaders(f))
                     && leaders.equals(withToken(b, c, f));
         });
-        assertThat(Site.failure(d, dead, Site.SOON)).isIn("token-unknown", "not-leading");
+        assertThat(Site.failure(d, dead, Site.TIMEOUT)).isIn("token-unknown", "not-leading");
         assertThat(Site.row(c, "alpha").path("status").asText()).isEqualTo("deleting");
         a.start().awaitReady();
         for (Agent agent : List.of(a, b, c, f)) {
@@ -301,7 +302,7 @@ class ClusterSlowIT {
                     4,
                     row -> row.path("status").asText().equals("ready") && Site.synced(row),
                     "four Ready and Synced hosts",
-                    Site.SOON);
+                    Site.TIMEOUT);
         }
     }
 

@@ -55,13 +55,13 @@ class ContentFilesSlowIT {
     }
 
     private static void set(String field, String... values) throws IOException {
-        Rest.Answer answer = leader.rest().change(SETTING, "*", Map.of("values", Map.of(field, List.of(values))));
-        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
+        Rest.Response response = leader.rest().change(SETTING, "*", Map.of("values", Map.of(field, List.of(values))));
+        assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
     }
 
     /** Waits until the leader shows the host in the given state, with a reason that contains the text. */
     private static void awaitState(Agent host, String state, String reason) throws IOException {
-        Site.await(host.name() + " is " + state + ": " + reason, Site.SOON, () -> {
+        Site.await(host.name() + " is " + state + ": " + reason, Site.TIMEOUT, () -> {
             for (JsonNode row : leader.rest().get(SETTING).path("hosts")) {
                 if (row.path("name").asText().equals(host.name())) {
                     return row.path("state").asText().equals(state)
@@ -73,7 +73,7 @@ class ContentFilesSlowIT {
     }
 
     private static void awaitFile(String name, String text) throws IOException {
-        Site.await(name + " has " + text, Site.SOON, () -> {
+        Site.await(name + " has " + text, Site.TIMEOUT, () -> {
             try {
                 return Files.readString(folder.resolve(name)).equals(text);
             } catch (NoSuchFileException e) {
@@ -111,7 +111,7 @@ class ContentFilesSlowIT {
         leader.rest().delete("/content/" + south);
 
         awaitFile("maps/north.txt", "one");
-        Site.await("south.txt is gone", Site.SOON, () -> !Files.exists(folder.resolve("maps/south.txt")));
+        Site.await("south.txt is gone", Site.TIMEOUT, () -> !Files.exists(folder.resolve("maps/south.txt")));
 
         upload("maps/north.txt", "three");
         awaitFile("maps/north.txt", "three");
@@ -145,14 +145,15 @@ class ContentFilesSlowIT {
         assertThat(Shell.run(leader, "", "content:sync", "--wait", "300").exitCode())
                 .isZero();
         set("names", "maps/", "*.bin");
-        Site.await("the file is being written", Site.SOON, () -> folder.toFile().list().length > 1);
+        Site.await(
+                "the file is being written", Site.TIMEOUT, () -> folder.toFile().list().length > 1);
 
         follower.kill();
         Path copy = folder.resolve("large.bin");
         assertThat(Files.notExists(copy) || Files.mismatch(copy, large) < 0).isTrue();
         follower.start().awaitReady();
 
-        Site.await("it is written", Site.SOON, () -> Files.exists(copy));
+        Site.await("it is written", Site.TIMEOUT, () -> Files.exists(copy));
         awaitState(follower, "applied", "");
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("maps", "large.bin");
         assertThat(Files.mismatch(copy, large)).isEqualTo(-1);

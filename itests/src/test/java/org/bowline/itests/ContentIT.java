@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContentIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final String TRANSFER = "/config/bowline.transfer";
 
     @TempDir
@@ -68,9 +68,9 @@ class ContentIT {
         assertThat(known.body().path("detail").asText()).matches(".* needs .* free");
         assertThat(c.rest().get("/content").path("items")).isEmpty();
         Path fits = random("fits.bin", 1 << 20);
-        Site.await("the space of the refused uploads is free again", SOON, () -> {
-            Rest.Answer answer = c.rest().send("PUT", "/uploads/fits.bin", BodyPublishers.ofFile(fits));
-            return answer.status() < 300;
+        Site.await("the space of the refused uploads is free again", TIMEOUT, () -> {
+            Rest.Response response = c.rest().send("PUT", "/uploads/fits.bin", BodyPublishers.ofFile(fits));
+            return response.status() < 300;
         });
         c.rest().delete("/content/" + sha256(fits));
     }
@@ -101,7 +101,7 @@ class ContentIT {
         a.rest().upload(file, "same.bin");
         Site.await(
                 "beta lists the same bytes under both names",
-                SOON,
+                TIMEOUT,
                 () -> b.rest()
                         .get("/content")
                         .path("items")
@@ -119,11 +119,11 @@ class ContentIT {
             groups.add(Site.state(agent).path("group"));
         }
         fetchAtMost("1"); // otherwise beta could finish before it is killed
-        Site.await("the limit applies on all hosts", SOON, ContentIT::isLimited);
+        Site.await("the limit applies on all hosts", TIMEOUT, ContentIT::isLimited);
 
         c.kill();
         a.rest().upload(random("second.bin", 7 << 20), "second.bin");
-        Site.await("beta has fetched a part", SOON, () -> heldOnDisk(b) > (2 << 20));
+        Site.await("beta has fetched a part", TIMEOUT, () -> heldOnDisk(b) > (2 << 20));
         b.kill();
         long kept = heldOnDisk(b);
         fetchAtMost();
@@ -190,7 +190,7 @@ class ContentIT {
         RawHttps.sendHalf(a, "/api/v1/uploads/half.bin", 1_000_000, new byte[1000]);
         Site.await(
                 "the partial upload is kept",
-                SOON,
+                TIMEOUT,
                 () -> a.rest().get("/uploads").at("/items/0/offset").asInt() == 1000);
         assertThat(a.rest().get("/content").path("items")).hasSize(before);
         a.rest().delete("/uploads/" + a.rest().get("/uploads").at("/items/0/id").asText());
@@ -207,9 +207,9 @@ class ContentIT {
         assertThat(taken.path("noSpaceOn").findValuesAsText("name")).containsExactly("gamma");
         String digest = taken.path("digest").asText();
 
-        Site.await("beta has the change", SOON, () -> Site.synced(Site.row(a, "beta")));
+        Site.await("beta has the change", TIMEOUT, () -> Site.synced(Site.row(a, "beta")));
         assertThat(Site.digestOf(b, digest)).isEqualTo(digest);
-        Site.await("gamma reports the space it needs", SOON, () -> {
+        Site.await("gamma reports the space it needs", TIMEOUT, () -> {
             JsonNode cell = Site.row(a, "gamma").path("content");
             return cell.path("state").asText().equals("not-synced")
                     && cell.path("reason").asText().contains("needs");
@@ -259,7 +259,8 @@ class ContentIT {
         assertThat(a.rest().get("/audit").findValuesAsText("subject")).containsOnlyOnce("maps/");
         for (Agent agent : site.agents()) {
             File references = agent.base().resolve("data/store/refs").toFile();
-            Site.await(agent.name() + " has removed the folder", SOON, () -> references.list().length == before - 1000);
+            Site.await(
+                    agent.name() + " has removed the folder", TIMEOUT, () -> references.list().length == before - 1000);
         }
     }
 
@@ -268,9 +269,9 @@ class ContentIT {
     void anInvalidProviderIsRejectedByTheUpload() throws Exception {
         byte[] provider = TestImages.tar(Map.of("provider.yaml", "name: x".getBytes(StandardCharsets.US_ASCII)));
 
-        Rest.Answer answer = a.rest().send("PUT", "/uploads/bad.tar", BodyPublishers.ofByteArray(provider));
+        Rest.Response response = a.rest().send("PUT", "/uploads/bad.tar", BodyPublishers.ofByteArray(provider));
 
-        assertThat(answer.refusal()).isEqualTo("provider-invalid");
+        assertThat(response.refusal()).isEqualTo("provider-invalid");
         assertThat(a.rest().get("/content").findValuesAsText("name")).doesNotContain("bad.tar");
     }
 
@@ -284,21 +285,21 @@ class ContentIT {
         String digest = a.rest().upload(archive, "app.tar").path("digest").asText();
         String hex = digest.substring("sha256:".length());
         Path store = b.base().resolve("data/store");
-        Site.await("beta has the archive", SOON, () -> Files.exists(store.resolve("refs/" + hex)));
+        Site.await("beta has the archive", TIMEOUT, () -> Files.exists(store.resolve("refs/" + hex)));
         Path chunk = store.resolve("chunks/" + hex.substring(0, 2) + "/" + hex);
         ExternalProgram.run("sh", "-c", "mkfifo \"$0.pipe\" && mv \"$0.pipe\" \"$0\"", chunk.toString());
         new Thread(new FutureTask<>(() -> b.rest().get("/images/" + digest))).start(); // blocks until the crash
-        Site.await("beta parses the archive", SOON, () -> Files.exists(store.resolve("parsing/" + hex)));
+        Site.await("beta parses the archive", TIMEOUT, () -> Files.exists(store.resolve("parsing/" + hex)));
 
         ExternalProgram.run("sh", "-c", "kill -ABRT " + b.pid());
-        Site.await("beta has crashed", SOON, () -> !b.alive());
+        Site.await("beta has crashed", TIMEOUT, () -> !b.alive());
         Files.delete(chunk);
         Files.copy(archive, chunk);
         b.start().awaitReady();
 
         Site.await(
                 "alpha shows the quarantine",
-                SOON,
+                TIMEOUT,
                 () -> Site.row(a, "beta").at("/content/reason").asText().contains("app.tar"));
         assertThat(b.rest()
                         .send("GET", "/images/" + digest, BodyPublishers.noBody())
@@ -308,7 +309,7 @@ class ContentIT {
         site.awaitSynced();
     }
 
-    private static Rest.Answer unpack(ByteArrayOutputStream tar) throws IOException {
+    private static Rest.Response unpack(ByteArrayOutputStream tar) throws IOException {
         return a.rest().send("PUT", "/uploads?unpack=true", BodyPublishers.ofByteArray(tar.toByteArray()));
     }
 

@@ -28,7 +28,7 @@ class DamagedFilesSlowIT {
                 runAsUserNobody(agent);
             }
             agent.start().awaitReady();
-            Site.await("healthy", Site.SOON, () -> health(agent).equals("healthy"));
+            Site.await("healthy", Site.TIMEOUT, () -> health(agent).equals("healthy"));
             String id = agent.rest().get("/hosts").at("/items/0/id").asText();
             agent.kill();
 
@@ -41,7 +41,7 @@ class DamagedFilesSlowIT {
             agent.start();
             Site.await(
                     "the health reason names the key file",
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> reason(agent).contains(key.toString()));
             Shell.Outcome result = Shell.run(agent, "", "link:status");
 
@@ -54,7 +54,7 @@ class DamagedFilesSlowIT {
             agent.awaitReady();
 
             assertThat(agent.rest().get("/hosts").at("/items/0/id").asText()).isEqualTo(id);
-            Site.await("healthy again", Site.SOON, () -> health(agent).equals("healthy"));
+            Site.await("healthy again", Site.TIMEOUT, () -> health(agent).equals("healthy"));
         }
     }
 

@@ -17,7 +17,7 @@ final class GroupAccess {
     static void signIn(Agent host, String name) throws IOException {
         Site.await(
                 name + " on " + host.name(),
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> host.rest().get("/users").findValuesAsText("name").contains(name));
         new Rest(host.url(), "").post("/session", Map.of("name", name, "password", PASSWORD));
     }

@@ -62,8 +62,8 @@ final class HostTableWatch implements AutoCloseable {
         try {
             table = agent.rest().get("/hosts").path("items");
             follows = agent.rest().get("/link").path("follower").asBoolean();
-        } catch (Rest.RefusedAnswer e) {
-            if (!e.isPassing()) {
+        } catch (Rest.RefusedResponse e) {
+            if (!e.isTransient()) {
                 throw e;
             }
             return; // the module is restarting, so there is no table

@@ -25,12 +25,12 @@ class JoinTokenSlowIT {
                     site.start(TestAgents.agent("beta").with(lines)),
                     site.start(TestAgents.agent("gamma").with(lines)));
 
-            Site.awaitHosts(leader, 3, Site::synced, "three hosts, Synced", Site.SOON);
+            Site.awaitHosts(leader, 3, Site::synced, "three hosts, Synced", Site.TIMEOUT);
             for (Agent host : hosts) {
                 Path file = host.base().resolve("etc/bowline.yaml");
                 Site.await(
                         "the secret gone from " + file,
-                        Site.SOON,
+                        Site.TIMEOUT,
                         () -> !Files.readString(file).contains(secret));
             }
             assertThat(leader.rest().get("/join-tokens").at("/items/0/usesLeft").asInt())

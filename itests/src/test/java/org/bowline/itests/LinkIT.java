@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Tests linking with three packaged agents, from the first token to the last unlink. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LinkIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     /** Exit code of the shell if one host did not reach the other in time. */
     private static final int UNREACHED = 7;
@@ -93,7 +93,7 @@ class LinkIT {
     @Order(4)
     void aTokenLinksOneHostOnly() throws Exception {
         String token = Site.token(a);
-        Site.link(b, token, SOON);
+        Site.link(b, token, TIMEOUT);
         JsonNode before = Site.state(c);
 
         assertThat(failure(c, token)).isEqualTo("token-used");
@@ -114,7 +114,7 @@ class LinkIT {
         for (Agent agent : site.agents()) {
             Site.await(
                     agent.name() + " uses " + TestAgents.transport() + " only",
-                    SOON,
+                    TIMEOUT,
                     () -> transports(agent).equals(Set.of("[\"" + TestAgents.transport() + "\"]")));
         }
     }
@@ -131,11 +131,11 @@ class LinkIT {
     void aFollowerRefusesUploadsAndASecondLinkAndItsLeaderCannotStop() throws Exception {
         assertThat(refusal(c, Site.token(a))).isEqualTo("already-follower");
 
-        Rest.Answer upload = b.rest().send("PUT", "/uploads/x.bin", BodyPublishers.ofString("bytes"));
+        Rest.Response upload = b.rest().send("PUT", "/uploads/x.bin", BodyPublishers.ofString("bytes"));
         assertThat(upload.refusal()).isEqualTo("use-the-leader");
         assertThat(upload.body().path("detail").asText()).contains("127.0.0.1");
 
-        Rest.Answer stop = a.rest().send("DELETE", "/leader", BodyPublishers.noBody());
+        Rest.Response stop = a.rest().send("DELETE", "/leader", BodyPublishers.noBody());
         assertThat(stop.refusal()).isEqualTo("has-followers");
         assertThat(stop.body().path("fix").asText()).isNotEmpty();
     }
@@ -144,13 +144,13 @@ class LinkIT {
     @Order(7)
     void aFollowerUnlinksItselfAndALeaderUnlinksAFollower() throws Exception {
         b.rest().delete("/link");
-        Site.awaitHosts(a, 2, row -> true, "beta gone", SOON);
-        Site.awaitHosts(c, 2, row -> true, "beta gone", SOON);
-        Site.awaitHosts(b, 1, row -> row.path("self").asBoolean(), "alone", SOON);
+        Site.awaitHosts(a, 2, row -> true, "beta gone", TIMEOUT);
+        Site.awaitHosts(c, 2, row -> true, "beta gone", TIMEOUT);
+        Site.awaitHosts(b, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
 
         a.rest().delete("/hosts/" + Site.row(a, "gamma").path("id").asText());
-        Site.awaitHosts(a, 1, row -> row.path("self").asBoolean(), "alone", SOON);
-        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "alone", SOON);
+        Site.awaitHosts(a, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
+        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
     }
 
     @Test
@@ -161,9 +161,9 @@ class LinkIT {
         assertThat(a.rest().get("/leader").path("leading").asBoolean()).isFalse();
 
         assertThat(failure(b, dead)).isIn("token-unknown", "token-refused");
-        Site.link(a, Site.token(c), SOON);
+        Site.link(a, Site.token(c), TIMEOUT);
 
-        Site.awaitHosts(a, 2, Site::synced, "two Synced hosts", SOON);
+        Site.awaitHosts(a, 2, Site::synced, "two Synced hosts", TIMEOUT);
         assertThat(table(c)).isEqualTo("gamma leader ready, alpha ready");
     }
 
@@ -179,11 +179,11 @@ class LinkIT {
         assertThat(token.exitCode()).as(token.errors()).isZero();
         Shell.Outcome joined = Shell.run(b, token.output(), "link:join", "-y");
         long begun = System.nanoTime();
-        while (joined.exitCode() == UNREACHED && System.nanoTime() - begun < SOON.toNanos()) {
+        while (joined.exitCode() == UNREACHED && System.nanoTime() - begun < TIMEOUT.toNanos()) {
             joined = Shell.run(b, Site.token(c), "link:join", "-y");
         }
         assertThat(joined.exitCode()).as(joined.errors()).isZero();
-        Site.awaitHosts(b, 3, Site::synced, "three Synced hosts", SOON);
+        Site.awaitHosts(b, 3, Site::synced, "three Synced hosts", TIMEOUT);
 
         assertThat(Shell.run(b, "nonsense", "link:join", "-y").exitCode()).isEqualTo(6);
         assertThat(Shell.run(b, "", "link:nonsense").exitCode()).isEqualTo(127);
@@ -232,7 +232,7 @@ class LinkIT {
     }
 
     private static String failure(Agent agent, String token) throws IOException {
-        return Site.failure(agent, token, SOON);
+        return Site.failure(agent, token, TIMEOUT);
     }
 
     private static String table(Agent agent) throws IOException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests each configuration problem that makes a link fail. Both hosts must show the reason, and nothing may change. */
 class LinkRefusalSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     @AutoClose
     private static Site site;
@@ -97,10 +97,10 @@ class LinkRefusalSlowIT {
     void keysWithoutThePrefixStylusWorkToo() throws Exception {
         restart(plain.with("# instead of stylus\nenableMultiNode: true\nmanagementMode: local\nosRelease: " + debian));
 
-        Site.link(host, Site.token(leader), SOON);
-        Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", SOON);
+        Site.link(host, Site.token(leader), TIMEOUT);
+        Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", TIMEOUT);
         host.rest().delete("/link");
-        Site.awaitHosts(leader, 1, row -> true, "the leader is the only host", SOON);
+        Site.awaitHosts(leader, 1, row -> true, "the leader is the only host", TIMEOUT);
     }
 
     /** Restarts the host with the given configuration and without its group state. */
@@ -120,16 +120,18 @@ class LinkRefusalSlowIT {
         List<JsonNode> before = states();
 
         await() // the leader has three seconds to connect back to the host
-                .atMost(SOON)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> {
                     JsonNode preview = host.rest().post("/link/preview", Map.of("token", token));
                     assertThat(preview.path("passed").asBoolean()).isFalse();
                     assertThat(preview.path("checks").findValuesAsText("code")).containsExactly(cause);
                 });
-        assertThat(Site.failure(host, token, SOON)).isEqualTo(cause);
+        assertThat(Site.failure(host, token, TIMEOUT)).isEqualTo(cause);
 
         Site.await( // the leader responds to the host before it records the refusal
-                "the leader records " + cause, SOON, () -> lastRefusal(leader).equals("link.admit " + cause));
+                "the leader records " + cause,
+                TIMEOUT,
+                () -> lastRefusal(leader).equals("link.admit " + cause));
         JsonNode joining = leader.rest().get("/leader").path("joining").path(0);
         assertThat(joining.path("status").asText()).isEqualTo("failed");
         assertThat(joining.path("reason").path("code").asText()).isEqualTo(cause);
@@ -147,8 +149,8 @@ class LinkRefusalSlowIT {
         String token = Site.token(leader);
         List<JsonNode> before = states();
 
-        assertThat(Site.failure(host, token, SOON)).isEqualTo(cause);
-        Rest.Answer lead = host.rest().send("POST", "/leader", Rest.json(Map.of()));
+        assertThat(Site.failure(host, token, TIMEOUT)).isEqualTo(cause);
+        Rest.Response lead = host.rest().send("POST", "/leader", Rest.json(Map.of()));
         assertThat(lead.refusal()).isEqualTo(cause);
         assertThat(lead.body().path("detail").asText()).contains(detail);
         assertThat(host.rest().get("/leader").path("cannotStart").path("code").asText())
@@ -173,21 +175,22 @@ class LinkRefusalSlowIT {
     @Test
     void anAddressIsNotChangedThroughBowline() throws Exception {
         restart(plain.with("osRelease: " + debian));
-        Site.link(host, Site.token(leader), SOON);
+        Site.link(host, Site.token(leader), TIMEOUT);
         Site.awaitSame(leader, host);
         List<JsonNode> before = states();
         String path = "/hosts/" + Site.row(leader, "host").path("id").asText();
 
         for (Agent agent : List.of(leader, host)) {
-            Rest.Answer answer = agent.rest().send("PATCH", path, Rest.json(Map.of("addresses", List.of("127.0.0.2"))));
-            assertThat(answer.status()).isEqualTo(409);
-            assertThat(answer.refusal()).isEqualTo("address-fixed");
-            assertThat(answer.body().path("title").asText())
+            Rest.Response response =
+                    agent.rest().send("PATCH", path, Rest.json(Map.of("addresses", List.of("127.0.0.2"))));
+            assertThat(response.status()).isEqualTo(409);
+            assertThat(response.refusal()).isEqualTo("address-fixed");
+            assertThat(response.body().path("title").asText())
                     .isEqualTo("You cannot update the IP address of a linked host");
         }
 
         assertThat(states()).isEqualTo(before);
         host.rest().send("DELETE", "/link", BodyPublishers.noBody());
-        Site.awaitHosts(leader, 1, row -> true, "the leader is the only host", SOON);
+        Site.awaitHosts(leader, 1, row -> true, "the leader is the only host", TIMEOUT);
     }
 }

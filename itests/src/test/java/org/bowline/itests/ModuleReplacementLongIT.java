@@ -79,7 +79,7 @@ class ModuleReplacementLongIT {
             ClusterCalls.create(
                     leader, "", List.of(leader), List.of(site.group().get(1)));
             leader.rest().delete("/cluster");
-            ClusterCalls.awaitGone(leader);
+            ClusterCalls.awaitDeleted(leader);
             ClusterCalls.awaitReady(leader, site.group().get(1));
         });
     }
@@ -176,13 +176,13 @@ class ModuleReplacementLongIT {
         }
 
         void assertTakenOver() throws IOException {
-            assertThat(site.notEverywhere(other(), version())).isEmpty();
-            assertThat(site.notEverywhere(bundle(), "")).isEmpty();
+            assertThat(site.versionMismatch(other(), version())).isEmpty();
+            assertThat(site.versionMismatch(bundle(), "")).isEmpty();
         }
 
         void assertTakenBack() throws IOException {
-            assertThat(site.notEverywhere(bundle(), TestAgents.product())).isEmpty();
-            assertThat(site.notEverywhere(other(), "")).isEmpty();
+            assertThat(site.versionMismatch(bundle(), TestAgents.product())).isEmpty();
+            assertThat(site.versionMismatch(other(), "")).isEmpty();
         }
 
         String bundle() {

@@ -143,7 +143,7 @@ class MonitoringSlowIT {
 
         leader.rest().upload(Files.write(files.resolve("random.bin"), bytes), "random.bin");
 
-        await().atMost(Site.SOON).untilAsserted(() -> {
+        await().atMost(Site.TIMEOUT).untilAsserted(() -> {
             assertThat(metric(beta, "bowline_content_held_bytes")).isEqualTo(bytes.length);
             assertThat(metric(beta, "bowline_content_received_bytes_total")).isGreaterThanOrEqualTo(bytes.length);
             assertThat(metric(leader, "bowline_content_sent_bytes_total")).isGreaterThanOrEqualTo(bytes.length);
@@ -182,7 +182,7 @@ class MonitoringSlowIT {
     void aDamagedFileFailsOnlyTheChecksWithItsTag() throws Exception {
         Path damaged = Files.writeString(beta.base().resolve("data/identity/name.damaged"), "");
 
-        Rest.Answer storage = beta.rest().send("GET", "/health/checks?tags=storage", BodyPublishers.noBody());
+        Rest.Response storage = beta.rest().send("GET", "/health/checks?tags=storage", BodyPublishers.noBody());
         Shell.Outcome shown = Shell.run(beta, "", "diag:health", "--tags", "storage");
 
         assertThat(storage.status()).isEqualTo(503);
@@ -254,7 +254,7 @@ class MonitoringSlowIT {
         assertThat(test.output()).contains("webhook\tyes", "command\tno\tsystem.apply is off");
         assertThat(ALERTS).containsExactly("Bearer hunter2-hook alpha test firing");
         assertThat(files.resolve("paged")).doesNotExist();
-        await().atMost(Site.SOON)
+        await().atMost(Site.TIMEOUT)
                 .until(() -> beta.rest()
                         .get("/config/bowline.alerts")
                         .path("revision")
@@ -265,12 +265,12 @@ class MonitoringSlowIT {
     }
 
     private static void setAlerts(Map<String, List<String>> values) throws IOException {
-        Rest.Answer answer = leader.rest().change("/config/bowline.alerts", "*", Map.of("values", values));
-        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
+        Rest.Response response = leader.rest().change("/config/bowline.alerts", "*", Map.of("values", values));
+        assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
     }
 
     private static void awaitAlert(String end) {
-        await().atMost(Site.SOON).untilAsserted(() -> assertThat(ALERTS).anyMatch(alert -> alert.endsWith(end)));
+        await().atMost(Site.TIMEOUT).untilAsserted(() -> assertThat(ALERTS).anyMatch(alert -> alert.endsWith(end)));
     }
 
     @Test
@@ -278,7 +278,7 @@ class MonitoringSlowIT {
     void aFollowerAlertsWhenItsLeaderIsLostAndWhenItReturns() throws Exception {
         setAlerts(Map.of("command", List.of(), "delaySeconds", List.of("1")));
         for (Agent follower : List.of(beta, gamma)) {
-            await().atMost(Site.SOON)
+            await().atMost(Site.TIMEOUT)
                     .until(() -> follower.rest()
                                     .get("/config/bowline.alerts")
                                     .at("/values/delaySeconds/0")
@@ -315,7 +315,7 @@ class MonitoringSlowIT {
                         .status())
                 .isEqualTo(200);
         site.awaitSynced();
-        await().atMost(Site.SOON).until(() -> metric(leader, "bowline_hosts{state=\"healthy\"}") == 3);
+        await().atMost(Site.TIMEOUT).until(() -> metric(leader, "bowline_hosts{state=\"healthy\"}") == 3);
         gamma.kill();
         Path archive = files.resolve("support.zip");
 
@@ -342,7 +342,7 @@ class MonitoringSlowIT {
     @Test
     @Order(7)
     void theLeaderAlertsAboutAnUnreachableHost() throws Exception {
-        await().atMost(Site.SOON)
+        await().atMost(Site.TIMEOUT)
                 .until(() -> leader.rest().get("/audit?action=alert.send").findValuesAsText("detail").stream()
                         .filter(sent -> sent.contains("gamma is unreachable"))
                         .findFirst() // the newest

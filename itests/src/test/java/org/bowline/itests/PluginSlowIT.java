@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bowline.itests.release.AgentFeatures;
 import org.bowline.itests.release.JarCopy;
-import org.bowline.itests.release.ProductFeatures;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Rollouts;
 import org.bowline.itests.release.TinyPlugin;
@@ -93,7 +93,7 @@ class PluginSlowIT {
         JsonNode release = a.rest().get("/updates").at("/releases/0");
         assertThat(release.path("sequence").asInt()).isEqualTo(5);
         assertThat(release.path("version").asText()).matches("1\\.0\\.0\\.\\d{14}");
-        assertThat(site.notEverywhere(NAME, release.path("version").asText())).isEmpty();
+        assertThat(site.versionMismatch(NAME, release.path("version").asText())).isEmpty();
         awaitHello(a, "beta");
         awaitHello(b, "alpha");
         assertItsHealthCheckCounts();
@@ -106,29 +106,29 @@ class PluginSlowIT {
 
         Path damaged = Files.writeString(b.base().resolve("data/identity/name.damaged"), "");
 
-        await().atMost(Site.SOON)
+        await().atMost(Site.TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 Site.row(a, "beta").at("/health/reason").asText())
                         .contains("hello: The greeting may be damaged"));
         Files.delete(damaged);
-        await().atMost(Site.SOON)
+        await().atMost(Site.TIMEOUT)
                 .until(() -> Site.row(a, "beta").at("/health/state").asText().equals("healthy"));
     }
 
     @Test
     @Order(3)
     void aClusterRunsOnADriverFromAPlugin() throws Exception {
-        await().atMost(Site.SOON).until(() -> drivers(a).contains("hello"));
+        await().atMost(Site.TIMEOUT).until(() -> drivers(a).contains("hello"));
         site.awaitSynced(a);
 
         run(("cluster:create greeters --provider hello --control-plane alpha --worker beta" + " --wait 60 -y")
                 .split(" "));
 
-        await().atMost(Site.SOON)
-                .untilAsserted(() -> assertThat(ClusterCalls.now(b).findValuesAsText("greeting"))
+        await().atMost(Site.TIMEOUT)
+                .untilAsserted(() -> assertThat(ClusterCalls.current(b).findValuesAsText("greeting"))
                         .containsExactlyInAnyOrder("hello from alpha", "hello from beta"));
         run("cluster:delete --wait 60 -y".split(" "));
-        ClusterCalls.awaitGone(b);
+        ClusterCalls.awaitDeleted(b);
     }
 
     @Test
@@ -157,14 +157,14 @@ class PluginSlowIT {
     void aPluginReplacesTheTransportAndIsRolledBack() throws Exception {
         deploy("--replaces", "bowline-transport-tls", TRANSPORT_JAR.toString());
 
-        assertThat(site.notEverywhere(TRANSPORT, "1.0.0")).isEmpty();
-        assertThat(site.notEverywhere(REPLACED, "")).isEmpty();
+        assertThat(site.versionMismatch(TRANSPORT, "1.0.0")).isEmpty();
+        assertThat(site.versionMismatch(REPLACED, "")).isEmpty();
         site.uploadReachesAll("over-it.bin");
 
         Rollouts.done(rollouts.ended(rollouts.rollBack()));
 
-        assertThat(site.notEverywhere(REPLACED, TestAgents.product())).isEmpty();
-        assertThat(site.notEverywhere(TRANSPORT, "")).isEmpty();
+        assertThat(site.versionMismatch(REPLACED, TestAgents.product())).isEmpty();
+        assertThat(site.versionMismatch(TRANSPORT, "")).isEmpty();
         site.uploadReachesAll("without-it.bin");
     }
 
@@ -201,7 +201,7 @@ class PluginSlowIT {
                 .contains("com.example.reader");
 
         Path spi = files.resolve("spi.jar");
-        new JarCopy(new ProductFeatures(TestAgents.home()).jars("bowline-spi").get(0))
+        new JarCopy(new AgentFeatures(TestAgents.home()).jars("bowline-spi").get(0))
                 .version("99.0.0")
                 .write(spi);
         // Over REST, because the new spi restarts the shell, which ends a deploy command that is waiting.
@@ -211,16 +211,17 @@ class PluginSlowIT {
         run("sign", "--key", files.resolve("acme.key").toString(), release);
         rollouts.all(Path.of(release));
         assertThat(seen).hasContent("1.1.0");
-        assertThat(site.notEverywhere("org.bowline.spi", "99.0.0")).isEmpty();
+        assertThat(site.versionMismatch("org.bowline.spi", "99.0.0")).isEmpty();
         assertThat(Shell.run(a, "", "update:rollback", "--dry-run").output())
                 .containsPattern("Also restarts: .*com.example.reader");
 
         Rollouts.done(rollouts.ended(rollouts.rollBack()));
         assertThat(seen).hasContent("1.0.0");
-        assertThat(site.notEverywhere("org.bowline.spi", TestAgents.product())).isEmpty();
+        assertThat(site.versionMismatch("org.bowline.spi", TestAgents.product()))
+                .isEmpty();
 
         run("update:remove motto --wait 600 -y".split(" "));
-        assertThat(site.notEverywhere("com.example.motto", "")).isEmpty();
+        assertThat(site.versionMismatch("com.example.motto", "")).isEmpty();
         assertThat(List.of(a.pid(), b.pid())).isEqualTo(pids);
     }
 
@@ -258,11 +259,11 @@ class PluginSlowIT {
 
     /** Retries, because the plug-in makes only one short connection attempt per call. */
     private static void awaitHello(Agent agent, String host) {
-        await().atMost(Site.SOON)
+        await().atMost(Site.TIMEOUT)
                 .until(() -> hello(agent, host).body().path("text").asText().equals("hello from " + host));
     }
 
-    private static Rest.Answer hello(Agent agent, String host) throws IOException {
+    private static Rest.Response hello(Agent agent, String host) throws IOException {
         return agent.rest().send("POST", PATH + host, BodyPublishers.noBody());
     }
 }

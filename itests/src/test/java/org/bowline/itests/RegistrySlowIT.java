@@ -77,7 +77,7 @@ class RegistrySlowIT {
                 .asText();
         Site.await(
                 name + " is listed",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> follower.rest().get("/content").toString().contains(digest));
         return digest;
     }
@@ -96,19 +96,19 @@ class RegistrySlowIT {
     }
 
     private static JsonNode json(String path) throws Exception {
-        HttpResponse<byte[]> answer = send("GET", path);
-        assertThat(answer.statusCode()).as(path).isEqualTo(200);
-        return Json.MAPPER.readTree(answer.body());
+        HttpResponse<byte[]> response = send("GET", path);
+        assertThat(response.statusCode()).as(path).isEqualTo(200);
+        return Json.MAPPER.readTree(response.body());
     }
 
-    private static String header(HttpResponse<?> answer, String name) {
-        return answer.headers().firstValue(name).orElse("");
+    private static String header(HttpResponse<?> response, String name) {
+        return response.headers().firstValue(name).orElse("");
     }
 
     private static void assertError(String method, String path, int status, String code) throws Exception {
-        HttpResponse<byte[]> answer = send(method, path);
-        assertThat(answer.statusCode()).as(path).isEqualTo(status);
-        assertThat(Json.MAPPER.readTree(answer.body()).at("/errors/0/code").asText())
+        HttpResponse<byte[]> response = send(method, path);
+        assertThat(response.statusCode()).as(path).isEqualTo(status);
+        assertThat(Json.MAPPER.readTree(response.body()).at("/errors/0/code").asText())
                 .isEqualTo(code);
     }
 
@@ -216,7 +216,7 @@ class RegistrySlowIT {
                 .isEqualTo(200);
         Site.await(
                 "the transfer limit applies",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> leader.rest()
                         .get("/config/bowline.transfer")
                         .path("hosts")
@@ -234,18 +234,18 @@ class RegistrySlowIT {
         upload("old.tar", old.tar());
         Site.await(
                 "the tag resolves to the previous image",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> served("/v2/moving/manifests/latest").equals(before));
         upload("next.tar", next.tar());
         Site.await(
                 "the tag resolves to the new image",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> served("/v2/moving/manifests/latest").equals(after));
 
         leader.rest().delete("/content/" + digest);
         Site.await(
                 "the archive is retired",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> !follower.rest().get("/content").toString().contains(digest));
         assertThat(TestImages.digest(send("GET", "/v2/moving/manifests/latest").body()))
                 .isEqualTo(before);

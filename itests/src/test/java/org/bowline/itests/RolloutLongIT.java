@@ -55,7 +55,7 @@ class RolloutLongIT {
         d = site.agent("delta");
         ClusterCalls.create(a, "", List.of(a, b, c), List.of(d));
         for (Agent leader : List.of(a, b, c)) {
-            Site.await(leader.name() + " leads", Site.SOON, () -> ClusterCalls.hasToken(leader));
+            Site.await(leader.name() + " leads", Site.TIMEOUT, () -> ClusterCalls.hasToken(leader));
         }
     }
 
@@ -64,7 +64,7 @@ class RolloutLongIT {
     void aRolloutIsRefusedWhileUpdatesAreFrozen() throws Exception {
         upload("0.1.1", 1);
         done(b, "update:freeze shift change");
-        Site.await("alpha shows the freeze", Site.SOON, () -> frozen(a));
+        Site.await("alpha shows the freeze", Site.TIMEOUT, () -> frozen(a));
 
         Shell.Outcome refused = run(a, "update:apply bowline 0.1.1 -y");
 
@@ -72,7 +72,7 @@ class RolloutLongIT {
         assertThat(refused.errors()).contains("Frozen by").contains("shift change");
         assertThat(a.rest().get("/updates").path("rollout").isNull()).isTrue();
         done(c, "update:unfreeze");
-        Site.await("beta shows that the freeze is lifted", Site.SOON, () -> !frozen(b));
+        Site.await("beta shows that the freeze is lifted", Site.TIMEOUT, () -> !frozen(b));
     }
 
     @Test
@@ -89,7 +89,7 @@ class RolloutLongIT {
 
         done(a, "update:resume");
         done(a, "update:status --wait 300");
-        assertThat(site.notEverywhere(BUNDLE, "0.1.1")).isEmpty();
+        assertThat(site.versionMismatch(BUNDLE, "0.1.1")).isEmpty();
     }
 
     /** With one leader down, restarting a second one would lose the quorum. */
@@ -111,7 +111,7 @@ class RolloutLongIT {
         a.start().awaitReady();
 
         done(b, "update:status --wait 300");
-        assertThat(site.notEverywhere(BUNDLE, "0.1.2")).isEmpty();
+        assertThat(site.versionMismatch(BUNDLE, "0.1.2")).isEmpty();
     }
 
     @Test
@@ -137,7 +137,7 @@ class RolloutLongIT {
     @Test
     @Order(5)
     void aCommandListsTheBundlesOfAnotherHost() throws Exception {
-        Site.awaitHosts(a, 4, Site::synced, "Synced hosts", Site.SOON);
+        Site.awaitHosts(a, 4, Site::synced, "Synced hosts", Site.TIMEOUT);
         String bundles = done(a, "diag:modules delta");
 
         assertThat(bundles.lines().filter(line -> line.contains(BUNDLE + " ")))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests group and per-host settings on packaged agents. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SettingsSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final String NTP = "/config/bowline.ntp";
     private static final String HOST = "/config/bowline.host";
     private static final String TIMESYNCD = "etc/systemd/timesyncd.conf.d/bowline.conf";
@@ -55,7 +55,8 @@ class SettingsSlowIT {
         return TestAgents.agent(name).with("system: {apply: true, root: " + root.getParent() + "}");
     }
 
-    private static Rest.Answer set(Agent agent, String path, String match, String field, Object to) throws IOException {
+    private static Rest.Response set(Agent agent, String path, String match, String field, Object to)
+            throws IOException {
         return agent.rest().change(path, match, Map.of("values", Map.of(field, to)));
     }
 
@@ -75,15 +76,15 @@ class SettingsSlowIT {
     @Order(1)
     void theGroupsSettingsReplaceThoseOfAJoiningHost() throws Exception {
         assertThat(set(b, NTP, "\"0\"", "servers", "198.51.100.1").status()).isEqualTo(200);
-        Site.await("beta applies the setting", SOON, () -> timeServers(b).contains("198.51.100.1"));
+        Site.await("beta applies the setting", TIMEOUT, () -> timeServers(b).contains("198.51.100.1"));
 
         String token = Site.token(a);
         JsonNode preview = b.rest().post("/link/preview", Map.of("token", token));
         assertThat(preview.path("givesWay")).extracting(JsonNode::asText).containsExactly("Time servers: 198.51.100.1");
-        Site.link(b, token, SOON);
-        Site.link(c, Site.token(a), SOON);
+        Site.link(b, token, TIMEOUT);
+        Site.link(c, Site.token(a), TIMEOUT);
 
-        Site.await("beta drops its own setting", SOON, () -> timeServers(b).isEmpty());
+        Site.await("beta drops its own setting", TIMEOUT, () -> timeServers(b).isEmpty());
         assertThat(a.rest().get(NTP).at("/values/servers")).isEmpty();
     }
 
@@ -92,27 +93,27 @@ class SettingsSlowIT {
     void aSharedSettingIsAppliedToEveryOperatingSystemThatAllowsIt() throws Exception {
         Site.await(
                 "all hosts are in the group",
-                SOON,
+                TIMEOUT,
                 () -> a.rest().get(NTP).path("hosts").size() == 3);
-        Site.await("the plan warns that alpha will not apply the setting", SOON, () -> {
+        Site.await("the plan warns that alpha will not apply the setting", TIMEOUT, () -> {
             JsonNode plan = set(a, NTP + "?dryRun=true", "*", "servers", List.of("192.0.2.1"))
                     .body();
             return plan.path("notApplied").findValuesAsText("name").equals(List.of("alpha"))
                     && plan.at("/notApplied/0/fix").asText().contains("bowline manage-host");
         });
 
-        Rest.Answer changed = set(a, NTP, "\"0\"", "servers", List.of("192.0.2.1", "192.0.2.2"));
+        Rest.Response changed = set(a, NTP, "\"0\"", "servers", List.of("192.0.2.1", "192.0.2.2"));
 
         assertThat(changed.status()).as("%s", changed.body()).isEqualTo(200);
         for (Agent agent : List.of(b, c)) {
             Site.await(
                     agent.name() + " applies the setting",
-                    SOON,
+                    TIMEOUT,
                     () -> timeServers(agent).equals("[Time]\nNTP=192.0.2.1 192.0.2.2\n"));
         }
         Site.await(
                 "each host reports its state",
-                SOON,
+                TIMEOUT,
                 () -> states(c, NTP).equals("alpha kept, beta applied, gamma applied"));
         assertThat(a.rest().get(NTP).at("/hosts").toString()).contains("bowline manage-host");
     }
@@ -130,8 +131,8 @@ class SettingsSlowIT {
     @Test
     @Order(3)
     void changesOnAFollowerAndStaleChangesAreRefused() throws Exception {
-        Rest.Answer follower = set(b, NTP, "*", "servers", "203.0.113.1");
-        Rest.Answer stale = set(a, NTP, "\"0\"", "servers", "203.0.113.1");
+        Rest.Response follower = set(b, NTP, "*", "servers", "203.0.113.1");
+        Rest.Response stale = set(a, NTP, "\"0\"", "servers", "203.0.113.1");
 
         assertThat(follower.refusal()).isEqualTo("use-the-leader");
         assertThat(follower.body().path("detail").asText())
@@ -150,13 +151,13 @@ class SettingsSlowIT {
         String tag = "\"" + a.rest().get(NTP).path("revision").asLong() + "\"";
 
         assertThat(set(a, NTP, tag, "servers", "192.0.2.9").status()).isEqualTo(200);
-        Site.await("beta has the change", SOON, () -> timeServers(b).contains("192.0.2.9"));
-        Site.await("gamma is shown as pending", SOON, () -> states(a, NTP).contains("gamma pending"));
+        Site.await("beta has the change", TIMEOUT, () -> timeServers(b).contains("192.0.2.9"));
+        Site.await("gamma is shown as pending", TIMEOUT, () -> states(a, NTP).contains("gamma pending"));
         assertThat(timeServers(c)).doesNotContain("192.0.2.9");
 
         c.start().awaitReady();
-        Site.await("gamma has the change", SOON, () -> timeServers(c).contains("192.0.2.9"));
-        Site.await("alpha shows gamma as applied", SOON, () -> states(a, NTP).contains("gamma applied"));
+        Site.await("gamma has the change", TIMEOUT, () -> timeServers(c).contains("192.0.2.9"));
+        Site.await("alpha shows gamma as applied", TIMEOUT, () -> states(a, NTP).contains("gamma applied"));
     }
 
     @Test
@@ -164,7 +165,7 @@ class SettingsSlowIT {
     void aRenamedHostIsShownWithItsNewNameEverywhere() throws Exception {
         assertThat(set(b, HOST, "\"0\"", "name", "gate-7").status()).isEqualTo(200);
 
-        Site.await("both hosts show the new name", SOON, () -> hasRow(a, "gate-7") && hasRow(b, "gate-7"));
+        Site.await("both hosts show the new name", TIMEOUT, () -> hasRow(a, "gate-7") && hasRow(b, "gate-7"));
         assertThat(a.rest().get(HOST).at("/values/name/0").asText()).isEqualTo("alpha");
         assertThat(b.rest().get(HOST).at("/hosts/0/state").asText()).isEqualTo("applied");
         assertThat(journal(b)).first().isEqualTo("bowline.host on gate-7");
@@ -195,7 +196,7 @@ class SettingsSlowIT {
         String log = "/config/bowline.log";
         Site.await(
                 "all hosts apply the log level",
-                SOON,
+                TIMEOUT,
                 () -> states(a, log).equals("alpha applied, gamma applied, gate-7 applied"));
         assertThat(Shell.run(b, "", "log:get", "org.bowline").output()).contains("DEBUG");
 
@@ -216,9 +217,9 @@ class SettingsSlowIT {
 
         assertThat(set(a, banner, "*", "text", "Authorized staff only.").status())
                 .isEqualTo(200);
-        Site.await("beta shows the banner", SOON, () -> banner(b).equals("Authorized staff only."));
+        Site.await("beta shows the banner", TIMEOUT, () -> banner(b).equals("Authorized staff only."));
         assertThat(set(a, banner, "*", "text", List.of()).status()).isEqualTo(200);
-        Site.await("beta clears the banner", SOON, () -> banner(b).isEmpty());
+        Site.await("beta clears the banner", TIMEOUT, () -> banner(b).isEmpty());
 
         assertThat(text(b.base().resolve("log/bowline.log"))).containsOnlyOnce("The shell is listening");
     }
@@ -255,7 +256,7 @@ class SettingsSlowIT {
         assertThat(c.rest().get("/audit").toString()).contains("host.reboot", "host.poweroff", "power-failed");
     }
 
-    private static Rest.Answer reboot(Agent agent, String name) throws IOException {
+    private static Rest.Response reboot(Agent agent, String name) throws IOException {
         return agent.rest().send("POST", "/host/reboot", Rest.json(Map.of("name", name)));
     }
 
@@ -268,12 +269,12 @@ class SettingsSlowIT {
                         .status())
                 .isEqualTo(200);
         Path profile = systems.resolve("beta/etc/profile.d/bowline-proxy.sh");
-        Site.await("beta has the proxy", SOON, () -> text(profile).contains("site:hunter2@"));
+        Site.await("beta has the proxy", TIMEOUT, () -> text(profile).contains("site:hunter2@"));
         assertThat(a.rest().get("/diagnostics/state").toString()).doesNotContain("hunter2");
 
         b.rest().send("DELETE", "/link", BodyPublishers.noBody());
 
-        Site.await("beta forgets the password", SOON, () -> text(profile).contains("site@proxy"));
+        Site.await("beta forgets the password", TIMEOUT, () -> text(profile).contains("site@proxy"));
         assertThat(timeServers(b)).contains("192.0.2.9");
         assertThat(b.rest().get(NTP).path("cannotChange").isNull()).isTrue();
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A group in which one host prefers SSH, one offers both transports and one only TLS. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SshLongIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final Duration ROLLOUT = Duration.ofSeconds(180);
     private static final Duration OUT = Duration.ofSeconds(2);
     private static final int LARGE = 100 << 20;
@@ -72,7 +72,7 @@ class SshLongIT {
         b.start().awaitReady();
         assertThat(b.rest().get("/link/transport").path("preferred").asText()).isEqualTo("ssh");
 
-        Rest.Answer refused = c.rest().send("PUT", "/link/transport", Rest.json(Map.of("preferred", "ssh")));
+        Rest.Response refused = c.rest().send("PUT", "/link/transport", Rest.json(Map.of("preferred", "ssh")));
 
         assertThat(refused.refusal()).isEqualTo("setting-in-file");
         assertThat(refused.body().path("fix").asText()).contains("etc/bowline.yaml");
@@ -84,7 +84,7 @@ class SshLongIT {
     @Test
     @Order(2)
     void twoHostsLinkAndSyncUsingOnlySsh() throws Exception {
-        Site.link(b, sshOnly(Site.token(a)), SOON);
+        Site.link(b, sshOnly(Site.token(a)), TIMEOUT);
         String digest = upload("first.bin", 16 << 20);
 
         awaitSynced(a, b);
@@ -96,7 +96,7 @@ class SshLongIT {
     @Test
     @Order(3)
     void aHostWithOnlyTlsIsAMemberLikeAnyOther() throws Exception {
-        Site.link(c, Site.token(a), SOON);
+        Site.link(c, Site.token(a), TIMEOUT);
         String digest = upload("second.bin", 16 << 20);
 
         awaitSynced(a, b, c);
@@ -113,7 +113,7 @@ class SshLongIT {
     void changingTheTransportUnderLoadLosesNothing() throws Exception {
         Uploads load = new Uploads(MAX_UPLOADS);
         try (HostTableWatch watch = new HostTableWatch(site.agents())) {
-            Site.await("a sync is in progress", SOON, () -> watch.syncing() > 0);
+            Site.await("a sync is in progress", TIMEOUT, () -> watch.syncing() > 0);
             for (String next : List.of("tls", "ssh")) {
                 int before = watch.syncing();
                 prefer(a, next);
@@ -146,8 +146,8 @@ class SshLongIT {
         String update = rollouts.upload(releases.next("bowline-transport-ssh", "0.1.1", 1));
         Uploads load = new Uploads(4);
         try (HostTableWatch watch = new HostTableWatch(site.agents())) {
-            Site.await("a sync is in progress", SOON, () -> watch.syncing() > 0);
-            Rollouts.done(rollouts.ended(rollouts.order(update)));
+            Site.await("a sync is in progress", TIMEOUT, () -> watch.syncing() > 0);
+            Rollouts.done(rollouts.ended(rollouts.start(update)));
             List<String> digests = load.end();
             awaitSynced(a, b, c);
 
@@ -176,17 +176,17 @@ class SshLongIT {
 
         Site.await(
                 "alpha has no channel with beta",
-                SOON,
+                TIMEOUT,
                 () -> transportsTo(a, id).isEmpty());
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(OUT);
-        Site.awaitHosts(b, 1, row -> row.path("self").asBoolean(), "alone", SOON);
-        Site.awaitHosts(a, 2, Site::synced, "two Synced hosts", SOON);
+        Site.awaitHosts(b, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
+        Site.awaitHosts(a, 2, Site::synced, "two Synced hosts", TIMEOUT);
     }
 
     private static void prefer(Agent agent, String transport) throws IOException {
-        Rest.Answer answer = agent.rest().send("PUT", "/link/transport", Rest.json(Map.of("preferred", transport)));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        assertThat(answer.body().path("preferred").asText()).isEqualTo(transport);
+        Rest.Response response = agent.rest().send("PUT", "/link/transport", Rest.json(Map.of("preferred", transport)));
+        assertThat(response.status()).as(response.body().toString()).isEqualTo(200);
+        assertThat(response.body().path("preferred").asText()).isEqualTo(transport);
     }
 
     /** The transports over which an agent currently has channels to another host. */
@@ -208,7 +208,7 @@ class SshLongIT {
         String id = id(other);
         Site.await(
                 agent.name() + " and " + other.name() + " over " + transport + " alone",
-                SOON,
+                TIMEOUT,
                 () -> transportsTo(agent, id).equals(Set.of(transport)));
     }
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** The leader of a group without a cluster is lost, and returns after a takeover. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TakeoverSlowIT {
-    private static final Duration SOON = Site.SOON;
-    private static final Duration LOST = SOON.plusSeconds(30);
+    private static final Duration TIMEOUT = Site.TIMEOUT;
+    private static final Duration LOST = TIMEOUT.plusSeconds(30);
 
     @AutoClose
     private static Site site;
@@ -59,15 +59,15 @@ class TakeoverSlowIT {
         for (Agent agent : List.of(b, c)) {
             Site.await(
                     "alpha unreachable on " + agent.name(),
-                    SOON,
+                    TIMEOUT,
                     () -> health(agent, "alpha").equals("unreachable"));
         }
         assertThat(names(b)).containsExactly("before.bin");
-        Rest.Answer answer = b.rest().send("PUT", "/uploads/no.bin", BodyPublishers.ofString("no"));
-        assertThat(answer.refusal()).isEqualTo("use-the-leader");
+        Rest.Response response = b.rest().send("PUT", "/uploads/no.bin", BodyPublishers.ofString("no"));
+        assertThat(response.refusal()).isEqualTo("use-the-leader");
         Site.await(
                 "gamma and beta still see each other",
-                SOON,
+                TIMEOUT,
                 () -> health(b, "gamma").equals("healthy") && health(c, "beta").equals("healthy"));
     }
 
@@ -88,11 +88,11 @@ class TakeoverSlowIT {
         b.rest().post("/leader/takeover", Map.of());
 
         assertThat(b.rest().get("/leader").path("leading").asBoolean()).isTrue();
-        Site.await("gamma follows beta", SOON, () -> leader(c).equals("beta"));
+        Site.await("gamma follows beta", TIMEOUT, () -> leader(c).equals("beta"));
         upload(b, "after.bin");
         Site.await(
                 "gamma has the content uploaded on beta",
-                SOON,
+                TIMEOUT,
                 () -> names(c).contains("after.bin") && health(c, "beta").equals("healthy"));
         GroupAccess.addAdmin(b, "bob");
         GroupAccess.signIn(c, "bob");
@@ -110,7 +110,7 @@ class TakeoverSlowIT {
         c.start().awaitReady();
 
         assertThat(leader(b)).isEqualTo("beta");
-        Site.await("gamma follows beta", SOON, () -> leader(c).equals("beta"));
+        Site.await("gamma follows beta", TIMEOUT, () -> leader(c).equals("beta"));
         assertThat(generation(b)).isEqualTo(2);
         assertThat(generation(c)).isEqualTo(2);
     }
@@ -137,36 +137,36 @@ class TakeoverSlowIT {
         String path = "/hosts/" + Site.row(b, "gamma").path("id").asText() + "?forget=true";
         assertThat(refusal("DELETE", b, path)).isEqualTo("host-reachable");
         c.kill();
-        Site.await("gamma unreachable", SOON, () -> health(b, "gamma").equals("unreachable"));
+        Site.await("gamma unreachable", TIMEOUT, () -> health(b, "gamma").equals("unreachable"));
 
         b.rest().delete(path);
 
-        Site.awaitHosts(b, 2, row -> true, "gamma forgotten", SOON);
-        Site.awaitHosts(a, 2, row -> true, "gamma forgotten", SOON);
+        Site.awaitHosts(b, 2, row -> true, "gamma forgotten", TIMEOUT);
+        Site.awaitHosts(a, 2, row -> true, "gamma forgotten", TIMEOUT);
         c.start().awaitReady();
         Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma is standalone", LOST);
         Site.await(
                 "gamma keeps its content in its own catalog",
-                SOON,
+                TIMEOUT,
                 () -> names(c).containsAll(List.of("before.bin", "after.bin")));
     }
 
     @Test
     @Order(6)
     void aFollowerWithoutItsDataLinksAsANewHost() throws Exception {
-        Site.link(c, Site.token(b), SOON);
+        Site.link(c, Site.token(b), TIMEOUT);
         c.kill();
         AtomicFiles.deleteTree(c.base().resolve("data"));
         c.start().awaitReady();
-        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma is standalone", SOON);
-        Site.await("the old row unreachable", SOON, () -> health(b, "gamma").equals("unreachable"));
+        Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma is standalone", TIMEOUT);
+        Site.await("the old row unreachable", TIMEOUT, () -> health(b, "gamma").equals("unreachable"));
         String old = Site.row(b, "gamma").path("id").asText();
 
-        Site.link(c, Site.token(b), SOON);
+        Site.link(c, Site.token(b), TIMEOUT);
         b.rest().delete("/hosts/" + old + "?forget=true");
 
         for (Agent agent : site.agents()) {
-            Site.awaitHosts(agent, 3, Site::synced, "three Synced hosts", SOON);
+            Site.awaitHosts(agent, 3, Site::synced, "three Synced hosts", TIMEOUT);
         }
     }
 
@@ -176,7 +176,7 @@ class TakeoverSlowIT {
         Agent d = site.start(TestAgents.agent("delta").with(GroupAccess.joinLines(joinToken, b)))
                 .awaitReady();
 
-        Site.awaitHosts(b, 4, Site::synced, "four Synced hosts", SOON);
+        Site.awaitHosts(b, 4, Site::synced, "four Synced hosts", TIMEOUT);
 
         GroupAccess.signIn(d, "ann");
         assertThat(GroupAccess.usesLeft(b)).isEqualTo(1);
@@ -191,7 +191,7 @@ class TakeoverSlowIT {
         assertThat(auditedActions(a)).contains("leader.yield", "leader.challenged");
         JsonNode[] merged = new JsonNode[1];
         Site.await( // a host that takes more than 5 s to respond is left out
-                "the audit entries of all hosts", SOON, () -> {
+                "the audit entries of all hosts", TIMEOUT, () -> {
                     merged[0] = b.rest().get("/audit?host=all&most=500");
                     return merged[0].path("missing").isEmpty();
                 });
@@ -224,8 +224,9 @@ class TakeoverSlowIT {
     }
 
     private static void upload(Agent leader, String name) throws IOException {
-        Rest.Answer answer = leader.rest().send("PUT", "/uploads/" + name, BodyPublishers.ofString(name.repeat(5000)));
-        assertThat(answer.status()).as(answer.body().toString()).isLessThan(300);
+        Rest.Response response =
+                leader.rest().send("PUT", "/uploads/" + name, BodyPublishers.ofString(name.repeat(5000)));
+        assertThat(response.status()).as(response.body().toString()).isLessThan(300);
     }
 
     private static List<String> names(Agent agent) throws IOException {

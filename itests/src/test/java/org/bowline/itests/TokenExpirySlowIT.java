@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class TokenExpirySlowIT {
     private static final Path FAKETIME = Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1");
 
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     @Test
     void tokenExpiryDependsOnlyOnTheLeadersClock() throws Exception {
@@ -33,16 +33,18 @@ class TokenExpirySlowIT {
 
             String first = Site.token(leader);
             Site.await(
-                    "another token", SOON.multipliedBy(2), () -> !shown(leader).equals(first));
-            assertThat(Site.failure(follower, first, SOON)).isEqualTo("token-expired");
+                    "another token",
+                    TIMEOUT.multipliedBy(2),
+                    () -> !shown(leader).equals(first));
+            assertThat(Site.failure(follower, first, TIMEOUT)).isEqualTo("token-expired");
 
             String second = shown(leader);
-            Site.link(follower, second, SOON);
-            Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", SOON);
+            Site.link(follower, second, TIMEOUT);
+            Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", TIMEOUT);
             assertThat(shown(leader)).isNotEqualTo(second);
             Site.await(
                     "the follower's clock offset is shown",
-                    SOON,
+                    TIMEOUT,
                     () -> clockText(leader, follower).equals("3 hours ahead"));
         }
     }

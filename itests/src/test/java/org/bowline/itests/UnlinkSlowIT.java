@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Unlink from both sides in every state; each test begins and ends with two linked hosts. */
 class UnlinkSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     @AutoClose
     private static Site site;
@@ -44,19 +44,19 @@ class UnlinkSlowIT {
 
     @BeforeEach
     void link() throws Exception {
-        Site.link(follower, Site.token(leader), SOON);
-        Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", SOON);
-        Site.awaitHosts(follower, 2, Site::synced, "two Synced hosts", SOON);
+        Site.link(follower, Site.token(leader), TIMEOUT);
+        Site.awaitHosts(leader, 2, Site::synced, "two Synced hosts", TIMEOUT);
+        Site.awaitHosts(follower, 2, Site::synced, "two Synced hosts", TIMEOUT);
     }
 
     @AfterEach
     void bothAreAlone() throws Exception {
         for (Agent agent : site.agents()) {
-            Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", SOON);
+            Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
         }
         Site.await(
                 "beta keeps its content in its own catalog",
-                SOON,
+                TIMEOUT,
                 () -> content(follower).equals(List.of("kept.bin")));
         assertThat(follower.rest().get("/link").path("cannotLink").isNull()).isTrue();
     }
@@ -67,7 +67,7 @@ class UnlinkSlowIT {
 
         follower.rest().delete("/link");
 
-        Site.awaitHosts(follower, 1, row -> row.path("self").asBoolean(), "alone", SOON);
+        Site.awaitHosts(follower, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
         leader.start().awaitReady();
     }
 
@@ -77,19 +77,19 @@ class UnlinkSlowIT {
 
         leader.rest().delete("/hosts/" + followerId);
 
-        Site.awaitHosts(leader, 1, row -> true, "alone", SOON);
+        Site.awaitHosts(leader, 1, row -> true, "alone", TIMEOUT);
         follower.start().awaitReady();
-        Site.awaitHosts(follower, 1, row -> row.path("self").asBoolean(), "alone", SOON);
+        Site.awaitHosts(follower, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
         Site.await(
                 "nothing is left of the group",
-                SOON,
+                TIMEOUT,
                 () -> filesNaming(leaderId).isEmpty());
     }
 
     @Test
     void unlinkingOnBothSidesAtOnceWorks() throws Exception {
-        CompletableFuture<Rest.Answer> here = later(follower, "/link");
-        CompletableFuture<Rest.Answer> there = later(leader, "/hosts/" + followerId);
+        CompletableFuture<Rest.Response> here = later(follower, "/link");
+        CompletableFuture<Rest.Response> there = later(leader, "/hosts/" + followerId);
 
         assertThat(List.of(here.join().status(), there.join().status())).contains(204);
         assertThat(List.of(here.join().refusal(), there.join().refusal()))
@@ -105,12 +105,12 @@ class UnlinkSlowIT {
         follower.rest().delete("/link");
 
         assertThat(refusal(follower, "/link")).isEqualTo("not-follower");
-        Site.awaitHosts(leader, 1, row -> true, "alone", SOON);
+        Site.awaitHosts(leader, 1, row -> true, "alone", TIMEOUT);
         assertThat(refusal(leader, "/hosts/" + followerId)).isEqualTo("host-unknown");
         assertThat(refusal(leader, "/hosts/" + leaderId)).isEqualTo("not-follower");
     }
 
-    private static CompletableFuture<Rest.Answer> later(Agent agent, String path) {
+    private static CompletableFuture<Rest.Response> later(Agent agent, String path) {
         return CompletableFuture.supplyAsync(() -> {
             try {
                 return agent.rest().send("DELETE", path, BodyPublishers.noBody());

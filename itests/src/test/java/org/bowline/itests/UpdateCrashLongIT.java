@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdateCrashLongIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final Duration ROLLOUT = Duration.ofSeconds(240);
     private static final String CONTENT = "bowline-content";
     private static final String CONTENT_BUNDLE = "org.bowline.content";
@@ -115,10 +115,10 @@ class UpdateCrashLongIT {
         String old = Site.row(leader, second.name()).path("id").asText();
         second.kill();
         lose(second, "data");
-        Site.await("the lost host is forgotten", SOON, () -> forgotten(old));
+        Site.await("the lost host is forgotten", TIMEOUT, () -> forgotten(old));
 
         second.start().awaitReady();
-        Site.link(second, Site.token(leader), SOON);
+        Site.link(second, Site.token(leader), TIMEOUT);
 
         requireAllOnTheRelease();
     }
@@ -178,12 +178,12 @@ class UpdateCrashLongIT {
                 awaitVerified(agent, digest);
             }
         }
-        return rollouts.order(digest);
+        return rollouts.start(digest);
     }
 
     /** Waits for verification, which could otherwise still be running when the rollout is requested. */
     private static void awaitVerified(Agent agent, String release) throws IOException {
-        Site.await(agent.name() + " has verified the release", SOON, () -> {
+        Site.await(agent.name() + " has verified the release", TIMEOUT, () -> {
             for (JsonNode one : agent.rest().get("/updates").path("releases")) {
                 if (one.path("digest").asText().equals(release)) {
                     return !one.path("version").asText().isEmpty();
@@ -214,7 +214,7 @@ class UpdateCrashLongIT {
                     () -> versions(agent).equals(List.of(desiredVersion)));
             Site.awaitHosts(agent, 3, Site::synced, "three Synced hosts", ROLLOUT);
         }
-        Site.await("all hosts are up to date", SOON, UpdateCrashLongIT::allUpToDate);
+        Site.await("all hosts are up to date", TIMEOUT, UpdateCrashLongIT::allUpToDate);
         List<String> bundles = Rollouts.bundles(leader);
         List<String> modules = bundles.stream()
                 .filter(bundle -> bundle.startsWith("org.bowline."))
@@ -242,8 +242,9 @@ class UpdateCrashLongIT {
 
     /** Only an unreachable host can be forgotten. */
     private static boolean forgotten(String host) throws IOException {
-        Rest.Answer answer = leader.rest().send("DELETE", "/hosts/" + host + "?forget=true", BodyPublishers.noBody());
-        return answer.status() < 400;
+        Rest.Response response =
+                leader.rest().send("DELETE", "/hosts/" + host + "?forget=true", BodyPublishers.noBody());
+        return response.status() < 400;
     }
 
     private static void lose(Agent agent, String folder) throws IOException {

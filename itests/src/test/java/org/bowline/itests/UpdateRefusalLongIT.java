@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdateRefusalLongIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final Duration ROLLOUT = Duration.ofSeconds(120);
     private static final String CONTENT = "bowline-content";
     private static final String CONTENT_BUNDLE = "org.bowline.content";
@@ -60,8 +60,8 @@ class UpdateRefusalLongIT {
         for (Agent agent : site.agents()) {
             agent.start().awaitReady();
         }
-        Site.link(b, Site.token(a), SOON);
-        Site.link(c, Site.token(a), SOON);
+        Site.link(b, Site.token(a), TIMEOUT);
+        Site.link(c, Site.token(a), TIMEOUT);
         rollouts = new Rollouts(a, ROLLOUT);
         product = Rollouts.versions(a, CONTENT_BUNDLE).get(0);
     }
@@ -113,7 +113,7 @@ class UpdateRefusalLongIT {
         String strange = rollouts.upload(strangers.next(CONTENT, "0.1.77", 7));
         awaitSynced();
 
-        JsonNode rollout = rollouts.ended(rollouts.order(strange));
+        JsonNode rollout = rollouts.ended(rollouts.start(strange));
 
         assertThat(rollout.path("state").asText()).isEqualTo("ended");
         assertThat(rollout.path("reason").asText()).startsWith("beta refused the release: Signed with ");
@@ -130,7 +130,7 @@ class UpdateRefusalLongIT {
         assertThat(gamma.path("name").asText()).isEqualTo("gamma");
         assertThat(gamma.path("note").asText()).contains("will refuse");
 
-        JsonNode rollout = rollouts.ended(rollouts.order(published));
+        JsonNode rollout = rollouts.ended(rollouts.start(published));
 
         assertThat(rollout.path("state").asText()).isEqualTo("stopped");
         assertThat(rollout.path("reason").asText())
@@ -177,18 +177,18 @@ class UpdateRefusalLongIT {
         assertThat(plan(next).path("refused").isEmpty()).isTrue();
     }
 
-    private static void put(Map<String, String> bad, Path release, String why) throws IOException {
-        bad.put(rollouts.upload(release), why);
+    private static void put(Map<String, String> bad, Path release, String reason) throws IOException {
+        bad.put(rollouts.upload(release), reason);
     }
 
     /** Asserts that the refusal has the expected code, a cause and a fix. */
-    private static void assertRefused(Agent on, String release, String why) throws IOException {
-        Rest.Answer answer = on.rest().send("POST", "/updates", Rest.json(Map.of("release", release)));
-        assertThat(answer.refusal()).as(answer.body().toString()).isEqualTo(why);
-        assertThat(answer.status()).isEqualTo(answer.body().path("status").asInt());
+    private static void assertRefused(Agent on, String release, String reason) throws IOException {
+        Rest.Response response = on.rest().send("POST", "/updates", Rest.json(Map.of("release", release)));
+        assertThat(response.refusal()).as(response.body().toString()).isEqualTo(reason);
+        assertThat(response.status()).isEqualTo(response.body().path("status").asInt());
         for (String field : List.of("title", "detail", "fix")) {
-            assertThat(answer.body().path(field).asText())
-                    .as(field + " of " + why)
+            assertThat(response.body().path(field).asText())
+                    .as(field + " of " + reason)
                     .isNotBlank();
         }
     }
@@ -216,7 +216,7 @@ class UpdateRefusalLongIT {
 
     private static void awaitSynced() throws IOException {
         for (Agent agent : site.agents()) {
-            Site.awaitHosts(agent, 3, Site::synced, "Synced hosts", SOON);
+            Site.awaitHosts(agent, 3, Site::synced, "Synced hosts", TIMEOUT);
         }
     }
 

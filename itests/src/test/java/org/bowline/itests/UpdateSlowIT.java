@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Releases replace modules of running agents. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdateSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final Duration ROLLOUT = Duration.ofMinutes(5);
     private static final String CONTENT = "bowline-content";
     private static final String CONTENT_BUNDLE = "org.bowline.content";
@@ -67,7 +67,7 @@ class UpdateSlowIT {
         assertThat(rollouts.refusal(stranger)).isEqualTo("publisher-unknown");
         assertThat(rollouts.refusal(tampered)).isEqualTo("release-tampered");
         assertThat(rollouts.refusal(noRelease)).isEqualTo("not-a-release");
-        assertThat(new Rollouts(b, SOON).refusal(signed)).isEqualTo("use-the-leader");
+        assertThat(new Rollouts(b, TIMEOUT).refusal(signed)).isEqualTo("use-the-leader");
 
         assertThat(Site.state(a).path("slices").path("releases"))
                 .isEqualTo(before.path("slices").path("releases"));
@@ -84,7 +84,7 @@ class UpdateSlowIT {
         String update = rollouts.upload(releases.next(CONTENT, "0.1.1", 2));
         String digest = a.rest().upload(large, "large.bin").path("digest").asText();
 
-        JsonNode rollout = Rollouts.done(rollouts.ended(rollouts.order(update)));
+        JsonNode rollout = Rollouts.done(rollouts.ended(rollouts.start(update)));
 
         assertThat(rollout.path("lanes")).hasSize(3);
         assertThat(rollout.path("lanes").path(2).path("name").asText())
@@ -119,7 +119,7 @@ class UpdateSlowIT {
     void aFaultyReleaseIsRolledBackOnTheFirstHostWithTheReason() throws Exception {
         Path bad = releases.bad(CONTENT, "0.1.4", 4, Fault.THROWS, Duration.ZERO);
 
-        JsonNode rollout = rollouts.ended(rollouts.order(rollouts.upload(bad)));
+        JsonNode rollout = rollouts.ended(rollouts.start(rollouts.upload(bad)));
 
         assertThat(rollout.path("state").asText()).isEqualTo("ended");
         assertThat(rollout.path("reason").asText()).contains(CONTENT_BUNDLE);
@@ -192,7 +192,7 @@ class UpdateSlowIT {
 
     /** @param version empty if no host may run the bundle */
     private static void everywhere(String bundle, String version) throws IOException {
-        assertThat(site.notEverywhere(bundle, version)).isEmpty();
+        assertThat(site.versionMismatch(bundle, version)).isEmpty();
     }
 
     private static void awaitVersion(Agent agent, String bundle, String version) throws IOException {

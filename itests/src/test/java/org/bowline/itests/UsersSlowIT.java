@@ -39,7 +39,7 @@ class UsersSlowIT {
     private static final String SECOND = "the second password";
     private static final Path PEM =
             Path.of("../bundles/bowline-rest/src/test/resources/certificates").toAbsolutePath();
-    private static final Duration SOON = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @AutoClose
     private static Site site;
@@ -57,7 +57,7 @@ class UsersSlowIT {
 
         static HttpRequest.Builder to(Agent agent) {
             return HttpRequest.newBuilder(URI.create(agent.url() + "/api/v1/session"))
-                    .timeout(SOON);
+                    .timeout(TIMEOUT);
         }
 
         static HttpRequest signInRequest(Agent agent, String name, String password) throws IOException {
@@ -101,7 +101,7 @@ class UsersSlowIT {
     void aUserOfTheGroupSignsInOnBothHostsUnderOneName() throws Exception {
         run(alpha, FIRST, "user:add", "ann", "--role", "admin", "--group");
         run(alpha, FIRST + "\n", "user:add", "bob", "--group");
-        Site.await("the users on beta", SOON, () -> users(beta).size() == 2);
+        Site.await("the users on beta", TIMEOUT, () -> users(beta).size() == 2);
         assertThat(beta.rest().get("/setup").path("needed").asBoolean(true)).isFalse();
 
         Visitor bob = new Visitor();
@@ -119,7 +119,7 @@ class UsersSlowIT {
         assertThat(bob.isSignedIn(beta)).isTrue();
 
         run(alpha, "", "user:role", "bob", "operator");
-        Site.await("bob signed out on beta", SOON, () -> !bob.isSignedIn(beta));
+        Site.await("bob signed out on beta", TIMEOUT, () -> !bob.isSignedIn(beta));
     }
 
     @Test
@@ -134,7 +134,7 @@ class UsersSlowIT {
 
         run(alpha, SECOND, "user:reset");
 
-        Site.await("ann signed out on beta", SOON, () -> !ann.isSignedIn(beta));
+        Site.await("ann signed out on beta", TIMEOUT, () -> !ann.isSignedIn(beta));
         assertThat(ann.signIn(beta, "ann", FIRST)).isEqualTo(401);
         assertThat(ann.signIn(beta, "ann", SECOND)).isEqualTo(200);
     }
@@ -156,7 +156,7 @@ class UsersSlowIT {
         assertThat(answers).isSubsetOf(200, 429, 0).contains(200);
         assertThat(alpha.rest().get("/sessions").path("items").size() - before)
                 .isGreaterThanOrEqualTo(Collections.frequency(answers, 200));
-        Site.await("a sign-in afterwards", SOON, () -> attempt.get().join() == 200);
+        Site.await("a sign-in afterwards", TIMEOUT, () -> attempt.get().join() == 200);
     }
 
     /** An address may have 100 unauthenticated connections; further ones are closed. No request may hang. */
@@ -187,10 +187,10 @@ class UsersSlowIT {
         HttpRequest plain = HttpRequest.newBuilder(URI.create(url.replace("https:", "http:")))
                 .build();
 
-        var answer = new Visitor().client.send(plain, HttpResponse.BodyHandlers.discarding());
+        var response = new Visitor().client.send(plain, HttpResponse.BodyHandlers.discarding());
 
-        assertThat(answer.statusCode()).isEqualTo(307);
-        assertThat(answer.headers().firstValue("Location")).hasValue(url);
+        assertThat(response.statusCode()).isEqualTo(307);
+        assertThat(response.headers().firstValue("Location")).hasValue(url);
     }
 
     @Test
@@ -215,7 +215,7 @@ class UsersSlowIT {
         Path tls = Files.createDirectory(beta.base().resolve("etc/tls"));
         Files.copy(PEM.resolve("renewed.crt"), tls.resolve("cert.pem"));
         Files.copy(PEM.resolve("renewed.key"), tls.resolve("key.pem"));
-        Site.await("the renewed certificate", SOON, () -> servedBy(beta).equals("CN=renewed"));
+        Site.await("the renewed certificate", TIMEOUT, () -> servedBy(beta).equals("CN=renewed"));
         assertThat(ann.isSignedIn(beta)).isTrue();
     }
 
@@ -313,7 +313,7 @@ class UsersSlowIT {
 
         beta.rest().delete("/link");
 
-        Site.await("only the admin left", SOON, () -> users(beta).equals(List.of("ann")));
+        Site.await("only the admin left", TIMEOUT, () -> users(beta).equals(List.of("ann")));
         assertThat(beta.rest().get("/users").findValuesAsText("scope")).containsExactly("host");
         assertThat(new Visitor().signIn(beta, "ann", SECOND)).isEqualTo(200);
         assertThat(beta.base().resolve("data/ui/setup-code")).doesNotExist();

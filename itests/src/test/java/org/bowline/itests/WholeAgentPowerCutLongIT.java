@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.bowline.itests.release.ProductCopy;
+import org.bowline.itests.release.AgentCopy;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.AutoClose;
@@ -42,7 +42,7 @@ class WholeAgentPowerCutLongIT {
     static void makeTheRelease() throws Exception {
         releases = new Releases(TestAgents.home(), files.resolve("releases"));
         Path home = files.resolve("bowline-agent-0.2.0");
-        release = releases.agent(ProductCopy.of(TestAgents.home(), home, "0.2.0"), "0.2.0", 2);
+        release = releases.agent(AgentCopy.of(TestAgents.home(), home, "0.2.0"), "0.2.0", 2);
     }
 
     @BeforeEach
@@ -62,7 +62,7 @@ class WholeAgentPowerCutLongIT {
         host.with("BOWLINE_JVM_OPTS", "-Dbowline.installer.halt=" + step)
                 .start()
                 .awaitReady();
-        String id = rollouts.order(rollouts.upload(release));
+        String id = rollouts.start(rollouts.upload(release));
         Site.await("the host is killed at " + step, LIMIT, () -> !host.alive());
 
         host.with("BOWLINE_JVM_OPTS", "").start();
@@ -73,7 +73,7 @@ class WholeAgentPowerCutLongIT {
     @Test
     void whileTheNewAgentIsUnpacked() throws Exception {
         Path scratch = host.base().resolve("data/update/tmp");
-        String id = rollouts.order(rollouts.upload(release));
+        String id = rollouts.start(rollouts.upload(release));
         Site.await("the new agent is being unpacked", LIMIT, () -> containsInstallation(scratch));
         host.cutPower();
         assertThat(releases().resolve("0.2.0")).doesNotExist();
@@ -85,7 +85,7 @@ class WholeAgentPowerCutLongIT {
 
     @Test
     void onceDuringTheTrial() throws Exception {
-        String id = rollouts.order(rollouts.upload(release));
+        String id = rollouts.start(rollouts.upload(release));
         awaitTrial(1);
         host.cutPower();
 
@@ -96,7 +96,7 @@ class WholeAgentPowerCutLongIT {
 
     @Test
     void twiceDuringTheTrial() throws Exception {
-        String id = rollouts.order(rollouts.upload(release));
+        String id = rollouts.start(rollouts.upload(release));
         awaitTrial(1);
         host.cutPower();
         host.start();
@@ -111,7 +111,7 @@ class WholeAgentPowerCutLongIT {
 
     @Test
     void afterTheReleaseWasReportedHealthy() throws Exception {
-        String id = rollouts.order(rollouts.upload(release));
+        String id = rollouts.start(rollouts.upload(release));
         Site.await(
                 "the release is healthy", LIMIT, () -> Files.exists(releases().resolve("healthy")));
         host.cutPower();
@@ -123,7 +123,7 @@ class WholeAgentPowerCutLongIT {
 
     @Test
     void afterTheReleaseWasKept() throws Exception {
-        String id = rollouts.order(rollouts.upload(release));
+        String id = rollouts.start(rollouts.upload(release));
         Site.await("the release is kept", LIMIT, () -> Files.exists(releases().resolve("kept")));
         host.cutPower();
 

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.bowline.itests.release.AgentCopy;
 import org.bowline.itests.release.Fault;
-import org.bowline.itests.release.ProductCopy;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rolls out releases of the whole agent, which also replace the API and the group module. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeAgentUpdateLongIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final Duration ROLLOUT = Duration.ofMinutes(8);
     private static final String CONTENT = "org.bowline.content";
     private static final List<String> COLD = List.of("org.bowline.api", "org.bowline.group");
@@ -62,7 +62,7 @@ class WholeAgentUpdateLongIT {
         JsonNode plan = a.rest().post("/updates?dryRun=true", Map.of("release", next));
         String digest = a.rest().upload(large, "large.bin").path("digest").asText();
 
-        JsonNode rollout = Rollouts.done(rollouts.ended(rollouts.order(next)));
+        JsonNode rollout = Rollouts.done(rollouts.ended(rollouts.start(next)));
 
         assertThat(plan.path("grade").asText()).isEqualTo("cold");
         assertThat(plan.path("parts").path(0).path("feature").asText()).isEqualTo("bowline-agent");
@@ -71,7 +71,7 @@ class WholeAgentUpdateLongIT {
         everywhere("0.2.0");
         versions(CONTENT, "0.2.0");
         for (Agent agent : site.group()) {
-            Site.awaitHosts(agent, 3, Site::synced, "Synced hosts", SOON);
+            Site.awaitHosts(agent, 3, Site::synced, "Synced hosts", TIMEOUT);
             assertThat(Site.digestOf(agent, digest)).isEqualTo(digest);
             assertThat(product(agent)).containsOnly("0.2.0");
         }
@@ -90,7 +90,7 @@ class WholeAgentUpdateLongIT {
     @Test
     @Order(3)
     void theSameReleaseIsInstalledAgainAndSurvivesAPowerCut() throws Exception {
-        Rollouts.done(rollouts.ended(rollouts.order(next)));
+        Rollouts.done(rollouts.ended(rollouts.start(next)));
         everywhere("0.2.0");
 
         b.kill();
@@ -103,15 +103,15 @@ class WholeAgentUpdateLongIT {
     @Test
     @Order(4)
     void aFaultyAgentIsRolledBackOnTheFirstHost() throws Exception {
-        ProductCopy throwing = copy("0.3.0").bad("bowline-group", Fault.THROWS);
+        AgentCopy throwing = copy("0.3.0").bad("bowline-group", Fault.THROWS);
         assertThat(rollbackReason(releases.agent(throwing, "0.3.0", 3)))
                 .contains("org.bowline.group")
                 .contains("this release is bad on purpose");
 
-        ProductCopy dying = copy("0.3.1").withoutMain();
+        AgentCopy dying = copy("0.3.1").withoutMain();
         assertThat(rollbackReason(releases.agent(dying, "0.3.1", 4))).contains("exited 2 times");
 
-        ProductCopy hanging = copy("0.3.2").bad("bowline-group", Fault.HANGS);
+        AgentCopy hanging = copy("0.3.2").bad("bowline-group", Fault.HANGS);
         assertThat(rollbackReason(releases.agent(hanging, "0.3.2", 5))).contains(" s");
     }
 
@@ -136,7 +136,7 @@ class WholeAgentUpdateLongIT {
                 () -> answers(d, COLD.get(0)).equals(List.of("0.2.0"))
                         && answers(d, "org.bowline.pairing").equals(List.of("0.2.1")));
         for (Agent agent : site.group()) {
-            Site.awaitHosts(agent, 4, Site::synced, "Synced hosts", SOON);
+            Site.awaitHosts(agent, 4, Site::synced, "Synced hosts", TIMEOUT);
         }
     }
 
@@ -172,14 +172,14 @@ class WholeAgentUpdateLongIT {
         }
     }
 
-    private static ProductCopy copy(String version) throws IOException {
+    private static AgentCopy copy(String version) throws IOException {
         Path home = files.resolve("homes").resolve("bowline-agent-" + version);
-        return ProductCopy.of(TestAgents.home(), home, version);
+        return AgentCopy.of(TestAgents.home(), home, version);
     }
 
     /** Rolls out a faulty release, and returns the reason for its rollback. */
     private static String rollbackReason(Path release) throws IOException {
-        JsonNode rollout = rollouts.ended(rollouts.order(rollouts.upload(release)));
+        JsonNode rollout = rollouts.ended(rollouts.start(rollouts.upload(release)));
 
         assertThat(rollout.path("state").asText()).isEqualTo("ended");
         assertThat(rollout.path("lanes").path(0).path("state").asText()).isEqualTo("returned");
@@ -198,7 +198,7 @@ class WholeAgentUpdateLongIT {
     }
 
     private static void versions(String bundle, String version) throws IOException {
-        assertThat(site.notEverywhere(bundle, version)).isEmpty();
+        assertThat(site.versionMismatch(bundle, version)).isEmpty();
     }
 
     /** The versions of an OSGi bundle; empty while the agent restarts. */

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import org.bowline.itests.release.ProductCopy;
+import org.bowline.itests.release.AgentCopy;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
@@ -65,7 +65,7 @@ class WorkloadLongIT {
     }
 
     private static JsonNode node(Agent agent) throws IOException {
-        for (JsonNode node : ClusterCalls.now(agent).path("nodes")) {
+        for (JsonNode node : ClusterCalls.current(agent).path("nodes")) {
             if (node.path("name").asText().equals(agent.name())) {
                 return node;
             }
@@ -76,7 +76,7 @@ class WorkloadLongIT {
     private static void awaitRunning(Agent agent) throws IOException {
         Site.await(
                 agent.name() + " runs",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> node(agent).path("state").asText().equals("running"));
     }
 
@@ -86,7 +86,7 @@ class WorkloadLongIT {
 
     private static String read(URI page) throws IOException {
         URLConnection connection = page.toURL().openConnection();
-        connection.setReadTimeout((int) Site.SOON.toMillis());
+        connection.setReadTimeout((int) Site.TIMEOUT.toMillis());
         try (InputStream in = connection.getInputStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -109,7 +109,7 @@ class WorkloadLongIT {
             String version = "0.1." + ++sequence;
             rollouts.all(releases.next(module, version, sequence));
 
-            assertThat(site.notEverywhere("org." + module.replace('-', '.'), version))
+            assertThat(site.versionMismatch("org." + module.replace('-', '.'), version))
                     .isEmpty();
             awaitRunning(worker);
             assertThat(ClusterCalls.process(worker)).isEqualTo(running);
@@ -122,11 +122,11 @@ class WorkloadLongIT {
     void aWholeAgentUpdateDoesNotStopTheWorkload() throws Exception {
         long beside = ClusterCalls.process(control);
         Path home = files.resolve("homes/bowline-agent-0.2.0");
-        ProductCopy next = ProductCopy.of(TestAgents.home(), home, "0.2.0");
+        AgentCopy next = AgentCopy.of(TestAgents.home(), home, "0.2.0");
 
         rollouts.all(releases.agent(next, "0.2.0", ++sequence));
 
-        assertThat(site.notEverywhere("org.bowline.api", "0.2.0")).isEmpty();
+        assertThat(site.versionMismatch("org.bowline.api", "0.2.0")).isEmpty();
         awaitRunning(worker);
         awaitRunning(control);
         assertThat(ClusterCalls.process(worker)).isEqualTo(running);
@@ -163,11 +163,11 @@ class WorkloadLongIT {
     void nothingIsLeftOfADeletedCluster() throws Exception {
         control.rest().delete("/cluster");
 
-        ClusterCalls.awaitGone(worker);
+        ClusterCalls.awaitDeleted(worker);
         for (Agent agent : site.group()) {
             Site.await(
                     agent.name() + " has no workload files left",
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> !Files.exists(agent.base().resolve("data/process/nodes")));
             assertThat(ClusterCalls.process(agent)).isZero();
         }

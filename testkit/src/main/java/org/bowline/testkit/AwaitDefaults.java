@@ -14,7 +14,7 @@ public final class AwaitDefaults implements TestExecutionListener {
     /** How long a test waits for an expected event. */
     public static final Duration LIMIT = Duration.ofSeconds(90);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
@@ -25,6 +25,6 @@ public final class AwaitDefaults implements TestExecutionListener {
 
     private static Duration pause(int looks, Duration previous) {
         Duration next = Duration.ofMillis(5L * looks * looks);
-        return next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE;
+        return next.compareTo(MAX_PAUSE) < 0 ? next : MAX_PAUSE;
     }
 }

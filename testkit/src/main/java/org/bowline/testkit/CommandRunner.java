@@ -36,7 +36,7 @@ public final class CommandRunner {
     private final SessionFactoryImpl factory = new SessionFactoryImpl(STREAMS);
 
     /** The exit code, standard output and standard error of a command. */
-    public record Ran(int code, String out, String error) {}
+    public record Result(int code, String out, String error) {}
 
     /** @param services the services available to the commands */
     public CommandRunner(List<Class<?>> commands, Object... services) {
@@ -68,7 +68,7 @@ public final class CommandRunner {
     }
 
     /** Runs a command with empty standard input. No word may contain a single quote. */
-    public Ran run(String command, String... words) throws Exception {
+    public Result run(String command, String... words) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         Session session = factory.create(
@@ -89,9 +89,9 @@ public final class CommandRunner {
         try {
             shell.execute(
                     command + Stream.of(words).map(word -> " '" + word + "'").collect(Collectors.joining()));
-            return new Ran(code.get(), out.toString(UTF_8), error.toString(UTF_8));
+            return new Result(code.get(), out.toString(UTF_8), error.toString(UTF_8));
         } catch (CommandException e) {
-            return new Ran(2, out.toString(UTF_8), error.toString(UTF_8) + e.getMessage());
+            return new Result(2, out.toString(UTF_8), error.toString(UTF_8) + e.getMessage());
         } finally {
             session.close();
         }

@@ -16,8 +16,8 @@ import org.bowline.api.Subscription;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.ClusterView.NodeState;
-import org.bowline.api.cluster.ClusterView.Running;
 import org.bowline.api.cluster.ClusterView.State;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.LogPage;
@@ -47,12 +47,12 @@ public final class FakeClusters implements Clusters {
      *
      * @param by the actor who requested it
      */
-    public record Given(ClusterChange change, Actor by) {}
+    public record Request(ClusterChange change, Actor by) {}
 
     private static final Map<HostId, String> NAMES =
             new TreeMap<>(Map.of(ALPHA, "alpha", BETA, "beta", GAMMA, "gamma"));
 
-    public final List<Given> orders = new CopyOnWriteArrayList<>();
+    public final List<Request> requests = new CopyOnWriteArrayList<>();
     public final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
     /** The log lines returned for every node. */
@@ -61,25 +61,25 @@ public final class FakeClusters implements Clusters {
     /** The unmet prerequisites that block every change. */
     public volatile List<ClusterPlan.Missing> missing = List.of();
 
-    private volatile Optional<Running> cluster = Optional.empty();
+    private volatile Optional<Details> cluster = Optional.empty();
 
     /** Sets the state of the cluster and of all nodes except alpha, which keeps running. */
-    public void stands(State state, NodeState others, String reason) {
+    public void setState(State state, NodeState others, String reason) {
         cluster = cluster.map(was -> with(was, state, others, reason));
         watchers.forEach(Runnable::run);
     }
 
     /** Deletes the cluster, returning all its hosts to Ready. */
-    public void ends() {
+    public void completeDeletion() {
         cluster = Optional.empty();
         watchers.forEach(Runnable::run);
     }
 
     @Override
     public ClusterView view() {
-        Optional<Running> now = cluster;
+        Optional<Details> now = cluster;
         List<ClusterView.Candidate> free = NAMES.keySet().stream()
-                .filter(host -> now.stream().noneMatch(in -> isIn(in, host)))
+                .filter(host -> now.stream().noneMatch(in -> isMember(in, host)))
                 .map(FakeClusters::candidate)
                 .toList();
         Reason none = new Reason(Refusal.NO_CLUSTER, "There is none.");
@@ -88,15 +88,15 @@ public final class FakeClusters implements Clusters {
                 now,
                 free,
                 List.of(
-                        new ClusterView.Choice("roles-only", Optional.empty(), "Roles only", Optional.empty()),
-                        new ClusterView.Choice("programs", Optional.of(PROVIDER), "etcd 3.4", Optional.empty()),
-                        new ClusterView.Choice("programs", Optional.of(BROKEN), "broken", Optional.of(broken))),
+                        new ClusterView.ProviderOption("roles-only", Optional.empty(), "Roles only", Optional.empty()),
+                        new ClusterView.ProviderOption("programs", Optional.of(PROVIDER), "etcd 3.4", Optional.empty()),
+                        new ClusterView.ProviderOption("programs", Optional.of(BROKEN), "broken", Optional.of(broken))),
                 now.map(in -> new Reason(Refusal.CLUSTER_EXISTS, in.name() + " is there.")),
                 now.isEmpty() ? Optional.of(none) : Optional.empty(),
                 now.isEmpty() ? Optional.of(none) : Optional.empty());
     }
 
-    private static boolean isIn(Running cluster, HostId host) {
+    private static boolean isMember(Details cluster, HostId host) {
         return cluster.nodes().stream().anyMatch(node -> node.host().equals(host));
     }
 
@@ -135,9 +135,9 @@ public final class FakeClusters implements Clusters {
     private static Map<HostId, String> named(ClusterChange change) {
         Map<HostId, String> named = new TreeMap<>();
         if (change instanceof ClusterChange.Create create) {
-            create.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.word()));
+            create.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.label()));
         } else if (change instanceof ClusterChange.Add add) {
-            add.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.word()));
+            add.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.label()));
         } else if (change instanceof ClusterChange.Remove remove) {
             named.put(remove.node(), "Goes back to Ready");
         } else if (change instanceof ClusterChange.Replace replace) {
@@ -156,20 +156,20 @@ public final class FakeClusters implements Clusters {
             Reason first = missing.get(0).reason();
             throw new RefusedException(first.refusal(), first.detail());
         }
-        orders.add(new Given(change, actor));
+        requests.add(new Request(change, actor));
         if (change instanceof ClusterChange.Create create) {
-            cluster = Optional.of(begun(create));
+            cluster = Optional.of(newCluster(create));
         }
         boolean ends = change instanceof ClusterChange.Delete;
-        State state = cluster.map(Running::state).orElse(State.RUNNING);
+        State state = cluster.map(Details::state).orElse(State.RUNNING);
         State next = state == State.FORMING ? state : State.SCALING;
-        stands(ends ? State.DELETING : next, NodeState.WAITING, "");
+        setState(ends ? State.DELETING : next, NodeState.WAITING, "");
     }
 
-    private static Running begun(ClusterChange.Create change) {
+    private static Details newCluster(ClusterChange.Create change) {
         List<ClusterView.Node> nodes = new ArrayList<>();
         new TreeMap<>(change.nodes()).forEach((host, role) -> nodes.add(node(host, role)));
-        return new Running(
+        return new Details(
                 "c1",
                 change.name(),
                 State.FORMING,
@@ -199,11 +199,11 @@ public final class FakeClusters implements Clusters {
                 last ? Optional.of(new Reason(Refusal.CONTROL_PLANE_LAST, "alpha is the last.")) : Optional.empty());
     }
 
-    private static Running with(Running was, State state, NodeState others, String reason) {
+    private static Details with(Details was, State state, NodeState others, String reason) {
         List<ClusterView.Node> nodes = was.nodes().stream()
                 .map(node -> node.host().equals(ALPHA) ? node : with(node, others, reason))
                 .toList();
-        return new Running(
+        return new Details(
                 was.id(),
                 was.name(),
                 state,

@@ -16,7 +16,7 @@ import org.bowline.api.operation.Operations;
 
 /** Fake operations that a test starts and finishes. Thread-safe. */
 public final class FakeOperations implements Operations {
-    private static final Instant THEN = Instant.parse("2026-11-25T04:30:00Z");
+    private static final Instant START = Instant.parse("2026-11-25T04:30:00Z");
 
     /** The cancelled operations, and who cancelled them. */
     public final List<String> cancelled = new CopyOnWriteArrayList<>();
@@ -29,9 +29,9 @@ public final class FakeOperations implements Operations {
      *
      * @param reason the failure reason; empty if there is none
      */
-    public void stands(String id, Status status, String reason) {
+    public void setStatus(String id, Status status, String reason) {
         Optional<Operation> before = find(id);
-        Instant since = before.map(Operation::since).orElse(THEN.plusSeconds(all.size()));
+        Instant since = before.map(Operation::since).orElse(START.plusSeconds(all.size()));
         before.ifPresent(all::remove);
         all.add(new Operation(
                 id,
@@ -39,10 +39,10 @@ public final class FakeOperations implements Operations {
                 "Work " + id,
                 status,
                 since,
-                status.over() ? Optional.of(since.plusSeconds(9)) : Optional.empty(),
+                status.finished() ? Optional.of(since.plusSeconds(9)) : Optional.empty(),
                 List.of(new Operation.Step(Optional.of(FakeClusters.BETA), "beta", status, since, "")),
                 reason.isEmpty() ? Optional.empty() : Optional.of(new Operation.Cause("", reason, "Look at beta.")),
-                status.over() ? Optional.empty() : Optional.of("Undoes it.")));
+                status.finished() ? Optional.empty() : Optional.of("Undoes it.")));
         watchers.forEach(Runnable::run);
     }
 
@@ -85,7 +85,7 @@ public final class FakeOperations implements Operations {
             throw new RefusedException(Refusal.NOT_FOUND, "The operation has already finished.");
         }
         cancelled.add(id + " by " + actor.name());
-        stands(id, Status.FAILED, "The operation was cancelled.");
+        setStatus(id, Status.FAILED, "The operation was cancelled.");
     }
 
     @Override

@@ -32,14 +32,14 @@ public final class Fuzz {
     private static final long BASE_MEMORY = 768 << 10; // bytes allowed for any input
     private static final long MEMORY_PER_BYTE = 300; // a JSON tree needs the most
     private static final long MAX_CPU_TIME = TimeUnit.SECONDS.toNanos(2); // CPU time
-    private static final int SHOWN = 300; // bytes of a message in a failure
+    private static final int MAX_PRINTED_BYTES = 300; // bytes of a message in a failure
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** Matches a JSON value, or the token that opens one. */
     private static final Pattern TOKEN = Pattern.compile("\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|[-+.\\w]++|[\\[{]");
 
-    private static final List<String> ODD = List.of(
+    private static final List<String> UNUSUAL_VALUES = List.of(
             "null",
             "true",
             "0",
@@ -93,7 +93,7 @@ public final class Fuzz {
             try {
                 reader.read(message);
             } catch (IOException e) {
-                throw new AssertionError("rejects a valid message: " + shown(message), e);
+                throw new AssertionError("rejects a valid message: " + describe(message), e);
             }
         }
         for (long round = 0; round < ROUNDS; round++) {
@@ -102,7 +102,7 @@ public final class Fuzz {
             try {
                 read(reader, message);
             } catch (RuntimeException | Error e) {
-                throw new AssertionError("-Dfuzz.seed=" + seed + " -Dfuzz.rounds=1 brings " + shown(message), e);
+                throw new AssertionError("-Dfuzz.seed=" + seed + " -Dfuzz.rounds=1 brings " + describe(message), e);
             }
         }
     }
@@ -140,10 +140,10 @@ public final class Fuzz {
         requireWithin(BASE_MEMORY + MEMORY_PER_BYTE * message.length, reader, message);
     }
 
-    private static void requireWithin(long most, Reader reader, byte[] message) {
-        if (allocatedBytes(reader, message) > most) {
+    private static void requireWithin(long max, Reader reader, byte[] message) {
+        if (allocatedBytes(reader, message) > max) {
             long again = allocatedBytes(reader, message); // the first run may have included class loading
-            if (again > most) {
+            if (again > max) {
                 throw new AssertionError("takes " + again + " bytes of memory");
             }
         }
@@ -207,7 +207,7 @@ public final class Fuzz {
             case 2 -> many % 3 == 1 ? "9".repeat(many) : "[" + "{},".repeat(many) + "{}]";
             case 3 -> "[".repeat(many) + "]".repeat(many);
             case 4 -> "{\"a\":".repeat(many) + "1" + "}".repeat(many);
-            default -> ODD.get(random.nextInt(ODD.size()));
+            default -> UNUSUAL_VALUES.get(random.nextInt(UNUSUAL_VALUES.size()));
         };
     }
 
@@ -220,7 +220,7 @@ public final class Fuzz {
                 return Arrays.copyOf(message, at);
             }
             case 1 -> {
-                return joined(message, Arrays.copyOfRange(message, at, to));
+                return concat(message, Arrays.copyOfRange(message, at, to));
             }
             case 2 -> {
                 int length = LENGTHS[random.nextInt(LENGTHS.length)];
@@ -243,15 +243,15 @@ public final class Fuzz {
         return changed;
     }
 
-    private static byte[] joined(byte[] one, byte[] other) {
+    private static byte[] concat(byte[] one, byte[] other) {
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         both.writeBytes(one);
         both.writeBytes(other);
         return both.toByteArray();
     }
 
-    private static String shown(byte[] message) {
-        byte[] few = Arrays.copyOf(message, Math.min(SHOWN, message.length));
+    private static String describe(byte[] message) {
+        byte[] few = Arrays.copyOf(message, Math.min(MAX_PRINTED_BYTES, message.length));
         return message.length
                 + " bytes: "
                 + new String(few, StandardCharsets.ISO_8859_1).replaceAll("[^ -~]", ".")

@@ -64,7 +64,7 @@ final class LoopbackChannel implements Channel {
 
     @Override
     public void close() {
-        in.breakOff(); // do this first, because the peer may react by closing its own end
+        in.abort(); // do this first, because the peer may react by closing its own end
         out.end();
         closed.run();
     }
@@ -73,8 +73,8 @@ final class LoopbackChannel implements Channel {
         return in == input && out == output;
     }
 
-    void breakOff() {
-        out.breakOff();
-        in.breakOff();
+    void abort() {
+        out.abort();
+        in.abort();
     }
 }

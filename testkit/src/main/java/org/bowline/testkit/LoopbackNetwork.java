@@ -89,7 +89,7 @@ public final class LoopbackNetwork {
     private void breakCutLines() {
         for (Live channel : live) {
             if (isCut(channel.line())) {
-                channel.end().breakOff();
+                channel.end().abort();
                 live.remove(channel);
             }
         }
@@ -145,7 +145,7 @@ public final class LoopbackNetwork {
             Runnable closed = () -> gone.get().run();
             LoopbackChannel mine = new LoopbackChannel(there.self, protocol, there.here, from, to, closed);
             if (!there.trust.mayOpen(self.id(), protocol)) {
-                mine.breakOff();
+                mine.abort();
                 return mine;
             }
             LoopbackChannel theirs =

@@ -57,7 +57,7 @@ final class LoopbackPipe {
     }
 
     /** Breaks the pipe, so that both ends fail. */
-    synchronized void breakOff() {
+    synchronized void abort() {
         broken = true;
         notifyAll();
     }

@@ -15,26 +15,26 @@ import org.bowline.api.identity.HostId;
 /** An in-memory audit log of a single host. */
 public final class MemoryAudit implements Audit {
     private final HostId self;
-    private final List<AuditEvent> acts = new CopyOnWriteArrayList<>();
+    private final List<AuditEvent> events = new CopyOnWriteArrayList<>();
 
     public MemoryAudit(HostId self) {
         this.self = self;
     }
 
     /** Returns the recorded events, oldest first. */
-    public List<AuditEvent> acts() {
-        return List.copyOf(acts);
+    public List<AuditEvent> events() {
+        return List.copyOf(events);
     }
 
     @Override
     public void record(AuditEvent event) {
-        acts.add(event);
+        events.add(event);
     }
 
     /** All entries have the same timestamp, so {@code before} excludes either all or none. */
     @Override
-    public AuditPage own(int maxEntries, Optional<Instant> before) {
-        List<AuditEvent> all = acts();
+    public AuditPage localPage(int maxEntries, Optional<Instant> before) {
+        List<AuditEvent> all = events();
         List<AuditLine> lines = all.stream()
                 .map(event -> new AuditLine(self, all.indexOf(event) + 1L, time(), event, hash()))
                 .sorted((one, other) -> Long.compare(other.number(), one.number()))
@@ -46,13 +46,13 @@ public final class MemoryAudit implements Audit {
     }
 
     @Override
-    public AuditPage merged(int maxEntries, Optional<Instant> before) {
-        return own(maxEntries, before);
+    public AuditPage mergedPage(int maxEntries, Optional<Instant> before) {
+        return localPage(maxEntries, before);
     }
 
     @Override
     public AuditVerdict verify(HostId host) {
-        return new AuditVerdict(host, 1, acts.size(), acts.isEmpty() ? "" : hash(), List.of());
+        return new AuditVerdict(host, 1, events.size(), events.isEmpty() ? "" : hash(), List.of());
     }
 
     private static Instant time() {

@@ -25,12 +25,12 @@ public final class MemoryContentStore implements ContentStore {
     }
 
     /** Corrupts an item by replacing its bytes. */
-    public void spoil(Digest digest, byte[] bytes) {
+    public void corrupt(Digest digest, byte[] bytes) {
         contents.put(digest, bytes);
     }
 
     @Override
-    public Set<Digest> held() {
+    public Set<Digest> digests() {
         return Set.copyOf(contents.keySet());
     }
 

@@ -75,7 +75,7 @@ public final class MemoryGroup implements Group {
     private volatile boolean restoring;
     private volatile Set<HostId> stranded = Set.of();
     private volatile Optional<Duration> leaderLost = Optional.empty();
-    private volatile boolean heedsClaims = true;
+    private volatile boolean honoursClaims = true;
     private volatile Optional<Takeover> challenge = Optional.empty();
     private volatile List<SetAsideChanges> aside = List.of();
     private volatile OptionalLong fedUpTo = OptionalLong.empty();
@@ -124,7 +124,7 @@ public final class MemoryGroup implements Group {
         boolean member =
                 now.members().stream().anyMatch(candidate -> candidate.id().equals(self.id()));
         FeedState feed = member ? FeedState.CONNECTED : FeedState.REFUSED;
-        Optional<Duration> lost = decidesAlone(now) ? Optional.empty() : leaderLost;
+        Optional<Duration> lost = isOnlyVoter(now) ? Optional.empty() : leaderLost;
         GroupView view = new GroupView(
                 now.id,
                 now.generation(),
@@ -140,12 +140,12 @@ public final class MemoryGroup implements Group {
                 voter ? challenge : Optional.empty(),
                 voter ? challenge : Optional.empty(),
                 voter && lost.isPresent() ? others(now.voters()) : Set.of());
-        return heedsClaims ? view : view.unchallenged();
+        return honoursClaims ? view : view.unchallenged();
     }
 
     /** Sets whether a takeover of this group blocks further changes. */
-    public void heedClaims(boolean heeds) {
-        heedsClaims = heeds;
+    public void setHonoursClaims(boolean heeds) {
+        honoursClaims = heeds;
         changed();
     }
 
@@ -153,7 +153,7 @@ public final class MemoryGroup implements Group {
         return voters.stream().filter(id -> !id.equals(self.id())).collect(Collectors.toSet());
     }
 
-    private boolean decidesAlone(MemoryReplicatedState now) {
+    private boolean isOnlyVoter(MemoryReplicatedState now) {
         return now.voters().equals(Set.of(self.id()));
     }
 
@@ -164,14 +164,14 @@ public final class MemoryGroup implements Group {
     }
 
     /** Simulates this host going down, so that another voter leads, or coming back. */
-    public void away(boolean off) {
+    public void setOffline(boolean off) {
         MemoryReplicatedState now = state;
-        now.away(self.id(), off);
+        now.setOffline(self.id(), off);
         now.watchers.forEach(Runnable::run);
     }
 
     /** Simulates a host that reports this revision but has empty slices; empty ends this. */
-    public void starve(OptionalLong revision) {
+    public void simulateMissingState(OptionalLong revision) {
         fedUpTo = revision;
         changed();
     }
@@ -193,7 +193,7 @@ public final class MemoryGroup implements Group {
         if (!now.voters().contains(self.id())) {
             throw new RefusedException(Refusal.USE_THE_LEADER, "This host follows " + now.leader());
         }
-        if (heedsClaims && challenge.isPresent()) {
+        if (honoursClaims && challenge.isPresent()) {
             throw new RefusedException(Refusal.SUPERSEDED, challenge.get().by() + " has taken over this group");
         }
         long revision = now.commit(commit, self.id());
@@ -212,11 +212,11 @@ public final class MemoryGroup implements Group {
     }
 
     @Override
-    public MembershipStatus standing(HostId host, String groupId) {
+    public MembershipStatus membershipStatus(HostId host, String groupId) {
         MemoryReplicatedState now = state;
         long generation = now.generation();
         if (!now.id.equals(groupId)) {
-            boolean retired = now.cameFrom(groupId);
+            boolean retired = now.descendsFrom(groupId);
             return new MembershipStatus(
                     retired ? MembershipStatus.State.RETIRED : MembershipStatus.State.OTHER_GROUP,
                     now.id,
@@ -238,7 +238,7 @@ public final class MemoryGroup implements Group {
         if (!view().voter()) {
             throw new RefusedException(Refusal.ALREADY_FOLLOWER, "This host already follows a leader");
         }
-        if (!view().alone()) {
+        if (!view().hasSingleMember()) {
             throw new RefusedException(Refusal.HAS_FOLLOWERS, "Other hosts are linked to this one");
         }
         moveTo(world.states.get(invitation.groupId()));
@@ -256,10 +256,13 @@ public final class MemoryGroup implements Group {
     public Takeover takeOver(Actor actor) throws IOException {
         MemoryReplicatedState old = state;
         boolean challenged = old.leader().equals(self.id()) && challenge.isPresent();
-        if (!challenged && decidesAlone(old)) {
+        if (!challenged && isOnlyVoter(old)) {
             throw new RefusedException(Refusal.NOT_FOLLOWER, "This host is a leader");
         }
-        if (!challenged && leaderLost.filter(lost -> lost.compareTo(LOST) >= 0).isEmpty()) {
+        if (!challenged
+                && leaderLost
+                        .filter(lost -> lost.compareTo(LEADER_LOST_TIMEOUT) >= 0)
+                        .isEmpty()) {
             throw new RefusedException(Refusal.LEADER_REACHABLE, "The leader is still reachable");
         }
         List<Takeover.Ancestor> ancestors =
@@ -275,7 +278,7 @@ public final class MemoryGroup implements Group {
     }
 
     @Override
-    public void consider(Takeover takeover, HostId from) throws IOException {
+    public void onTakeover(Takeover takeover, HostId from) throws IOException {
         MemoryReplicatedState now = state;
         if (now.id.equals(takeover.group())) {
             return;
@@ -288,7 +291,9 @@ public final class MemoryGroup implements Group {
             changed();
             return;
         }
-        boolean lost = leaderLost.filter(since -> since.compareTo(LOST) >= 0).isPresent();
+        boolean lost = leaderLost
+                .filter(since -> since.compareTo(LEADER_LOST_TIMEOUT) >= 0)
+                .isPresent();
         if (!lost && !from.equals(now.leader())) {
             throw new RefusedException(Refusal.LEADER_REACHABLE, "This host follows " + now.leader());
         }
@@ -296,11 +301,11 @@ public final class MemoryGroup implements Group {
     }
 
     @Override
-    public void yieldTo(Takeover wanted) throws IOException {
-        if (challenge.filter(wanted::equals).isEmpty()) {
+    public void yieldTo(Takeover desired) throws IOException {
+        if (challenge.filter(desired::equals).isEmpty()) {
             throw new RefusedException(Refusal.NOT_CHALLENGED, "No host has taken over");
         }
-        moveTo(world.states.get(wanted.group()));
+        moveTo(world.states.get(desired.group()));
     }
 
     @Override
@@ -315,7 +320,7 @@ public final class MemoryGroup implements Group {
 
     /** Returns the value last passed to {@link #setAside}. */
     @Override
-    public List<SetAsideChanges> aside() {
+    public List<SetAsideChanges> setAsideChanges() {
         return aside;
     }
 
@@ -326,7 +331,7 @@ public final class MemoryGroup implements Group {
     }
 
     @Override
-    public void dropAside(String id) {
+    public void deleteSetAsideChanges(String id) {
         setAside(aside.stream().filter(one -> !one.id().equals(id)).toList());
     }
 
@@ -341,16 +346,16 @@ public final class MemoryGroup implements Group {
 
     /** The new voters take effect immediately. */
     @Override
-    public void wantVoters(Set<HostId> voters) throws IOException {
+    public void setDesiredVoters(Set<HostId> voters) throws IOException {
         MemoryReplicatedState now = state;
-        byte[] wanted = Json.MAPPER.writeValueAsBytes(new TreeSet<>(voters));
-        commit(Commit.of(Actor.SYSTEM, new Change.Put("group", "wanted", wanted)));
+        byte[] desired = Json.MAPPER.writeValueAsBytes(new TreeSet<>(voters));
+        commit(Commit.of(Actor.SYSTEM, new Change.Put("group", "wanted", desired)));
         now.vote(self.id(), voters);
         now.watchers.forEach(Runnable::run);
     }
 
     @Override
-    public Set<HostId> wantedVoters() {
+    public Set<HostId> desiredVoters() {
         return slice("group", HostId[].class)
                 .get("wanted")
                 .map(entry -> Set.of(entry.value()))

@@ -18,12 +18,12 @@ import org.bowline.api.peers.PresenceReport;
 public final class MemoryPresence implements Presence {
     /** The status shared by the hosts of one test. */
     public static final class Board {
-        private final Map<HostId, PresenceReport> said = new ConcurrentHashMap<>();
+        private final Map<HostId, PresenceReport> reports = new ConcurrentHashMap<>();
         private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
         /** Shows that host as unreachable, or reachable again. */
         public void reachable(HostId host, boolean reachable) {
-            said.computeIfPresent(
+            reports.computeIfPresent(
                     host, (id, was) -> new PresenceReport(was.bootId(), was.values(), was.age(), reachable));
             watchers.forEach(Runnable::run);
         }
@@ -32,28 +32,28 @@ public final class MemoryPresence implements Presence {
     private final Board board;
     private final HostId self;
     private final String bootId;
-    private volatile Set<HostId> dial = Set.of();
+    private volatile Set<HostId> dialTargets = Set.of();
     private volatile Set<HostId> leaders = Set.of();
-    private volatile boolean decides;
+    private volatile boolean isDetector;
     private volatile boolean withdrawn;
 
     public MemoryPresence(Board board, HostId self, String bootId) {
         this.board = board;
         this.self = self;
         this.bootId = bootId;
-        board.said.put(self, new PresenceReport(bootId, Map.of(), Duration.ZERO, true));
+        board.reports.put(self, new PresenceReport(bootId, Map.of(), Duration.ZERO, true));
     }
 
     @Override
-    public void say(String key, byte[] value) {
+    public void publish(String key, byte[] value) {
         if (value.length > MAX_VALUE) {
             throw new IllegalArgumentException(key + " of " + value.length + " bytes");
         }
-        PresenceReport before = board.said.get(self);
-        if (before != null && isSaid(before, key, value)) {
+        PresenceReport before = board.reports.get(self);
+        if (before != null && isPublished(before, key, value)) {
             return;
         }
-        board.said.compute(self, (id, was) -> {
+        board.reports.compute(self, (id, was) -> {
             Map<String, byte[]> values = new HashMap<>(was == null ? Map.of() : was.values());
             if (value.length == 0) {
                 values.remove(key);
@@ -65,20 +65,20 @@ public final class MemoryPresence implements Presence {
         board.watchers.forEach(Runnable::run);
     }
 
-    private static boolean isSaid(PresenceReport before, String key, byte[] value) {
+    private static boolean isPublished(PresenceReport before, String key, byte[] value) {
         return Arrays.equals(before.values().getOrDefault(key, new byte[0]), value);
     }
 
     @Override
-    public Map<HostId, PresenceReport> heard() {
-        return new TreeMap<>(board.said);
+    public Map<HostId, PresenceReport> reports() {
+        return new TreeMap<>(board.reports);
     }
 
     @Override
-    public void arrange(Set<HostId> nextDial, Set<HostId> nextLeaders, boolean nextDecides) {
-        dial = Set.copyOf(nextDial);
+    public void configurePeers(Set<HostId> nextDial, Set<HostId> nextLeaders, boolean nextDecides) {
+        dialTargets = Set.copyOf(nextDial);
         leaders = Set.copyOf(nextLeaders);
-        decides = nextDecides;
+        isDetector = nextDecides;
     }
 
     @Override
@@ -92,8 +92,8 @@ public final class MemoryPresence implements Presence {
     }
 
     /** Returns the hosts that the group last asked to connect to. */
-    public Set<HostId> dial() {
-        return dial;
+    public Set<HostId> dialTargets() {
+        return dialTargets;
     }
 
     /** Returns the hosts whose reports about others the group last declared trustworthy. */
@@ -102,8 +102,8 @@ public final class MemoryPresence implements Presence {
     }
 
     /** Whether the group last asked this host to decide who is reachable. */
-    public boolean decides() {
-        return decides;
+    public boolean isDetector() {
+        return isDetector;
     }
 
     @Override

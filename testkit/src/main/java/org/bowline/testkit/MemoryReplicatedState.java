@@ -27,7 +27,7 @@ final class MemoryReplicatedState {
     final String id;
     private final HostId founder;
     private volatile Set<HostId> voters;
-    private final Set<HostId> away = ConcurrentHashMap.newKeySet();
+    private final Set<HostId> offline = ConcurrentHashMap.newKeySet();
     final Optional<Takeover> origin;
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private final Map<String, TreeMap<String, Stored>> slices = new TreeMap<>();
@@ -48,7 +48,7 @@ final class MemoryReplicatedState {
         this.founder = takeover.by();
         this.voters = Set.of(takeover.by());
         this.origin = Optional.of(takeover);
-        this.away.addAll(old.away);
+        this.offline.addAll(old.offline);
         synchronized (old) {
             old.slices.forEach((name, slice) -> slices.put(name, new TreeMap<>(slice)));
             members.putAll(old.members);
@@ -68,18 +68,18 @@ final class MemoryReplicatedState {
     }
 
     /** Marks a host as down, so that it cannot lead, or as up again. */
-    void away(HostId host, boolean off) {
+    void setOffline(HostId host, boolean off) {
         if (off) {
-            away.add(host);
+            offline.add(host);
         } else {
-            away.remove(host);
+            offline.remove(host);
         }
     }
 
     /** Returns the Raft leader: a voter that is up, preferably the founder. */
     HostId leader() {
         return voters.stream()
-                .min(Comparator.comparing((HostId host) -> away.contains(host))
+                .min(Comparator.comparing((HostId host) -> offline.contains(host))
                         .thenComparing(host -> !host.equals(founder))
                         .thenComparing(Comparator.naturalOrder()))
                 .orElseThrow();
@@ -90,7 +90,7 @@ final class MemoryReplicatedState {
     }
 
     /** Whether the given group is an ancestor of this one. */
-    boolean cameFrom(String group) {
+    boolean descendsFrom(String group) {
         return origin.stream()
                 .flatMap(takeover -> takeover.ancestors().stream())
                 .anyMatch(ancestor -> ancestor.group().equals(group));
@@ -120,7 +120,7 @@ final class MemoryReplicatedState {
 
     /** Applies all changes and returns the revision, or applies none and returns 0 if a precondition fails. */
     synchronized long commit(Commit commit, HostId host) {
-        if (!commit.preconditions().stream().allMatch(this::holds)) {
+        if (!commit.preconditions().stream().allMatch(this::isSatisfied)) {
             return 0;
         }
         revision++;
@@ -128,13 +128,13 @@ final class MemoryReplicatedState {
         return revision;
     }
 
-    private boolean holds(Precondition wanted) {
-        if (wanted.slice().equals(Precondition.MEMBERS)) {
-            Member member = members.get(new HostId(wanted.key()));
-            return wanted.revision() == (member == null ? 0 : member.link());
+    private boolean isSatisfied(Precondition desired) {
+        if (desired.slice().equals(Precondition.MEMBERS)) {
+            Member member = members.get(new HostId(desired.key()));
+            return desired.revision() == (member == null ? 0 : member.link());
         }
-        Stored stored = slices.getOrDefault(wanted.slice(), new TreeMap<>()).get(wanted.key());
-        return wanted.revision() == (stored == null ? 0 : stored.revision());
+        Stored stored = slices.getOrDefault(desired.slice(), new TreeMap<>()).get(desired.key());
+        return desired.revision() == (stored == null ? 0 : stored.revision());
     }
 
     private void apply(Change change, Actor actor, HostId host) {

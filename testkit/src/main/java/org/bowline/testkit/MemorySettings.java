@@ -16,7 +16,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Choice;
 import org.bowline.api.settings.Setting.Field;
-import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.api.settings.Setting.Type;
@@ -47,7 +47,7 @@ public final class MemorySettings implements Settings {
     public volatile Optional<Reason> closed = Optional.empty();
 
     /** The hosts that every plan reports as unable to apply the setting. */
-    public volatile List<OnHost> notApplied = List.of();
+    public volatile List<HostStatus> notApplied = List.of();
 
     public MemorySettings() {
         values.put(NTP, Map.of("servers", List.of()));
@@ -77,8 +77,8 @@ public final class MemorySettings implements Settings {
                 journal.stream().filter(line -> line.pid().equals(pid)).count(),
                 host ? Optional.empty() : closed,
                 List.of(
-                                new OnHost(SELF, "edge-1", State.APPLIED, "", ""),
-                                new OnHost(SELF, "edge-2", State.FAILED, "disk full", "Free some."))
+                                new HostStatus(SELF, "edge-1", State.APPLIED, "", ""),
+                                new HostStatus(SELF, "edge-2", State.FAILED, "disk full", "Free some."))
                         .subList(0, host ? 1 : 2));
     }
 
@@ -104,10 +104,10 @@ public final class MemorySettings implements Settings {
     }
 
     @Override
-    public synchronized SettingPlan plan(String pid, Map<String, List<String>> wanted) throws RefusedException {
+    public synchronized SettingPlan plan(String pid, Map<String, List<String>> desired) throws RefusedException {
         Setting now = known(pid);
         List<FieldChange> changes = new ArrayList<>();
-        for (Map.Entry<String, List<String>> one : wanted.entrySet()) {
+        for (Map.Entry<String, List<String>> one : desired.entrySet()) {
             List<String> before = now.values().get(one.getKey());
             if (before == null) {
                 throw new RefusedException(Refusal.SETTING_INVALID, "No field " + one.getKey());
@@ -116,7 +116,7 @@ public final class MemorySettings implements Settings {
                 changes.add(new FieldChange(one.getKey(), one.getKey(), before, one.getValue()));
             }
         }
-        List<String> hosts = now.hosts().stream().map(OnHost::name).toList();
+        List<String> hosts = now.hosts().stream().map(HostStatus::name).toList();
         return new SettingPlan(pid, now.name(), now.revision(), changes, hosts, now.cannotChange(), notApplied);
     }
 
@@ -128,18 +128,18 @@ public final class MemorySettings implements Settings {
     }
 
     @Override
-    public synchronized Setting change(String pid, Map<String, List<String>> wanted, long revision, Actor actor)
+    public synchronized Setting change(String pid, Map<String, List<String>> desired, long revision, Actor actor)
             throws RefusedException {
-        SettingPlan plan = plan(pid, wanted);
+        SettingPlan plan = plan(pid, desired);
         if (plan.refused().isPresent()) {
             Reason reason = plan.refused().get();
             throw new RefusedException(reason.refusal(), reason.detail());
         }
-        if (revision != WHATEVER && revision != plan.revision()) {
-            throw new StaleSettingException("Changed since", setting(pid), wanted);
+        if (revision != ANY_REVISION && revision != plan.revision()) {
+            throw new StaleSettingException("Changed since", setting(pid), desired);
         }
         Map<String, List<String>> next = new LinkedHashMap<>(setting(pid).values());
-        next.putAll(wanted);
+        next.putAll(desired);
         values.put(pid, next);
         journal.add(
                 0,
@@ -172,7 +172,7 @@ public final class MemorySettings implements Settings {
     @Override
     public synchronized Setting revert(String id, Actor actor) throws RefusedException {
         SettingChange line = line(id);
-        return change(line.pid(), before(line), WHATEVER, actor);
+        return change(line.pid(), before(line), ANY_REVISION, actor);
     }
 
     private static Map<String, List<String>> before(SettingChange line) {

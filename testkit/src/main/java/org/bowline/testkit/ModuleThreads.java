@@ -19,7 +19,7 @@ public final class ModuleThreads {
     }
 
     /** Starts the module and records the threads that it starts. */
-    public void during(Runnable start) {
+    public void track(Runnable start) {
         Set<Thread> others = Thread.getAllStackTraces().keySet();
         start.run();
         started = Thread.getAllStackTraces().keySet().stream()

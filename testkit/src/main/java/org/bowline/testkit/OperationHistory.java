@@ -34,12 +34,12 @@ public final class OperationHistory<S> {
     public record Operation<S>(String name, Effect<S> effect, long begin, long end) {}
 
     /** Records an operation that started at {@code begin} and has completed. */
-    public void done(String name, long begin, Effect<S> effect) {
+    public void recordCompleted(String name, long begin, Effect<S> effect) {
         add(new Operation<>(name, effect, begin, System.nanoTime()));
     }
 
     /** Records an operation with an unknown outcome: it may take effect later, or never. */
-    public void perhaps(String name, long begin, Effect<S> effect) {
+    public void recordIndeterminate(String name, long begin, Effect<S> effect) {
         add(new Operation<>(name, effect, begin, NEVER));
     }
 
@@ -73,7 +73,7 @@ public final class OperationHistory<S> {
      * @param first the initial state
      */
     public boolean isLinearizable(S first) {
-        return new Search<>(operations()).fits(new BitSet(), 0, first);
+        return new Search<>(operations()).canLinearize(new BitSet(), 0, first);
     }
 
     private static final class Search<S> {
@@ -96,7 +96,7 @@ public final class OperationHistory<S> {
                     .toList();
         }
 
-        boolean fits(BitSet done, long certainDone, S state) {
+        boolean canLinearize(BitSet done, long certainDone, S state) {
             if (certainDone == certain) {
                 return true;
             }
@@ -114,7 +114,7 @@ public final class OperationHistory<S> {
                         : operation.effect().on(state);
                 if (next.isPresent()) {
                     done.set(i);
-                    if (fits(done, certainDone + (operation.end() == NEVER ? 0 : 1), next.get())) {
+                    if (canLinearize(done, certainDone + (operation.end() == NEVER ? 0 : 1), next.get())) {
                         return true;
                     }
                     done.clear(i);

@@ -11,7 +11,7 @@ import org.bowline.api.transport.Channel;
 
 /** A channel that returns scripted input, regardless of what is written to it. */
 public final class ScriptedChannel implements Channel {
-    private static final HostId SOMEBODY = new TestIdentity().id();
+    private static final HostId PEER = new TestIdentity().id();
 
     private final HostId peer;
     private final InputStream input;
@@ -19,12 +19,12 @@ public final class ScriptedChannel implements Channel {
     private volatile boolean closed;
 
     public ScriptedChannel(InputStream input) {
-        this(SOMEBODY, input);
+        this(PEER, input);
     }
 
     /** @param output receives the bytes written to the channel */
     public ScriptedChannel(InputStream input, OutputStream output) {
-        this(SOMEBODY, input, output);
+        this(PEER, input, output);
     }
 
     /** @param input the bytes that the peer sends */

@@ -51,7 +51,7 @@ public final class TestHost implements Host {
     }
 
     /** Configures a join token. */
-    public void joinBy(JoinConfig config) {
+    public void setJoinConfig(JoinConfig config) {
         join = Optional.of(config);
     }
 
@@ -61,7 +61,7 @@ public final class TestHost implements Host {
     }
 
     @Override
-    public void joined() {
+    public void markJoined() {
         join = Optional.empty();
     }
 

@@ -3,7 +3,7 @@ package org.bowline.api;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A thread-safe list of change listeners. Listeners run on the thread that calls {@link #wake}. */
+/** A thread-safe list of change listeners. Listeners run on the thread that calls {@link #notifyListeners}. */
 public final class ChangeListeners {
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
 
@@ -15,7 +15,7 @@ public final class ChangeListeners {
     }
 
     /** Notifies all listeners of a change, and returns when they have finished. */
-    public void wake() {
+    public void notifyListeners() {
         watchers.forEach(Watcher::call);
     }
 

@@ -25,7 +25,7 @@ public final class DisplayName {
             throw new IllegalArgumentException(
                     "the name has " + name.length() + " characters, expected 1 to " + maxLength);
         }
-        OptionalInt unseen = unseen(name);
+        OptionalInt unseen = firstInvisible(name);
         if (unseen.isPresent()) {
             throw new IllegalArgumentException(
                     "the name contains the invisible character U+%04X; remove it".formatted(unseen.getAsInt()));
@@ -33,20 +33,22 @@ public final class DisplayName {
     }
 
     /** Returns the code point of the first invisible character in the text, or empty if there is none. */
-    public static OptionalInt unseen(String text) {
+    public static OptionalInt firstInvisible(String text) {
         return text.codePoints().filter(codePoint -> !isVisible(codePoint)).findFirst();
     }
 
     /** Returns whether {@link #require} would accept the name. */
     public static boolean isValid(String name, int maxLength) {
-        return !isBlank(name) && name.length() <= maxLength && unseen(name).isEmpty();
+        return !isBlank(name)
+                && name.length() <= maxLength
+                && firstInvisible(name).isEmpty();
     }
 
     /**
      * Sanitises an untrusted name for display. The name is truncated, and each invisible character is replaced with a
      * question mark. A blank name becomes a single question mark.
      */
-    public static String shown(String name, int maxLength) {
+    public static String sanitise(String name, int maxLength) {
         if (isValid(name, maxLength)) {
             return name;
         }

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartupProblem {
     /** The service filter that selects the installer's status service, which is a {@link Supplier}. */
-    public static final String INSTALLER = "(bowline.installer=hindrance)";
+    public static final String INSTALLER_FILTER = "(bowline.installer=hindrance)";
 
     /**
      * The service property that marks a {@link Supplier} of a module's startup problem. A module that starts on its own
      * thread registers such a supplier for the installer. It supplies an empty string while there is no problem.
      */
-    public static final String OF_MODULE = "bowline.hindrance";
+    public static final String MODULE_PROPERTY = "bowline.hindrance";
 
     private StartupProblem() {}
 
@@ -25,12 +25,12 @@ public final class StartupProblem {
      *
      * @param installer the installer's status service, or null if it is unavailable
      */
-    public static String trouble(@Nullable Supplier<?> installer) {
+    public static String description(@Nullable Supplier<?> installer) {
         return statusValue(installer, "trouble");
     }
 
     /** Returns whether modules are currently being replaced. */
-    public static boolean isUpdate(@Nullable Supplier<?> installer) {
+    public static boolean isUpdating(@Nullable Supplier<?> installer) {
         return Boolean.parseBoolean(statusValue(installer, "updating"));
     }
 
@@ -40,13 +40,13 @@ public final class StartupProblem {
      * @param part describes the module or service; becomes the subject of the message
      */
     public static RefusedException refusal(@Nullable Supplier<?> installer, String part) {
-        if (isUpdate(installer)) {
+        if (isUpdating(installer)) {
             return new RefusedException(Refusal.BEING_UPDATED, part + " is being updated");
         }
-        String trouble = trouble(installer);
-        return trouble.isEmpty()
+        String problem = description(installer);
+        return problem.isEmpty()
                 ? new RefusedException(Refusal.STARTING, part + " is not available yet")
-                : new RefusedException(Refusal.CANNOT_START, trouble);
+                : new RefusedException(Refusal.CANNOT_START, problem);
     }
 
     private static String statusValue(@Nullable Supplier<?> installer, String key) {

@@ -11,11 +11,11 @@ class ChangeListenersTest {
         ChangeListeners listeners = new ChangeListeners();
         AtomicInteger calls = new AtomicInteger();
         Subscription watch = listeners.watch(calls::incrementAndGet);
-        listeners.wake();
+        listeners.notifyListeners();
 
         watch.close();
         watch.close();
-        listeners.wake();
+        listeners.notifyListeners();
 
         assertThat(calls).hasValue(1);
     }

@@ -18,7 +18,7 @@ class DisplayNameTest {
     void acceptsReadableNames(String name) {
         DisplayName.require(name, 64);
 
-        assertThat(DisplayName.shown(name, 64)).isEqualTo(name);
+        assertThat(DisplayName.sanitise(name, 64)).isEqualTo(name);
     }
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class DisplayNameTest {
         assertThatThrownBy(() -> DisplayName.require(name, 64))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("U+");
-        assertThat(DisplayName.shown(name, 64)).contains("?").matches("[ab?\\[31m]+");
+        assertThat(DisplayName.sanitise(name, 64)).contains("?").matches("[ab?\\[31m]+");
     }
 
     @Test
@@ -48,9 +48,9 @@ class DisplayNameTest {
         for (String name : List.of("", "  ", "\u00A0", "a".repeat(65))) {
             assertThat(DisplayName.isValid(name, 64)).isFalse();
         }
-        assertThat(DisplayName.shown(" ", 64)).isEqualTo("?");
-        assertThat(DisplayName.shown("a".repeat(65), 64)).hasSize(64);
-        assertThat(DisplayName.shown("🚚".repeat(64), 63)).hasSize(62);
+        assertThat(DisplayName.sanitise(" ", 64)).isEqualTo("?");
+        assertThat(DisplayName.sanitise("a".repeat(65), 64)).hasSize(64);
+        assertThat(DisplayName.sanitise("🚚".repeat(64), 63)).hasSize(62);
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.identity.TrustedHost;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -180,12 +180,12 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     }
 
     @Override
-    public Optional<Complaint> complaint() {
+    public Optional<Problem> problem() {
         return log.gap()
                 .map(gap -> "Writing the audit log has been failing since %s; lines lost: %d (%s)"
                         .formatted(gap.from(), gap.lines(), gap.cause()))
                 .or(() -> log.lastError().map(cause -> "The audit log cannot be opened: " + cause))
-                .map(reason -> new Complaint(reason, FIX));
+                .map(reason -> new Problem(reason, FIX));
     }
 
     @Override
@@ -198,7 +198,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     }
 
     @Override
-    public AuditPage own(int maxLines, Optional<Instant> before) throws IOException {
+    public AuditPage localPage(int maxLines, Optional<Instant> before) throws IOException {
         PageMerge merge = new PageMerge(checkLimit(maxLines));
         addOwn(maxLines, before, merge);
         return merge.page();
@@ -213,7 +213,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     }
 
     @Override
-    public AuditPage merged(int maxLines, Optional<Instant> before) {
+    public AuditPage mergedPage(int maxLines, Optional<Instant> before) {
         PageMerge merge = new PageMerge(checkLimit(maxLines));
         try {
             addOwn(maxLines, before, merge);
@@ -221,7 +221,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
             LOG.debug("Cannot read this host's audit log", e);
             merge.missing(self, "the host's audit log cannot be read: " + e.getMessage());
         }
-        Map<HostId, PresenceReport> reports = presence.heard();
+        Map<HostId, PresenceReport> reports = presence.reports();
         List<HostId> reachable = new ArrayList<>();
         for (HostId member : members()) {
             PresenceReport report = reports.get(member);
@@ -255,7 +255,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
         } else {
             requester.check(host, check);
         }
-        heads.missed(host, check.broken());
+        heads.missed(host, check.missingHeads());
         return check.verdict();
     }
 
@@ -292,13 +292,13 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private void publishHead() {
         ChainLog.Newest newest = log.newest();
         if (newest.number() != publishedNumber) {
-            presence.say(AuditHeads.KEY, AuditHeads.encode(newest.number(), newest.hash()));
+            presence.publish(AuditHeads.KEY, AuditHeads.encode(newest.number(), newest.hash()));
             publishedNumber = newest.number();
         }
     }
 
     private void collectHeads() {
-        heads.collect(presence.heard(), members(), clock.instant().truncatedTo(ChronoUnit.MILLIS));
+        heads.collect(presence.reports(), members(), clock.instant().truncatedTo(ChronoUnit.MILLIS));
     }
 
     private void save() {

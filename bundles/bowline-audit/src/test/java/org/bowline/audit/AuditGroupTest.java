@@ -67,7 +67,7 @@ class AuditGroupTest {
     private static AuditPage merged(AuditHost host, int maxLines, Optional<Instant> before, AuditHost... unreachable) {
         Set<HostId> missing = Stream.of(unreachable).map(AuditHost::id).collect(Collectors.toSet());
         return await().until(
-                        () -> host.audit().merged(maxLines, before),
+                        () -> host.audit().mergedPage(maxLines, before),
                         page -> page.missing().keySet().equals(missing));
     }
 
@@ -128,8 +128,8 @@ class AuditGroupTest {
     void theLocalLogCanBeReadPageByPage() throws IOException {
         IntStream.rangeClosed(1, 5).forEach(a::record);
 
-        AuditPage first = a.audit().own(3, Optional.empty());
-        AuditPage second = a.audit().own(3, first.before());
+        AuditPage first = a.audit().localPage(3, Optional.empty());
+        AuditPage second = a.audit().localPage(3, first.before());
 
         assertThat(details(first)).isEqualTo(seconds(5, 4, 3));
         assertThat(details(second)).isEqualTo(seconds(2, 1));
@@ -139,7 +139,7 @@ class AuditGroupTest {
     @Test
     void anInvalidPageSizeIsRejected() {
         for (int maxLines : new int[] {0, -1, 1001}) {
-            assertThatThrownBy(() -> a.audit().own(maxLines, Optional.empty()))
+            assertThatThrownBy(() -> a.audit().localPage(maxLines, Optional.empty()))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(String.valueOf(maxLines));
         }
@@ -161,7 +161,7 @@ class AuditGroupTest {
         network.isolate(c.id());
 
         await().untilAsserted(() -> {
-            AuditPage page = a.audit().merged(50, Optional.empty());
+            AuditPage page = a.audit().mergedPage(50, Optional.empty());
             assertThat(details(page)).isEqualTo(seconds(2, 1));
             assertThat(page.missing()).containsOnlyKeys(c.id());
             assertThat(page.missing().get(c.id())).contains(c.id().toString());
@@ -202,7 +202,11 @@ class AuditGroupTest {
             assertThat(verdict.first()).isEqualTo(1);
             assertThat(verdict.last()).isEqualTo(200);
             assertThat(verdict.head())
-                    .isEqualTo(b.audit().own(1, Optional.empty()).lines().get(0).hash());
+                    .isEqualTo(b.audit()
+                            .localPage(1, Optional.empty())
+                            .lines()
+                            .get(0)
+                            .hash());
         }
     }
 
@@ -241,7 +245,7 @@ class AuditGroupTest {
         b.stop();
         Files.delete(data.resolve("b/audit/0000000000000001.jsonl"));
         Files.delete(data.resolve("b/audit/heads.json"));
-        b.presence.say("audit", new byte[0]);
+        b.presence.publish("audit", new byte[0]);
         b.start();
         IntStream.rangeClosed(11, 40).forEach(b::record);
         b.audit().tick();
@@ -278,7 +282,7 @@ class AuditGroupTest {
         b.peers().host(respondingWith(foreign));
 
         await().untilAsserted(() -> {
-            AuditPage page = a.audit().merged(50, Optional.empty());
+            AuditPage page = a.audit().mergedPage(50, Optional.empty());
             assertThat(details(page)).isEqualTo(seconds(2));
             assertThat(page.missing().get(b.id())).contains("not requested");
         });
@@ -345,10 +349,10 @@ class AuditGroupTest {
         a.record(1);
         b.peers().host(respondingWith("{\"detail\":\"" + "x".repeat(9000) + "\"}"));
 
-        await().untilAsserted(
-                        () -> assertThat(a.audit().merged(50, Optional.empty()).missing())
-                                .extractingByKey(b.id(), STRING)
-                                .contains("9014"));
+        await().untilAsserted(() -> assertThat(
+                        a.audit().mergedPage(50, Optional.empty()).missing())
+                .extractingByKey(b.id(), STRING)
+                .contains("9014"));
     }
 
     private static byte[] frame(int kind, String json) {

@@ -36,16 +36,16 @@ class ChainedAuditTest {
     }
 
     private String head() {
-        return host.presence.heard().get(host.id()).text("audit").orElse("");
+        return host.presence.reports().get(host.id()).text("audit").orElse("");
     }
 
     @Test
     void theNewestHeadIsPublishedInPresence() throws IOException {
         assertThat(head()).isEmpty();
-        timer.during(host.audit()::start); // start the timer, which publishes the head
+        timer.track(host.audit()::start); // start the timer, which publishes the head
         host.record(1);
         host.record(2);
-        String hash = host.audit().own(1, Optional.empty()).lines().get(0).hash();
+        String hash = host.audit().localPage(1, Optional.empty()).lines().get(0).hash();
 
         await().until(() -> head().equals("{\"number\":2,\"hash\":\"" + hash + "\"}"));
     }
@@ -59,7 +59,7 @@ class ChainedAuditTest {
         host.stop();
         host.start();
 
-        assertThat(host.audit().own(10, Optional.empty()).lines())
+        assertThat(host.audit().localPage(10, Optional.empty()).lines())
                 .extracting(line -> line.event().detail())
                 .containsExactly("9999 more times within 10 s", "No.");
     }
@@ -67,21 +67,26 @@ class ChainedAuditTest {
     @Test
     void theHealthCheckFailsUntilTheGapIsLogged() throws IOException {
         host.record(1);
-        assertThat(host.audit().complaint()).isEmpty();
+        assertThat(host.audit().problem()).isEmpty();
         Path audit = data.resolve("audit");
         Path moved = data.resolve("away");
         Files.move(audit, moved);
         Files.writeString(audit, "in the way");
 
         host.record(2);
-        assertThat(host.audit().complaint())
-                .hasValueSatisfying(complaint -> assertThat(complaint.reason()).contains("since 2026"));
+        assertThat(host.audit().problem())
+                .hasValueSatisfying(problem -> assertThat(problem.reason()).contains("since 2026"));
 
         Files.delete(audit);
         Files.move(moved, audit);
         host.audit().tick();
-        assertThat(host.audit().complaint()).isEmpty();
-        assertThat(host.audit().own(1, Optional.empty()).lines().get(0).event().action())
+        assertThat(host.audit().problem()).isEmpty();
+        assertThat(host.audit()
+                        .localPage(1, Optional.empty())
+                        .lines()
+                        .get(0)
+                        .event()
+                        .action())
                 .isIn("audit.gap", "audit.repaired");
         assertThat(host.audit().verify(host.id()).faults()).isEmpty();
     }
@@ -96,8 +101,8 @@ class ChainedAuditTest {
         host.start();
         host.record(1);
 
-        assertThat(host.audit().merged(5, Optional.empty()).missing().get(host.id()))
+        assertThat(host.audit().mergedPage(5, Optional.empty()).missing().get(host.id()))
                 .contains("cannot be read");
-        assertThat(host.audit().complaint()).isPresent();
+        assertThat(host.audit().problem()).isPresent();
     }
 }

@@ -46,8 +46,8 @@ record BackupManifest(
     BackupManifest {
         Objects.requireNonNull(host, "host");
         Objects.requireNonNull(time, "time");
-        name = DisplayName.shown(name, 253);
-        version = DisplayName.shown(version, 64);
+        name = DisplayName.sanitise(name, 253);
+        version = DisplayName.sanitise(version, 64);
         endpoints = List.copyOf(endpoints.subList(0, Math.min(endpoints.size(), MAX_ENDPOINTS)));
         parts = parts.stream().distinct().toList();
         if (!parts.stream().allMatch(BackupManifest::isDirectory)) {

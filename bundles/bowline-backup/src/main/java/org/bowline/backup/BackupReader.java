@@ -41,7 +41,7 @@ final class BackupReader implements Closeable {
     /** @param in the backup, which the caller must close */
     BackupReader(InputStream in) throws IOException {
         gzip = reading(() -> new BoundedGzipInputStream(in));
-        tar = new TarReader(gzip, wrong -> invalid("It " + wrong), BackupManifest::isAllowed).ofAnyLength();
+        tar = new TarReader(gzip, wrong -> invalid("It " + wrong), BackupManifest::isAllowed).withoutMemberLimit();
     }
 
     private static RefusedException invalid(String detail) {
@@ -90,7 +90,7 @@ final class BackupReader implements Closeable {
             boolean etc = path.startsWith("etc/");
             BackupPart part = etc ? BackupParts.ETC : partOf(path, parts);
             String name = etc ? path : path.split("/", 3)[2];
-            boolean included = !next.get().folder() && BackupParts.includes(part, name);
+            boolean included = !next.get().directory() && BackupParts.includes(part, name);
             if (!(included && part.kind() == BackupPart.Kind.CONTENT) && ++stateFiles > MAX_STATE_FILES) {
                 throw invalid("The backup has more than " + MAX_STATE_FILES + " files besides its content");
             }

@@ -54,7 +54,7 @@ final class BackupWriter implements Closeable {
     }
 
     private static byte[] header(String path, long size) {
-        return path.matches("[ -~]{1," + TarHeader.NAME + "}")
+        return path.matches("[ -~]{1," + TarHeader.NAME_LENGTH + "}")
                 ? TarHeader.of(path, size)
                 : TarHeader.ofAnyPath(path, size);
     }

@@ -134,7 +134,7 @@ public final class Backups {
     void start() {
         try {
             new StateFile(folder.resolve("done"))
-                    .readOrDrop(bytes -> Json.MAPPER.readValue(bytes, AuditEvent.class))
+                    .readOrDelete(bytes -> Json.MAPPER.readValue(bytes, AuditEvent.class))
                     .ifPresent(audit::record);
             if (!isReady()) {
                 AtomicFiles.deleteTree(folder);
@@ -155,7 +155,7 @@ public final class Backups {
      * @param content whether to include the content that this host stores
      */
     public void write(boolean content, OutputStream backup, Actor actor) throws IOException {
-        audit.during(
+        audit.call(
                 actor,
                 "host.backup",
                 "",
@@ -218,7 +218,7 @@ public final class Backups {
      * @throws RefusedException {@code BACKUP_INVALID}, {@code RESTORE_FAILED}, or the plan's refusal
      */
     public RestorePlan restore(InputStream backup, Actor actor) throws IOException {
-        RestorePlan plan = audit.during(actor, RESTORE, "", () -> unpackAlone(backup, actor), Backups::detail);
+        RestorePlan plan = audit.call(actor, RESTORE, "", () -> unpackExclusively(backup, actor), Backups::detail);
         LOG.info("Restarting the agent as {}, from the backup made at {}", plan.name(), plan.time());
         restart.orElseThrow().run();
         return plan;
@@ -228,7 +228,7 @@ public final class Backups {
         return "From the backup of %s made at %s".formatted(plan.name(), plan.time());
     }
 
-    private RestorePlan unpackAlone(InputStream backup, Actor actor) throws IOException {
+    private RestorePlan unpackExclusively(InputStream backup, Actor actor) throws IOException {
         if (!restoring.tryLock()) {
             throw new RefusedException(RESTORE_FAILED, "Another backup is being restored");
         }

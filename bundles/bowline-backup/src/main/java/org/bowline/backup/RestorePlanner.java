@@ -27,8 +27,8 @@ final class RestorePlanner {
     /** The only protocol that a host serves to untrusted peers. */
     private static final String PAIRING = "pair/1";
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10); // for all endpoints
-    private static final Duration DIAL_ONE = Duration.ofSeconds(3);
+    private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10); // for all endpoints
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Logger LOG = LoggerFactory.getLogger(RestorePlanner.class);
 
     private final Host host;
@@ -55,7 +55,7 @@ final class RestorePlanner {
         if (!canRestart) {
             return reason(Backups.RESTORE_FAILED, "In a custom Karaf, unpack the backup manually; see docs/backup.md");
         }
-        if (!view.alone()) {
+        if (!view.hasSingleMember()) {
             Refusal linked = view.voter() ? Refusal.HAS_FOLLOWERS : Refusal.ALREADY_FOLLOWER;
             return reason(linked, "A backup can be restored only on an unlinked host");
         }
@@ -82,10 +82,10 @@ final class RestorePlanner {
     /** Probes the backed-up host. A channel opens only if the peer holds that host's key. */
     private Optional<Reason> findOriginal(BackupManifest backup) {
         for (Endpoint endpoint : backup.endpoints()) {
-            Duration share = CONNECT_TIMEOUT.dividedBy(backup.endpoints().size());
+            Duration share = TOTAL_TIMEOUT.dividedBy(backup.endpoints().size());
+            Duration timeout = share.compareTo(CONNECT_TIMEOUT) < 0 ? share : CONNECT_TIMEOUT;
             try {
-                peers.open(endpoint, backup.host(), PAIRING, share.compareTo(DIAL_ONE) < 0 ? share : DIAL_ONE)
-                        .close();
+                peers.open(endpoint, backup.host(), PAIRING, timeout).close();
                 return reason(Backups.ORIGINAL_RUNS, backup.name() + " is reachable at " + endpoint.ip());
             } catch (IOException e) {
                 LOG.debug("{} is unreachable at {}", backup.name(), endpoint, e);

@@ -89,10 +89,10 @@ class BackupsTest {
         }
     }
 
-    private void assertRefused(byte[] backup, RefusalType why) {
+    private void assertRefused(byte[] backup, RefusalType reason) {
         assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN))
                 .isInstanceOfSatisfying(
-                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(why));
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(reason));
         assertThat(fresh.base.resolve("data/staged")).doesNotExist();
         assertThat(fresh.restarts).hasValue(0);
     }

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.cluster.ClusterView;
-import org.bowline.api.cluster.ClusterView.Running;
+import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.operation.Operation;
 
@@ -34,7 +34,7 @@ final class ClusterHistory {
     /** Records the current state of the cluster and returns all operations, newest first. */
     synchronized List<Operation> update(GroupView from, ClusterView view) {
         boolean stale = from.id().equals(group) && from.revision() < revision;
-        if (from.known() && !stale) { // an unknown or stale view does not prove that the cluster is gone
+        if (from.hasState() && !stale) { // an unknown or stale view does not prove that the cluster is gone
             revision = from.revision();
             add(from.id(), view);
         }
@@ -51,12 +51,12 @@ final class ClusterHistory {
     private void add(String groupId, ClusterView view) {
         boolean groupChanged = !groupId.equals(group);
         group = groupId;
-        Optional<Running> cluster = view.cluster();
+        Optional<Details> cluster = view.cluster();
         boolean over = cluster.map(running -> progress.stream().noneMatch(c -> c.isOf(running)))
                 .orElse(groupChanged);
         if (over) {
             // This host cannot know the outcome of an unfinished operation in a group that it has left.
-            (groupChanged ? current.filter(Operation::over) : progress.map(before -> before.deleted(view)))
+            (groupChanged ? current.filter(Operation::finished) : progress.map(before -> before.deleted(view)))
                     .ifPresent(past::addFirst);
             if (past.size() > MAX_PAST_OPERATIONS) {
                 past.removeLast();

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.ClusterView.NodeState;
-import org.bowline.api.cluster.ClusterView.Running;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
@@ -38,7 +38,7 @@ final class ClusterProgress {
     private Instant since;
     private Optional<Instant> ended = Optional.empty();
 
-    ClusterProgress(Clock clock, Running cluster) {
+    ClusterProgress(Clock clock, Details cluster) {
         this.clock = clock;
         this.id = cluster.id();
         this.name = cluster.name();
@@ -47,14 +47,14 @@ final class ClusterProgress {
     }
 
     /** Whether this tracks the given cluster. A cluster gets a new id if its first node is lost during creation. */
-    boolean isOf(Running cluster) {
+    boolean isOf(Details cluster) {
         return cluster.id().equals(id)
                 || cluster.since().equals(created) && cluster.name().equals(name);
     }
 
     /** Records the current state of the cluster, or its deletion, and returns the updated operation. */
     Operation update(ClusterView view) {
-        Optional<Running> cluster = view.cluster();
+        Optional<Details> cluster = view.cluster();
         boolean before = steps.isEmpty() && isSettled(view); // settled before this agent started
         Instant now = before ? created : clock.instant();
         boolean scaled = cluster.filter(this::nodesChanged).isPresent();
@@ -110,7 +110,7 @@ final class ClusterProgress {
     }
 
     /** Whether nodes were added or removed since the last update. */
-    private boolean nodesChanged(Running cluster) {
+    private boolean nodesChanged(Details cluster) {
         Set<HostId> nodes = new HashSet<>();
         cluster.nodes().forEach(node -> nodes.add(node.host()));
         Set<HostId> known = new HashSet<>(steps.keySet());
@@ -130,7 +130,7 @@ final class ClusterProgress {
     }
 
     /** Updates the step of each node. After the operation ends, completed steps stay completed even if a node fails. */
-    private void addNodes(Running cluster) {
+    private void addNodes(Details cluster) {
         Set<HostId> removed = new HashSet<>(steps.keySet());
         for (ClusterView.Node node : cluster.nodes()) {
             removed.remove(node.host());
@@ -188,7 +188,7 @@ final class ClusterProgress {
                         message));
     }
 
-    private Operation operation(Optional<Running> cluster) {
+    private Operation operation(Optional<Details> cluster) {
         boolean forming =
                 cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
         return new Operation(

@@ -12,9 +12,9 @@ import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Candidate;
-import org.bowline.api.cluster.ClusterView.Choice;
+import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.ClusterView.NodeState;
-import org.bowline.api.cluster.ClusterView.Running;
+import org.bowline.api.cluster.ClusterView.ProviderOption;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
@@ -25,7 +25,7 @@ import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Builds the views of the cluster from one snapshot. */
 record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts hosts) {
-    ClusterView all(List<Choice> providers) {
+    ClusterView all(List<ProviderOption> providers) {
         return new ClusterView(
                 snapshot.cluster().map(this::running),
                 snapshot.view().members().stream()
@@ -48,10 +48,10 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
                 checks.toAdd(member.id()));
     }
 
-    private Running running(Cluster cluster) {
+    private Details running(Cluster cluster) {
         List<ClusterView.Node> nodes =
                 cluster.nodes().stream().map(node -> node(cluster, node)).toList();
-        return new Running(
+        return new Details(
                 cluster.id(),
                 cluster.name(),
                 state(cluster, nodes),

@@ -41,7 +41,7 @@ import org.bowline.api.operation.Operations;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
@@ -196,7 +196,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
             operations();
         }
         if (choicesChanged || !before.equals(hostRole.state())) {
-            listeners.wake();
+            listeners.notifyListeners();
         }
         return pause;
     }
@@ -212,7 +212,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
             hostRounds.wake(); // the round records when each node finishes
         }
         leaderRounds.wake();
-        listeners.wake();
+        listeners.notifyListeners();
     }
 
     @Override
@@ -226,7 +226,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     private ClusterView view(Snapshot snapshot) {
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
-        ClusterHosts reports = new ClusterHosts(snapshot.view().self(), presence.heard());
+        ClusterHosts reports = new ClusterHosts(snapshot.view().self(), presence.reports());
         return new ClusterViews(snapshot, checks, reports).all(choices.known());
     }
 
@@ -255,14 +255,14 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     @Override
     public void change(ClusterChange change, Actor actor, Guard guard) throws IOException {
         String action = "cluster." + change.getClass().getSimpleName().toLowerCase(Locale.ROOT);
-        Audit.Action<Cluster> work = () -> Attempt.untilFresh(() -> {
+        Audit.Action<Cluster> work = () -> Attempt.retryOnConflict(() -> {
             Snapshot snapshot = slices.snapshot();
             guard.check(view(snapshot));
             Draft draft = draft(snapshot, change);
             RefusedException.throwIf(draft.plan().refused());
             return writer.commit(draft.next().orElseThrow(), draft.leaving(), draft.preconditions(), actor);
         });
-        audit.during(actor, action, subject(change), work, next -> detail(change, next));
+        audit.call(actor, action, subject(change), work, next -> detail(change, next));
     }
 
     /** Returns the id of the node that the change targets, or an empty string if it targets the whole cluster. */
@@ -290,7 +290,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
                 .map(node -> {
                     boolean leaves = next.phase() == Cluster.Phase.DELETING || node.stage() == Cluster.Stage.LEAVING;
                     return view.name(node.host()) + " "
-                            + (leaves ? "back to Ready" : node.role().word());
+                            + (leaves ? "back to Ready" : node.role().label());
                 })
                 .collect(Collectors.joining(", ", next.name() + ": ", ""));
     }
@@ -302,7 +302,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     @Override
     public Map<String, String> credentials(HostId node, Actor actor) throws IOException {
-        return audit.during(
+        return audit.call(
                 actor,
                 "cluster.credentials",
                 node.value(),
@@ -359,9 +359,9 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     @Override
-    public Optional<Complaint> complaint() {
+    public Optional<Problem> problem() {
         return role().filter(role -> role.state() != RoleState.State.STARTING
                         && !role.reason().isEmpty())
-                .map(role -> new Complaint("Cluster role: " + role.reason(), role.fix()));
+                .map(role -> new Problem("Cluster role: " + role.reason(), role.fix()));
     }
 }

@@ -8,7 +8,7 @@ import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.osgi.service.component.annotations.Component;
 
 /** Assigns roles to hosts without running anything, for sites that start their own workload. */
@@ -33,7 +33,7 @@ public final class RolesOnlyDriver implements RoleDriver {
     }
 
     @Override
-    public Optional<Complaint> health() {
+    public Optional<Problem> health() {
         return Optional.empty();
     }
 

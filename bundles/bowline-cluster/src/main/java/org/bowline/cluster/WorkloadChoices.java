@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.cluster.ClusterView.Choice;
+import org.bowline.api.cluster.ClusterView.ProviderOption;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
@@ -42,14 +42,14 @@ final class WorkloadChoices {
     private final Supplier<List<CatalogItem>> catalog;
     private Map<Key, Inspection> inspected = Map.of();
     private Duration budget = Duration.ZERO; // time remaining in the current refresh
-    private volatile List<Choice> known = List.of();
+    private volatile List<ProviderOption> known = List.of();
     private volatile boolean incomplete;
     private volatile boolean requested;
 
     private record Key(RoleDriver driver, Digest content) {}
 
     /** @param complete whether inspecting the content again would give the same result */
-    private record Inspection(Choice choice, boolean complete) {}
+    private record Inspection(ProviderOption choice, boolean complete) {}
 
     WorkloadChoices(Supplier<List<RoleDriver>> drivers, Supplier<List<CatalogItem>> catalog) {
         this.drivers = drivers;
@@ -57,7 +57,7 @@ final class WorkloadChoices {
     }
 
     /** Returns the choices found by the last {@link #refresh}. */
-    List<Choice> known() {
+    List<ProviderOption> known() {
         return known;
     }
 
@@ -71,10 +71,10 @@ final class WorkloadChoices {
     boolean refresh() {
         budget = requested ? TIME_BUDGET : Duration.ZERO;
         requested = false;
-        List<Choice> choices = new ArrayList<>();
+        List<ProviderOption> choices = new ArrayList<>();
         List<RoleDriver> withContent = new ArrayList<>();
         for (RoleDriver driver : drivers.get()) {
-            Choice withoutContent = choice(driver, Optional.empty(), "");
+            ProviderOption withoutContent = choice(driver, Optional.empty(), "");
             if (withoutContent.unfit().isEmpty()) {
                 choices.add(withoutContent);
             } else {
@@ -83,13 +83,13 @@ final class WorkloadChoices {
         }
         Map<Key, Inspection> results = new HashMap<>();
         for (CatalogItem item : catalog.get()) {
-            List<Choice> all = withContent.stream()
+            List<ProviderOption> all = withContent.stream()
                     .filter(driver -> driver.kind() == item.kind())
                     .map(driver -> results.computeIfAbsent(
                                     new Key(driver, item.digest()), key -> inspect(key, item.name()))
                             .choice())
                     .toList();
-            List<Choice> fit =
+            List<ProviderOption> fit =
                     all.stream().filter(choice -> choice.unfit().isEmpty()).toList();
             choices.addAll(fit.isEmpty() ? all.stream().limit(1).toList() : fit);
         }
@@ -103,27 +103,27 @@ final class WorkloadChoices {
     private Inspection inspect(Key key, String name) {
         Optional<Digest> content = Optional.of(key.content());
         Inspection before = inspected.getOrDefault(
-                key, new Inspection(new Choice(key.driver().name(), content, name, Optional.empty()), false));
+                key, new Inspection(new ProviderOption(key.driver().name(), content, name, Optional.empty()), false));
         if (before.complete() || budget.compareTo(Duration.ZERO) <= 0) {
             return before;
         }
         long start = System.nanoTime();
-        Choice now = choice(key.driver(), content, name);
+        ProviderOption now = choice(key.driver(), content, name);
         budget = budget.minusNanos(System.nanoTime() - start);
         return new Inspection(
                 now,
                 now.unfit().map(Reason::refusal).filter(TEMPORARY::contains).isEmpty());
     }
 
-    private static Choice choice(RoleDriver driver, Optional<Digest> content, String name) {
+    private static ProviderOption choice(RoleDriver driver, Optional<Digest> content, String name) {
         try {
-            return new Choice(driver.name(), content, driver.inspect(content), Optional.empty());
+            return new ProviderOption(driver.name(), content, driver.inspect(content), Optional.empty());
         } catch (RefusedException e) {
-            return new Choice(driver.name(), content, name, Optional.of(e.reason()));
+            return new ProviderOption(driver.name(), content, name, Optional.of(e.reason()));
         } catch (IOException e) {
             LOG.warn("Cannot read content item {}", name, e);
             Reason unfit = new Reason(Refusal.CONTENT_NOT_HERE, name + " cannot be read at the moment");
-            return new Choice(driver.name(), content, name, Optional.of(unfit));
+            return new ProviderOption(driver.name(), content, name, Optional.of(unfit));
         }
     }
 }

@@ -76,7 +76,7 @@ class ClusterProgressTest extends FiveHosts {
         a.change(new ClusterChange.Remove(d.id()));
 
         fleet.awaitRunning("a", "b");
-        assertThat(a.view().rests()).isFalse();
+        assertThat(a.view().settled()).isFalse();
         assertThat(ended(a)).isEmpty();
         d.driver.stuck = false;
         soon(() -> assertThat(ended(a)).isEqualTo("Scale cluster edge: a b d"));
@@ -96,7 +96,7 @@ class ClusterProgressTest extends FiveHosts {
 
         d.start();
 
-        soon(() -> assertThat(a.view().rests()).isFalse());
+        soon(() -> assertThat(a.view().settled()).isFalse());
         assertThat(ended(a)).isEqualTo("Create cluster edge: a b");
     }
 
@@ -109,12 +109,12 @@ class ClusterProgressTest extends FiveHosts {
         soon(() -> assertThat(ended(a)).isEqualTo("Delete cluster edge: a b"));
         d.driver.stuck = true;
         d.start();
-        soon(() -> assertThat(a.view().rests()).isFalse());
+        soon(() -> assertThat(a.view().settled()).isFalse());
 
         a.create(fleet.roles("a", "b"));
 
         soon(() -> assertThat(ended(a)).isEqualTo("Create cluster edge: a b"));
-        assertThat(a.view().rests()).isFalse();
+        assertThat(a.view().settled()).isFalse();
         a.change(new ClusterChange.Delete());
         soon(() -> assertThat(ended(a)).isEqualTo("Delete cluster edge: a b"));
     }
@@ -147,7 +147,7 @@ class ClusterProgressTest extends FiveHosts {
     private static String ended(TestAgent agent) {
         return agent.clusters().operations().stream()
                 .limit(1)
-                .filter(Operation::over)
+                .filter(Operation::finished)
                 .map(now -> now.steps().stream()
                         .filter(step -> step.status() == Status.COMPLETED)
                         .map(Operation.Step::title)
@@ -162,7 +162,7 @@ class ClusterProgressTest extends FiveHosts {
         b.driver.slow = true;
         a.create(fleet.roles("a", "b"));
         Operation forming = a.clusters().operations().get(0);
-        assertThat(forming.over()).isFalse();
+        assertThat(forming.finished()).isFalse();
 
         a.clusters().cancel(forming.id(), TestAgent.ADMIN);
 
@@ -215,7 +215,7 @@ class ClusterProgressTest extends FiveHosts {
         a.create(fleet.roles("a", "c"));
 
         soon(() -> assertThat(ended(a)).isEqualTo("Create cluster edge: a c"));
-        assertThat(a.clusters().operations()).hasSize(2).element(1).matches(Operation::over);
+        assertThat(a.clusters().operations()).hasSize(2).element(1).matches(Operation::finished);
         assertThat(a.clusters().operations().get(1).id()).isEqualTo(first);
     }
 
@@ -247,9 +247,9 @@ class ClusterProgressTest extends FiveHosts {
         soon(() -> assertThat(ended(e)).isEqualTo("Create cluster edge: a b"));
         e.stop(); // from here on, only the test updates the history
 
-        e.group.starve(OptionalLong.of(0));
+        e.group.simulateMissingState(OptionalLong.of(0));
         assertThat(ended(e)).isEqualTo("Create cluster edge: a b");
-        e.group.starve(OptionalLong.empty());
+        e.group.simulateMissingState(OptionalLong.empty());
         e.group.leave();
 
         assertThat(ended(e)).isEqualTo("Create cluster edge: a b");

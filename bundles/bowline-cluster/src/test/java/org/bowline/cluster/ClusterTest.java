@@ -73,7 +73,7 @@ class ClusterTest extends FiveHosts {
         e.stop();
         refused(Refusal.PEER_UNREACHABLE, () -> a.create(fleet.roles("a", "e")));
         assertThat(a.group.view().revision()).isEqualTo(before);
-        assertThat(a.audit.acts())
+        assertThat(a.audit.events())
                 .extracting(event -> event.cause())
                 .contains("control-plane-even", "peer-unreachable");
     }
@@ -283,7 +283,7 @@ class ClusterTest extends FiveHosts {
         a.create(fleet.roles("a", "d"));
         fleet.awaitRunning("a", "d");
         a.stop();
-        d.group.loseLeader(Optional.of(Group.LOST));
+        d.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         d.group.takeOver(TestAgent.ADMIN);
         refused(Refusal.CONTROL_PLANE_LOST, () -> d.change(new ClusterChange.Remove(a.id())));
 
@@ -299,10 +299,10 @@ class ClusterTest extends FiveHosts {
         fleet.awaitRunning("a", "d");
         a.stop();
         a.change(new ClusterChange.Delete());
-        d.group.loseLeader(Optional.of(Group.LOST));
+        d.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         Takeover takeover = d.group.takeOver(TestAgent.ADMIN);
         a.start();
-        a.group.consider(takeover, d.id());
+        a.group.onTakeover(takeover, d.id());
         a.group.yieldTo(takeover);
 
         d.change(new ClusterChange.Delete());
@@ -346,7 +346,7 @@ class ClusterTest extends FiveHosts {
         cluster();
         a.stop();
         b.stop();
-        c.group.loseLeader(Optional.of(Group.LOST));
+        c.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         c.group.takeOver(TestAgent.ADMIN);
 
         c.change(new ClusterChange.Remove(a.id()));
@@ -358,12 +358,12 @@ class ClusterTest extends FiveHosts {
 
     @Test
     void aClusterUnknownToTheNewLeaderIsStoppedButNotErased() throws IOException {
-        b.group.loseLeader(Optional.of(Group.LOST));
+        b.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         Takeover takeover = b.group.takeOver(TestAgent.ADMIN);
         a.create(fleet.roles("a", ""));
         soon(() -> assertThat(a.driver.running).isPresent());
 
-        a.group.consider(takeover, b.id());
+        a.group.onTakeover(takeover, b.id());
         a.group.yieldTo(takeover);
 
         soon(() -> assertThat(a.driver.calls).containsExactly("stopped"));

@@ -60,7 +60,7 @@ class ClusterUpgradeTest extends FiveHosts {
                 .collect(Collectors.joining());
     }
 
-    private ClusterView.Running cluster() {
+    private ClusterView.Details cluster() {
         return a.view().cluster().orElseThrow();
     }
 
@@ -200,7 +200,7 @@ class ClusterUpgradeTest extends FiveHosts {
     void aNodeRestartsOnceAndKeepsItsData() throws IOException {
         b.change(new ClusterChange.Restart(d.id()));
         soon(() -> assertThat(d.driver.calls).containsExactly("stopped"));
-        soon(() -> assertThat(a.view().rests()).isTrue());
+        soon(() -> assertThat(a.view().settled()).isTrue());
 
         d.stop();
         d.driver.running = Optional.empty();
@@ -215,7 +215,7 @@ class ClusterUpgradeTest extends FiveHosts {
         assertThat(b.clusters().logs(d.id(), 7, "x")).isEqualTo(new LogPage(List.of("d wrote 7"), "x+"));
         assertThat(d.clusters().logs(d.id(), 5000, "").lines()).containsExactly("d wrote 1000");
         assertThat(b.clusters().credentials(c.id(), TestAgent.ADMIN)).containsEntry("key", "of c");
-        assertThat(b.audit.acts()).anyMatch(event -> event.action().equals("cluster.credentials"));
+        assertThat(b.audit.events()).anyMatch(event -> event.action().equals("cluster.credentials"));
 
         refused(Refusal.USE_THE_LEADER, () -> d.clusters().logs(a.id(), 1, ""));
         refused(Refusal.HOST_UNKNOWN, () -> a.clusters().logs(e.id(), 1, ""));

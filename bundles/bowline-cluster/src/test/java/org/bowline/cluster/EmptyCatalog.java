@@ -24,17 +24,17 @@ final class EmptyCatalog implements Catalog {
     }
 
     @Override
-    public Map<HostId, Map<Digest, HostContentStatus>> holdings() {
+    public Map<HostId, Map<Digest, HostContentStatus>> statusByHost() {
         return Map.of();
     }
 
     @Override
-    public void retire(Digest digest, Optional<String> name, Actor actor) {
+    public void remove(Digest digest, Optional<String> name, Actor actor) {
         throw new IllegalArgumentException("no content " + digest);
     }
 
     @Override
-    public void retireFolder(String folder, Actor actor) {
+    public void removeFolder(String folder, Actor actor) {
         throw new IllegalArgumentException("no folder " + folder);
     }
 

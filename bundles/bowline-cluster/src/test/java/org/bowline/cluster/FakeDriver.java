@@ -83,7 +83,7 @@ final class FakeDriver implements RoleDriver {
     }
 
     @Override
-    public Optional<HealthCheck.Complaint> health() {
+    public Optional<HealthCheck.Problem> health() {
         return Optional.empty();
     }
 

@@ -90,7 +90,7 @@ final class Fleet implements Closeable {
         expected.addAll(names(workers));
         for (TestAgent agent : agents.stream().filter(TestAgent::isOn).toList()) {
             assertThat(agent.view().cluster()).as("cluster").isPresent();
-            ClusterView.Running now = agent.view().cluster().orElseThrow();
+            ClusterView.Details now = agent.view().cluster().orElseThrow();
             assertThat(now.nodes()).extracting(ClusterView.Node::name).containsExactlyInAnyOrderElementsOf(expected);
             assertThat(now.state()).isEqualTo(ClusterView.State.RUNNING);
         }

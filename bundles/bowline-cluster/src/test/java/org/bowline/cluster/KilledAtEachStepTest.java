@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class KilledAtEachStepTest {
     private static final int MAX_STEPS = 40; // more than any change needs
-    private static final Duration LONG = Group.LOST.plusSeconds(1);
+    private static final Duration LONG = Group.LEADER_LOST_TIMEOUT.plusSeconds(1);
 
     @TempDir
     private Path base;
@@ -185,11 +185,11 @@ class KilledAtEachStepTest {
     private static void takeOverFrom(TestAgent lost, Fleet fleet) throws IOException {
         if (lost.group.view().voters().equals(Set.of(lost.id()))) {
             TestAgent successor = fleet.get("b");
-            successor.group.loseLeader(Optional.of(Group.LOST));
+            successor.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
             Takeover takeover = successor.group.takeOver(TestAgent.ADMIN);
             for (String name : Set.of("c", "d", "e")) {
-                fleet.get(name).group.loseLeader(Optional.of(Group.LOST));
-                fleet.get(name).group.consider(takeover, successor.id());
+                fleet.get(name).group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
+                fleet.get(name).group.onTakeover(takeover, successor.id());
             }
         }
     }
@@ -215,7 +215,7 @@ class KilledAtEachStepTest {
     /** Asserts that all nodes except the unreachable one are running. */
     private static void assertOthersRun(Scenario change, Fleet fleet) {
         assertThat(fleet.get(change.killed).view().cluster().stream())
-                .flatMap(ClusterView.Running::nodes)
+                .flatMap(ClusterView.Details::nodes)
                 .filteredOn(node -> !node.name().equals(change.unreachable))
                 .allMatch(node -> node.state() == ClusterView.NodeState.RUNNING);
     }

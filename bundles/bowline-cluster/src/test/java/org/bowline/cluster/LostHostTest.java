@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A change completes even if the host that it depends on is lost. */
 class LostHostTest extends FiveHosts {
-    private static final Duration LONG = Group.LOST.plusSeconds(1);
+    private static final Duration LONG = Group.LEADER_LOST_TIMEOUT.plusSeconds(1);
 
     /** Stops the first node before it has started, while all other hosts stay reachable. */
     private void loseTheFirstNode() throws IOException {
@@ -182,7 +182,7 @@ class LostHostTest extends FiveHosts {
         fleet.awaitRunning("a", "d");
         a.stop();
         a.change(new ClusterChange.Delete());
-        d.group.loseLeader(Optional.of(Group.LOST));
+        d.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         d.group.takeOver(TestAgent.ADMIN);
 
         fleet.skipUntil(LONG, () -> d.view().cluster().isEmpty());

@@ -98,9 +98,9 @@ final class TestAgent implements Closeable {
         });
         peers.host(new NodeQueryHandler(group, List.of(driver)));
         on = true;
-        group.away(false);
+        group.setOffline(false);
         fleet.board.reachable(id(), true);
-        threads.during(clusters::start);
+        threads.track(clusters::start);
     }
 
     private void stopClusters() {
@@ -113,7 +113,7 @@ final class TestAgent implements Closeable {
         stopClusters();
         on = false;
         fleet.board.reachable(id(), false);
-        group.away(true);
+        group.setOffline(true);
     }
 
     boolean isOn() {
@@ -168,7 +168,7 @@ final class TestAgent implements Closeable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Map<HostId, PresenceReport> reports = presence.heard();
+        Map<HostId, PresenceReport> reports = presence.reports();
         return group.view().members().stream()
                 .map(member -> row(member, reports))
                 .toList();

@@ -9,13 +9,13 @@ import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
-import org.bowline.api.cluster.ClusterView.Choice;
+import org.bowline.api.cluster.ClusterView.ProviderOption;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 
@@ -52,12 +52,12 @@ class WorkloadChoicesTest implements RoleDriver {
     @Test
     void contentIsParsedOnceAndOnlyAfterAClientHasAskedForTheList() {
         choices.refresh();
-        assertThat(choices.known()).extracting(Choice::title).containsExactly("web.tar");
+        assertThat(choices.known()).extracting(ProviderOption::title).containsExactly("web.tar");
         assertThat(parsed).isEmpty();
 
         assertThat(choices.request()).isTrue();
         assertThat(choices.refresh()).isTrue();
-        assertThat(choices.known()).extracting(Choice::title).containsExactly("web 1.0");
+        assertThat(choices.known()).extracting(ProviderOption::title).containsExactly("web 1.0");
 
         assertThat(choices.request()).isFalse();
         assertThat(choices.refresh()).isFalse();
@@ -90,7 +90,7 @@ class WorkloadChoicesTest implements RoleDriver {
     }
 
     @Override
-    public Optional<Complaint> health() {
+    public Optional<Problem> health() {
         return Optional.empty();
     }
 

@@ -86,7 +86,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
     }
 
     @Override
-    public List<String> brings() {
+    public List<String> contributions() {
         List<CatalogItem> held = held();
         int single = held.size() <= MAX_LINES ? held.size() : MAX_LINES - 1;
         List<String> lines = new ArrayList<>();
@@ -126,9 +126,10 @@ public final class ContentLinkParticipant implements LinkParticipant {
         Map<Long, Long> precedences = loweredPrecedences(offered);
         List<CatalogItem> accepted = new ArrayList<>();
         for (CatalogItem item : offered) {
-            List<CatalogItem> named =
-                    item.named().stream().map(one -> broughtBy(host, one)).toList();
-            accepted.add(CatalogItem.joined(named).withPrecedence(precedences.getOrDefault(item.precedence(), 0L)));
+            List<CatalogItem> named = item.splitByName().stream()
+                    .map(one -> attributeTo(host, one))
+                    .toList();
+            accepted.add(CatalogItem.merge(named).withPrecedence(precedences.getOrDefault(item.precedence(), 0L)));
         }
         contentSlice.addAll(accepted, actor);
     }
@@ -153,7 +154,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
      * Marks the item as added on the joining host. Other hosts decide how far to trust content by its origin, so the
      * joining host must not be able to claim a different one.
      */
-    private static CatalogItem broughtBy(HostId host, CatalogItem item) {
+    private static CatalogItem attributeTo(HostId host, CatalogItem item) {
         return new CatalogItem(
                 item.digest(),
                 item.name(),
@@ -192,7 +193,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                         Json.MAPPER.readerFor(CatalogItem.class).readValues(gzip.readNBytes(MAX_JSON))) {
             while (all.hasNextValue()) {
                 CatalogItem item = all.nextValue();
-                if (item == null || !item.named().stream().allMatch(ContentLinkParticipant::isValid)) {
+                if (item == null || !item.splitByName().stream().allMatch(ContentLinkParticipant::isValid)) {
                     throw new IOException("The joining host offered an invalid content item: " + item);
                 }
                 items.add(item);

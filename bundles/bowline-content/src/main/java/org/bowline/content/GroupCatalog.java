@@ -23,8 +23,8 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.ContentUsers;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.catalog.SetAsideContent;
-import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.sync.ContentSync;
 import org.bowline.content.sync.HostContentReports;
 import org.osgi.service.component.annotations.Activate;
@@ -71,8 +71,8 @@ public final class GroupCatalog implements Catalog {
     }
 
     @Override
-    public Map<HostId, Map<Digest, HostContentStatus>> holdings() {
-        WantedContent desired = contentSlice.desired();
+    public Map<HostId, Map<Digest, HostContentStatus>> statusByHost() {
+        DesiredContent desired = contentSlice.desired();
         Map<HostId, ContentReport> reported = reports.all();
         Map<HostId, Map<Digest, HostContentStatus>> all = new LinkedHashMap<>();
         for (Member member : desired.view().members()) {
@@ -87,16 +87,16 @@ public final class GroupCatalog implements Catalog {
     }
 
     private static Map<Digest, HostContentStatus> statuses(
-            WantedContent desired, Function<Entry<CatalogItem>, HostContentStatus> status) {
+            DesiredContent desired, Function<Entry<CatalogItem>, HostContentStatus> status) {
         Map<Digest, HostContentStatus> statuses = new LinkedHashMap<>();
         desired.entries().forEach((digest, entry) -> statuses.put(digest, status.apply(entry)));
         return statuses;
     }
 
     @Override
-    public void retire(Digest digest, Optional<String> name, Actor actor) throws IOException {
+    public void remove(Digest digest, Optional<String> name, Actor actor) throws IOException {
         sync.compare(); // otherwise a just-added item looks as if it was never in the catalog, and is re-added
-        audit.during(
+        audit.call(
                 actor,
                 "content.retire",
                 digest.value(),
@@ -105,11 +105,11 @@ public final class GroupCatalog implements Catalog {
     }
 
     @Override
-    public void retireFolder(String folder, Actor actor) throws IOException {
+    public void removeFolder(String folder, Actor actor) throws IOException {
         String prefix = folder.endsWith("/") ? folder : folder + "/";
         sync.compare(); // see retire()
-        String subject = DisplayName.shown(prefix, ContentSlice.MAX_NAME_LENGTH);
-        audit.during(
+        String subject = DisplayName.sanitise(prefix, ContentSlice.MAX_NAME_LENGTH);
+        audit.call(
                 actor,
                 "content.retire",
                 subject,

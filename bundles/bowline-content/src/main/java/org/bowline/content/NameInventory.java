@@ -31,7 +31,7 @@ final class NameInventory {
 
     static byte[] encode(List<CatalogItem> items) {
         long[] fingerprints = items.stream()
-                .flatMap(item -> item.named().stream())
+                .flatMap(item -> item.splitByName().stream())
                 .limit(MAX_NAMES)
                 .mapToLong(NameInventory::fingerprint)
                 .toArray();
@@ -43,11 +43,11 @@ final class NameInventory {
     /** Returns the items with names that the group does not have yet, reduced to those names. */
     List<CatalogItem> missing(List<CatalogItem> items) {
         return items.stream()
-                .map(item -> item.named().stream()
+                .map(item -> item.splitByName().stream()
                         .filter(named -> Arrays.binarySearch(sorted, fingerprint(named)) < 0)
                         .toList())
                 .filter(named -> !named.isEmpty())
-                .map(CatalogItem::joined)
+                .map(CatalogItem::merge)
                 .toList();
     }
 

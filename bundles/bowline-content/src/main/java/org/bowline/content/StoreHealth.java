@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.ContentStore.Space;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 import org.osgi.service.component.annotations.Activate;
@@ -34,20 +34,19 @@ public final class StoreHealth implements HealthCheck {
     }
 
     @Override
-    public Optional<Complaint> complaint() {
+    public Optional<Problem> problem() {
         if (!store.isWritable()) {
-            return Optional.of(new Complaint(
+            return Optional.of(new Problem(
                     "The content store is not writable", "Check the disk and the owner of the data directory."));
         }
         try {
             Space space = store.space();
             return space.free() > 0
                     ? Optional.empty()
-                    : Optional.of(new Complaint(
+                    : Optional.of(new Problem(
                             "The store is full: " + ByteSizes.text(space.used()) + " used", Refusal.STORE_FULL.fix()));
         } catch (UncheckedIOException e) {
-            return Optional.of(
-                    new Complaint("Cannot determine the free space of the content store", "Check the disk."));
+            return Optional.of(new Problem("Cannot determine the free space of the content store", "Check the disk."));
         }
     }
 }

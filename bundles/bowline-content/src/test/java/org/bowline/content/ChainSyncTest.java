@@ -102,7 +102,7 @@ class ChainSyncTest {
         Site.Node last = followers.get(2);
         await().until(() -> last.store.space().used() > 6 * MIB);
         assertThat(last.catalog.items()).isEmpty();
-        assertThat(last.store.held()).isEmpty();
+        assertThat(last.store.digests()).isEmpty();
         leader.uploads.append(id, 8 * MIB, new ByteArrayInputStream(bytes, 8 * MIB, 8 * MIB));
         assertReaches(followers, leader.uploads.finish(id, Optional.empty()), bytes);
         assertThat(leadersLink.sent()).isLessThan(24L * MIB);
@@ -223,7 +223,7 @@ class ChainSyncTest {
         assertReaches(followers, item, bytes);
         Duration taken = Duration.ofNanos(System.nanoTime() - began);
         System.out.println(test.getDisplayName() + ": all hosts have the content after " + taken.toMillis() + " ms");
-        assertThat(followers.stream().flatMap(host -> host.audit.acts().stream()))
+        assertThat(followers.stream().flatMap(host -> host.audit.events().stream()))
                 .isNotEmpty()
                 .allMatch(act ->
                         act.subject().equals(followers.get(0).identity.id().value()));
@@ -244,7 +244,7 @@ class ChainSyncTest {
         late.follow(leader);
 
         assertReaches(List.of(late), item, bytes);
-        assertThat(late.audit.acts())
+        assertThat(late.audit.events())
                 .extracting(AuditEvent::action, AuditEvent::subject)
                 .containsExactly(tuple(
                         "content.source-stalled", hostile.get().identity.id().value()));
@@ -304,6 +304,6 @@ class ChainSyncTest {
         CatalogItem item = leader.upload("app-2.tar", after);
 
         assertReaches(followers, item, after);
-        assertThat(damaged.audit.acts()).isEmpty();
+        assertThat(damaged.audit.events()).isEmpty();
     }
 }

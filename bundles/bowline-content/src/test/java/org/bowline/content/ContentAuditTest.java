@@ -31,9 +31,9 @@ class ContentAuditTest extends ContentSiteFixture {
     @Test
     void uploadsAndRetirementsAreAuditedWithTheirActor() throws Exception {
         CatalogItem item = a.upload("os.tar", Site.random(2000, 1));
-        a.catalog.retire(item.digest(), Optional.empty(), new Actor("ben", "shell"));
+        a.catalog.remove(item.digest(), Optional.empty(), new Actor("ben", "shell"));
 
-        assertThat(a.audit.acts())
+        assertThat(a.audit.events())
                 .containsExactly(
                         AuditEvent.done(
                                 Site.ADMIN, "content.add", item.digest().value(), "os.tar, revision 1, 2.0 KiB"),
@@ -49,16 +49,16 @@ class ContentAuditTest extends ContentSiteFixture {
         CatalogItem item = a.upload("os.tar", Site.random(20, 2));
         b.follow(a);
         assertRefused(() -> b.uploads.create("x", OptionalLong.empty(), Site.ADMIN));
-        assertRefused(() -> b.catalog.retire(item.digest(), Optional.empty(), Site.ADMIN));
-        assertRefused(() -> a.catalog.retire(OTHER, Optional.empty(), Site.ADMIN));
+        assertRefused(() -> b.catalog.remove(item.digest(), Optional.empty(), Site.ADMIN));
+        assertRefused(() -> a.catalog.remove(OTHER, Optional.empty(), Site.ADMIN));
 
-        assertThat(b.audit.acts())
+        assertThat(b.audit.events())
                 .extracting(AuditEvent::outcome, AuditEvent::action, AuditEvent::subject, AuditEvent::cause)
                 .containsExactly(
                         line("content.add", "", "use-the-leader"),
                         line("content.retire", item.digest().value(), "use-the-leader"));
-        assertThat(b.audit.acts().get(0).detail()).startsWith("x: Use the leader https://");
-        assertThat(a.audit.acts())
+        assertThat(b.audit.events().get(0).detail()).startsWith("x: Use the leader https://");
+        assertThat(a.audit.events())
                 .extracting(AuditEvent::outcome, AuditEvent::action, AuditEvent::subject, AuditEvent::cause)
                 .last()
                 .isEqualTo(line("content.retire", OTHER.value(), "content-unknown"));
@@ -69,10 +69,10 @@ class ContentAuditTest extends ContentSiteFixture {
         CatalogItem item = a.upload("etcd.provider", Site.random(20, 3));
         a.need(item.digest());
 
-        assertRefused(() -> a.catalog.retire(item.digest(), Optional.empty(), Site.ADMIN));
+        assertRefused(() -> a.catalog.remove(item.digest(), Optional.empty(), Site.ADMIN));
 
         assertThat(a.catalog.items()).containsExactly(item);
-        assertThat(a.audit.acts())
+        assertThat(a.audit.events())
                 .last()
                 .isEqualTo(AuditEvent.refused(
                         Site.ADMIN,
@@ -95,7 +95,7 @@ class ContentAuditTest extends ContentSiteFixture {
         append(wrong.id(), 0, 3);
         assertRefused(() -> a.uploads.finish(wrong.id(), Optional.of(OTHER)));
 
-        assertThat(a.audit.acts())
+        assertThat(a.audit.events())
                 .extracting(AuditEvent::actor, AuditEvent::action, AuditEvent::cause)
                 .containsExactly(
                         tuple(Site.ADMIN, "content.add", "upload-offset"),
@@ -111,25 +111,25 @@ class ContentAuditTest extends ContentSiteFixture {
     void anInvalidNameIsNotWrittenToTheAuditLog() {
         assertRefused(() -> a.uploads.create("evil\u001b[2J", OptionalLong.empty(), Site.ADMIN));
 
-        assertThat(a.audit.acts()).hasSize(1);
-        assertThat(a.audit.acts().get(0).cause()).isEqualTo("content-name-invalid");
-        assertThat(a.audit.acts().get(0).toString()).doesNotContain("\u001b");
+        assertThat(a.audit.events()).hasSize(1);
+        assertThat(a.audit.events().get(0).cause()).isEqualTo("content-name-invalid");
+        assertThat(a.audit.events().get(0).toString()).doesNotContain("\u001b");
     }
 
     @Test
     void aHostThatSendsTamperedChunksIsAuditedOnce() throws Exception {
         CatalogItem item = a.upload("bundle", Site.random(40 << 20, 3)); // large enough for several channels
-        a.serve(new Liar(a.store));
+        a.serve(new CorruptingContentServer(a.store));
 
         b.follow(a);
 
-        await().until(() -> !b.audit.acts().isEmpty());
+        await().until(() -> !b.audit.events().isEmpty());
         await().until(() -> !b.sync.status(item).reason().isEmpty());
-        List<AuditEvent> acts = b.audit.acts();
-        assertThat(acts).hasSize(1);
-        assertThat(acts.get(0).action()).isEqualTo("content.chunk-refused");
-        assertThat(acts.get(0).actor()).isEqualTo(Actor.SYSTEM);
-        assertThat(acts.get(0).subject()).isEqualTo(a.identity.id().value());
-        assertThat(acts.get(0).cause()).isEqualTo("checksum-mismatch");
+        List<AuditEvent> events = b.audit.events();
+        assertThat(events).hasSize(1);
+        assertThat(events.get(0).action()).isEqualTo("content.chunk-refused");
+        assertThat(events.get(0).actor()).isEqualTo(Actor.SYSTEM);
+        assertThat(events.get(0).subject()).isEqualTo(a.identity.id().value());
+        assertThat(events.get(0).cause()).isEqualTo("checksum-mismatch");
     }
 }

@@ -132,7 +132,7 @@ class ContentGroupTest extends ContentSiteFixture {
         a.serve(tap);
         b.follow(a);
         await().until(tap::isLimitReached);
-        assertThat(b.store.held()).isEmpty();
+        assertThat(b.store.digests()).isEmpty();
 
         b.restart();
         BreakingContentServer second = new BreakingContentServer(a.store, Long.MAX_VALUE);
@@ -150,11 +150,11 @@ class ContentGroupTest extends ContentSiteFixture {
         byte[] bytes = Site.random(4 * MIB, 7);
         CatalogItem item = a.upload("bundle", bytes);
         await().until(() -> b.holds(item));
-        a.serve(new Liar(a.store));
+        a.serve(new CorruptingContentServer(a.store));
         site.network.cut(b.identity.id(), c.identity.id());
         c.follow(a);
         await().until(() -> c.sync.status(item).state() == HostContentStatus.State.NOT_SYNCED);
-        assertThat(c.store.held()).isEmpty();
+        assertThat(c.store.digests()).isEmpty();
 
         site.network.heal();
 
@@ -187,7 +187,7 @@ class ContentGroupTest extends ContentSiteFixture {
 
         await().until(() -> b.catalog.items().size() == 2);
         assertThat(b.catalog.items()).containsExactly(first, second);
-        assertThat(b.store.held()).containsOnly(first.digest(), second.digest());
+        assertThat(b.store.digests()).containsOnly(first.digest(), second.digest());
         await().until(() ->
                 b.sees(b, second).filter(HostContentStatus.SYNCED::equals).isPresent());
         assertThat(b.bytes(second.digest())).hasSize(2 * MIB);
@@ -203,10 +203,13 @@ class ContentGroupTest extends ContentSiteFixture {
 
             store.abandonFetch(early.digest());
             var held = store.completeFetches(Map.of(
-                    early.digest(), ContentReference.unlisted(early), late.digest(), ContentReference.unlisted(late)));
+                    early.digest(),
+                    ContentReference.notInCatalog(early),
+                    late.digest(),
+                    ContentReference.notInCatalog(late)));
             store.abandonFetch(late.digest());
 
-            assertThat(held).containsExactly(late.digest()).isEqualTo(store.held());
+            assertThat(held).containsExactly(late.digest()).isEqualTo(store.digests());
             assertThat(store.fetches().all()).isEmpty();
         } finally {
             store.close();
@@ -218,7 +221,7 @@ class ContentGroupTest extends ContentSiteFixture {
         CatalogItem own = a.upload("bundle", Site.random(1000, 12));
         CatalogItem joined = b.upload("bundle", Site.random(2 * MIB, 13));
         CatalogItem other = b.upload("other", Site.random(100, 14));
-        assertThat(new ContentLinkParticipant(b.store, b.contentSlice).brings())
+        assertThat(new ContentLinkParticipant(b.store, b.contentSlice).contributions())
                 .containsExactly("bundle, revision 1, 2.0 MiB", "other, revision 1, 100 bytes");
 
         b.follow(a);
@@ -271,7 +274,7 @@ class ContentGroupTest extends ContentSiteFixture {
 
         for (Site.Node node : List.of(a, b)) {
             await().until(() -> node.store.space().used() < 2 * MIB);
-            assertThat(node.store.held()).containsExactly(kept.digest());
+            assertThat(node.store.digests()).containsExactly(kept.digest());
             assertThat(node.bytes(kept.digest())).hasSize(MIB);
         }
         assertRefused(Refusal.CONTENT_UNKNOWN, () -> a.retire(retired));
@@ -307,7 +310,7 @@ class ContentGroupTest extends ContentSiteFixture {
 
         a.restart();
 
-        assertThat(a.store.held()).containsExactly(item.digest());
+        assertThat(a.store.digests()).containsExactly(item.digest());
         assertThat(a.bytes(item.digest())).hasSize(2 * MIB);
         assertThat(a.store.size(item.digest())).isEqualTo(Optional.of(2L * MIB));
         await().untilAsserted(() -> assertThat(a.store.space().used()).isBetween(2L * MIB, 2L * MIB + 4096));
@@ -322,7 +325,7 @@ class ContentGroupTest extends ContentSiteFixture {
 
         await().until(() -> a.holds(intact));
         await().until(() -> a.sync.status(offered).reason().contains("does not match its digest"));
-        assertThat(a.store.held()).containsExactly(intact.digest());
+        assertThat(a.store.digests()).containsExactly(intact.digest());
     }
 
     @Test
@@ -332,9 +335,9 @@ class ContentGroupTest extends ContentSiteFixture {
             a.upload("bundle " + i, Site.random(1000 + i, 100 + i));
         }
 
-        await().until(() -> b.store.held().size() == 30);
+        await().until(() -> b.store.digests().size() == 30);
         await().untilAsserted(() -> assertThat(
-                        a.catalog.holdings().get(b.identity.id()).values())
+                        a.catalog.statusByHost().get(b.identity.id()).values())
                 .hasSize(30)
                 .containsOnly(HostContentStatus.SYNCED));
     }

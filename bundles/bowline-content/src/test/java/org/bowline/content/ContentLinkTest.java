@@ -71,7 +71,8 @@ class ContentLinkTest {
                     0,
                     "");
             Files.write(
-                    references.resolve(digest.hex()), Json.MAPPER.writeValueAsBytes(ContentReference.unlisted(item)));
+                    references.resolve(digest.hex()),
+                    Json.MAPPER.writeValueAsBytes(ContentReference.notInCatalog(item)));
         }
         return DiskContentStore.at(data, 0);
     }
@@ -85,7 +86,7 @@ class ContentLinkTest {
         new ContentLinkParticipant(store, leaders).accept(self.id(), joining.offer(new byte[0]), Actor.SYSTEM);
 
         assertThat(leaders.items()).hasSize(10_000);
-        assertThat(joining.brings()).hasSize(20).last().asString().startsWith("9981 files, ");
+        assertThat(joining.contributions()).hasSize(20).last().asString().startsWith("9981 files, ");
         store.close();
     }
 

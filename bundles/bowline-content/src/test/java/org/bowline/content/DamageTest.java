@@ -72,7 +72,7 @@ class DamageTest extends ContentSiteFixture {
         await().until(() -> c.holds(item) && a.holds(item));
         assertThat(c.bytes(item.digest())).isEqualTo(bytes);
         assertThat(a.bytes(item.digest())).isEqualTo(bytes);
-        assertThat(c.audit.acts()).isEmpty();
+        assertThat(c.audit.events()).isEmpty();
     }
 
     @Test

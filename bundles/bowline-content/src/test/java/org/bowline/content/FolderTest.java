@@ -52,7 +52,7 @@ class FolderTest extends ContentSiteFixture {
         }
     }
 
-    private static Uploads.Unpacked unpack(Site.Node host, byte[] archive) throws IOException {
+    private static Uploads.UnpackResult unpack(Site.Node host, byte[] archive) throws IOException {
         return host.uploads.unpack(new ByteArrayInputStream(archive), Site.ADMIN);
     }
 
@@ -62,7 +62,7 @@ class FolderTest extends ContentSiteFixture {
             assertThat(e.detail()).contains(detail);
         });
         assertThat(host.catalog.items()).isEmpty();
-        assertThat(host.store.held()).isEmpty();
+        assertThat(host.store.digests()).isEmpty();
         assertThat(host.store.layout().uploads()).isEmptyDirectory();
         await().until(() -> host.store.space().used() == 0);
     }
@@ -76,10 +76,10 @@ class FolderTest extends ContentSiteFixture {
 
         assertThat(a.contentSlice.all().values().stream().map(Entry::revision).distinct())
                 .hasSize(2);
-        assertThat(a.audit.acts())
+        assertThat(a.audit.events())
                 .containsExactly(
                         AuditEvent.done(Site.ADMIN, "content.add", "", "600 files, 58.6 KiB, starting with maps/0"));
-        await().until(() -> b.store.held().size() == 600);
+        await().until(() -> b.store.digests().size() == 600);
         await().until(() -> a.sees(b, items.get(599))
                 .filter(HostContentStatus.SYNCED::equals)
                 .isPresent());
@@ -101,7 +101,7 @@ class FolderTest extends ContentSiteFixture {
         for (CatalogItem lost : List.of(items.get(3), items.get(11))) {
             await().until(() -> b.sync.status(lost).reason().contains("No reachable host"));
         }
-        assertThat(b.store.held()).hasSize(18);
+        assertThat(b.store.digests()).hasSize(18);
         assertThat(b.bytes(items.get(19).digest())).isEqualTo(Site.random(2000, 19));
     }
 
@@ -110,7 +110,7 @@ class FolderTest extends ContentSiteFixture {
         b.follow(a);
         List<CatalogItem> items =
                 unpack(a, new Tar().files(100, i -> Site.random(2000, i)).end()).items();
-        await().until(() -> a.catalog.holdings().getOrDefault(b.identity.id(), Map.of()).values().stream()
+        await().until(() -> a.catalog.statusByHost().getOrDefault(b.identity.id(), Map.of()).values().stream()
                         .filter(HostContentStatus.SYNCED::equals)
                         .count()
                 == 100);
@@ -128,7 +128,7 @@ class FolderTest extends ContentSiteFixture {
 
         late.follow(a);
 
-        await().atMost(Duration.ofSeconds(40)).until(() -> late.store.held().size() == items.size());
+        await().atMost(Duration.ofSeconds(40)).until(() -> late.store.digests().size() == items.size());
     }
 
     @Test
@@ -143,7 +143,7 @@ class FolderTest extends ContentSiteFixture {
                         .filter(item -> small.sync.status(item).reason().startsWith("The store is full"))
                         .count()
                 == 3);
-        assertThat(small.store.held()).hasSize(5);
+        assertThat(small.store.digests()).hasSize(5);
     }
 
     @Test
@@ -171,7 +171,7 @@ class FolderTest extends ContentSiteFixture {
     void onlyChangedFilesGetANewRevisionAndIdenticalFilesShareAnItem() throws Exception {
         unpack(a, new Tar().file("./a", SMALL).file("./K\u00fcste/b", SMALL).end());
 
-        Uploads.Unpacked again = unpack(
+        Uploads.UnpackResult again = unpack(
                 a, new Tar().file("a", new byte[5]).file("K\u00fcste/b", SMALL).end());
 
         assertThat(again.items())
@@ -180,7 +180,7 @@ class FolderTest extends ContentSiteFixture {
         assertThat(again.added()).isEqualTo(5);
         assertThat(a.catalog.items()).hasSize(2);
 
-        Uploads.Unpacked reverted =
+        Uploads.UnpackResult reverted =
                 unpack(a, new Tar().file("a", SMALL).file("K\u00fcste/b", SMALL).end());
 
         assertThat(reverted.items()).extracting(CatalogItem::revision).containsExactly(3, 1);
@@ -190,19 +190,19 @@ class FolderTest extends ContentSiteFixture {
     void retiringAFolderTakesFewCommitsAndOneAuditLineAndFreesSpaceOnFollowers() throws Exception {
         b.follow(a);
         unpack(a, new Tar().files(1500, i -> Site.random(100, i)).end());
-        await().until(() -> b.store.held().size() == 1500);
+        await().until(() -> b.store.digests().size() == 1500);
         long before = a.group.view().revision();
 
-        a.catalog.retireFolder("maps", Site.ADMIN);
+        a.catalog.removeFolder("maps", Site.ADMIN);
 
         assertThat(a.catalog.items()).isEmpty();
         assertThat(a.group.view().revision()).isEqualTo(before + 2);
-        assertThat(a.audit.acts())
+        assertThat(a.audit.events())
                 .hasSize(2)
                 .last()
                 .isEqualTo(AuditEvent.done(
                         Site.ADMIN, "content.retire", "maps/", "1500 files, 146.5 KiB, starting with maps/0"));
-        await().until(() -> b.store.held().isEmpty() && b.store.space().used() < 16 << 10);
+        await().until(() -> b.store.digests().isEmpty() && b.store.space().used() < 16 << 10);
     }
 
     @Test
@@ -221,9 +221,9 @@ class FolderTest extends ContentSiteFixture {
                         .file("maps/north/b", new byte[2])
                         .end());
 
-        a.catalog.retireFolder("maps/", Site.ADMIN);
+        a.catalog.removeFolder("maps/", Site.ADMIN);
 
-        assertThat(a.catalog.items().stream().flatMap(item -> item.named().stream()))
+        assertThat(a.catalog.items().stream().flatMap(item -> item.splitByName().stream()))
                 .extracting(CatalogItem::name)
                 .containsExactly("maps.txt", "maps2/a");
         assertThat(a.bytes(Site.digest(SMALL))).isEqualTo(SMALL);
@@ -245,7 +245,7 @@ class FolderTest extends ContentSiteFixture {
 
     private void assertRetireRefused(Site.Node host, String folder, Refusal refusal, String detail) {
         List<CatalogItem> before = a.catalog.items();
-        assertThatThrownBy(() -> host.catalog.retireFolder(folder, Site.ADMIN))
+        assertThatThrownBy(() -> host.catalog.removeFolder(folder, Site.ADMIN))
                 .isInstanceOfSatisfying(RefusedException.class, e -> {
                     assertThat(e.refusal()).isEqualTo(refusal);
                     assertThat(e.detail()).contains(detail);

@@ -38,9 +38,9 @@ class ImageLayoutsTest extends ContentSiteFixture {
     private final TestImages archive = new TestImages();
 
     private CatalogItem upload(String name, byte[] bytes) throws IOException {
-        var file = new Uploads.Announced(name, OptionalLong.of(bytes.length), Optional.empty());
+        var file = new Uploads.FileMetadata(name, OptionalLong.of(bytes.length), Optional.empty());
         return a.uploads
-                .take(file, 0, new ByteArrayInputStream(bytes), Site.ADMIN)
+                .upload(file, 0, new ByteArrayInputStream(bytes), Site.ADMIN)
                 .item();
     }
 
@@ -238,7 +238,7 @@ class ImageLayoutsTest extends ContentSiteFixture {
         a.uploads.unpack(new ByteArrayInputStream(TestImages.tar(copies)), Site.ADMIN);
 
         assertRefused(Refusal.IMAGES_TOO_MANY, () -> upload("one-more", bytes));
-        a.catalog.retire(Site.digest(bytes), Optional.of("copy-0"), Site.ADMIN);
+        a.catalog.remove(Site.digest(bytes), Optional.of("copy-0"), Site.ADMIN);
         assertThat(upload("one-more", bytes).images()).hasSize(1);
     }
 }

@@ -38,9 +38,9 @@ class ImageUploadTest extends ContentSiteFixture {
     private final TestImages archive = new TestImages();
 
     private CatalogItem upload(String name, byte[] bytes) throws IOException {
-        var file = new Uploads.Announced(name, OptionalLong.of(bytes.length), Optional.empty());
+        var file = new Uploads.FileMetadata(name, OptionalLong.of(bytes.length), Optional.empty());
         return a.uploads
-                .take(file, 0, new ByteArrayInputStream(bytes), Site.ADMIN)
+                .upload(file, 0, new ByteArrayInputStream(bytes), Site.ADMIN)
                 .item();
     }
 
@@ -78,7 +78,7 @@ class ImageUploadTest extends ContentSiteFixture {
                 .containsExactly("quay.io/team/app:1", "docker.io/library/base:1");
         assertThat(item.images().get(0).digest().value()).isEqualTo(app);
         assertThat(item.images().get(0).platforms()).containsExactly("linux/amd64");
-        await().until(() -> b.store.held().contains(item.digest()));
+        await().until(() -> b.store.digests().contains(item.digest()));
         Images images = images(b);
         assertThat(images.archives()).containsExactly(item);
         assertThat(read(images, item, TestImages.digest(BASE), 0)).isEqualTo(BASE);
@@ -101,7 +101,7 @@ class ImageUploadTest extends ContentSiteFixture {
         upload("copy.tar", tagged(1, "app:latest"));
         CatalogItem next = upload("app.tar", tagged(2, "app:latest"));
 
-        a.catalog.retire(old.digest(), Optional.of("copy.tar"), Site.ADMIN);
+        a.catalog.remove(old.digest(), Optional.of("copy.tar"), Site.ADMIN);
         assertThat(images(a).find("app")).contains(next.images().get(0));
 
         upload("app.tar", tagged(1, "app:latest"));
@@ -172,9 +172,9 @@ class ImageUploadTest extends ContentSiteFixture {
     void anArchiveThatDecompressesToMoreThanTheStoreIsRefused() throws Exception {
         Site.Node small = site.host("small", 8 << 20);
         byte[] bomb = Zstd.compress(archive.save("app:1", new byte[20 << 20]).tar());
-        var file = new Uploads.Announced("app.tar.zst", OptionalLong.of(bomb.length), Optional.empty());
+        var file = new Uploads.FileMetadata("app.tar.zst", OptionalLong.of(bomb.length), Optional.empty());
 
-        assertThatThrownBy(() -> small.uploads.take(file, 0, new ByteArrayInputStream(bomb), Site.ADMIN))
+        assertThatThrownBy(() -> small.uploads.upload(file, 0, new ByteArrayInputStream(bomb), Site.ADMIN))
                 .hasMessageContaining("decompressed archive is larger");
     }
 
@@ -186,7 +186,7 @@ class ImageUploadTest extends ContentSiteFixture {
         CatalogItem zstd = upload("k3s.tar.zst", Zstd.compress(plain));
 
         assertThat(List.of(gzip.name(), zstd.name())).containsExactly("app.tar", "k3s.tar");
-        assertThat(a.store.held()).map(Digest::value).containsExactly(TestImages.digest(plain));
+        assertThat(a.store.digests()).map(Digest::value).containsExactly(TestImages.digest(plain));
         await().until(() -> a.store.space().used() < plain.length + 10_000);
     }
 
@@ -220,7 +220,7 @@ class ImageUploadTest extends ContentSiteFixture {
         assertThat(upload("g", TestImages.gzip(Arrays.copyOf(TestImages.layer(1, 1), 300)))
                         .kind())
                 .isEqualTo(Kind.FILE);
-        assertThat(a.store.held()).contains(Site.digest(chart), Site.digest(site));
+        assertThat(a.store.digests()).contains(Site.digest(chart), Site.digest(site));
     }
 
     @Test

@@ -94,6 +94,6 @@ class NeededContentTest extends ContentSiteFixture {
         needDatabase(archive("images/one.tar", "db:1", 1));
         archive("images/two.tar", "db:1", 2);
 
-        assertRefused(Refusal.CONTENT_IN_USE, () -> a.catalog.retireFolder("images", Site.ADMIN));
+        assertRefused(Refusal.CONTENT_IN_USE, () -> a.catalog.removeFolder("images", Site.ADMIN));
     }
 }

@@ -51,7 +51,7 @@ class QuarantineTest extends ContentSiteFixture {
     }
 
     private State stateOf(Site.Node host) {
-        var holdings = a.catalog.holdings().get(host.identity.id());
+        var holdings = a.catalog.statusByHost().get(host.identity.id());
         return holdings == null ? State.SYNCING : holdings.get(item.digest()).state();
     }
 

@@ -268,7 +268,7 @@ final class Site implements AutoCloseable {
                 }
                 Digest manifest = draft.end();
                 CatalogItem forged = renamed(item, other).withManifest(manifest);
-                draft.keep(manifest, () -> store.refs().put(other, ContentReference.unlisted(forged)));
+                draft.keep(manifest, () -> store.refs().put(other, ContentReference.notInCatalog(forged)));
                 return forged;
             }
         }
@@ -312,16 +312,16 @@ final class Site implements AutoCloseable {
         }
 
         void retire(CatalogItem item) throws IOException {
-            catalog.retire(item.digest(), Optional.empty(), ADMIN);
+            catalog.remove(item.digest(), Optional.empty(), ADMIN);
         }
 
         boolean holds(CatalogItem item) {
-            return store.held().contains(item.digest());
+            return store.digests().contains(item.digest());
         }
 
         /** Returns the item's status on the given host, as seen from this host. */
         Optional<HostContentStatus> sees(Node host, CatalogItem item) {
-            return Optional.ofNullable(catalog.holdings()
+            return Optional.ofNullable(catalog.statusByHost()
                     .getOrDefault(host.identity.id(), Map.of())
                     .get(item.digest()));
         }

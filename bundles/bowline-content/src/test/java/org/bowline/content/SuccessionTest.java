@@ -59,13 +59,13 @@ class SuccessionTest {
     }
 
     private Takeover takeOver(Site.Node host) throws IOException {
-        host.group.loseLeader(Optional.of(Group.LOST));
+        host.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         return host.group.takeOver(Site.ADMIN);
     }
 
     private static void follow(Site.Node host, Takeover takeover) throws IOException {
-        host.group.loseLeader(Optional.of(Group.LOST));
-        host.group.consider(takeover, takeover.by());
+        host.group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
+        host.group.onTakeover(takeover, takeover.by());
     }
 
     /** Waits until the host's content module has reconciled the group's latest state. */
@@ -104,7 +104,7 @@ class SuccessionTest {
         await().until(() -> b.holds(retired) && c.holds(retired));
         awaitReconciled(b);
         b.stop(); // so that b misses the retirement
-        a.catalog.retire(retired.digest(), Optional.empty(), Site.ADMIN);
+        a.catalog.remove(retired.digest(), Optional.empty(), Site.ADMIN);
         Takeover takeover = takeOver(b);
         b.restart();
         follow(c, takeover);
@@ -126,7 +126,7 @@ class SuccessionTest {
         Takeover takeover = takeOver(b);
 
         for (long revision : new long[] {0, 1}) { // first no state, then partial state
-            d.group.starve(OptionalLong.of(revision));
+            d.group.simulateMissingState(OptionalLong.of(revision));
             follow(d, takeover);
             awaitReconciled(d);
             assertThat(d.holds(kept)).isTrue();
@@ -136,7 +136,7 @@ class SuccessionTest {
         b.serve(fromB);
         a.stop();
         site.network.isolate(a.identity.id());
-        d.group.starve(OptionalLong.empty());
+        d.group.simulateMissingState(OptionalLong.empty());
         assertThat(d.store.space().used()).isGreaterThanOrEqualTo(held);
         site.network.heal();
 
@@ -172,7 +172,7 @@ class SuccessionTest {
 
     private static SetAsideChanges aside(Takeover takeover, CatalogItem item) throws IOException {
         SetAsideChanges.Item put = new SetAsideChanges.Item(
-                SetAsideChanges.What.PUT,
+                SetAsideChanges.Type.PUT,
                 ContentSlice.SLICE,
                 item.digest().value(),
                 Json.MAPPER.writeValueAsBytes(item),
@@ -181,7 +181,7 @@ class SuccessionTest {
                 item.addedOn(),
                 Instant.EPOCH);
         SetAsideChanges.Item malformed = new SetAsideChanges.Item(
-                SetAsideChanges.What.PUT,
+                SetAsideChanges.Type.PUT,
                 ContentSlice.SLICE,
                 "x",
                 new byte[] {'{', '}'},
@@ -201,7 +201,7 @@ class SuccessionTest {
     @Test
     void aSupersededLeaderRefusesUploads() throws Exception {
         Takeover takeover = takeOver(b);
-        a.group.consider(takeover, b.identity.id());
+        a.group.onTakeover(takeover, b.identity.id());
 
         assertThatThrownBy(() -> a.uploads.create("x", OptionalLong.of(1), Site.ADMIN))
                 .isInstanceOfSatisfying(
@@ -213,14 +213,14 @@ class SuccessionTest {
     void setAsideContentIsKeptUntilItIsDiscarded() throws Exception {
         Takeover takeover = takeOver(b);
         CatalogItem orphan = uploadOnlyToTheOldLeader();
-        a.group.consider(takeover, b.identity.id());
+        a.group.onTakeover(takeover, b.identity.id());
         a.group.setAside(List.of(aside(takeover, orphan)));
         a.group.yieldTo(takeover);
         awaitReconciled(a);
         a.restart();
         CatalogItem retired = b.upload("gone", Site.random(MIB, 6));
         await().until(() -> a.holds(retired));
-        b.catalog.retire(retired.digest(), Optional.empty(), Site.ADMIN); // triggers a sweep on every host
+        b.catalog.remove(retired.digest(), Optional.empty(), Site.ADMIN); // triggers a sweep on every host
         await().until(() -> a.store.space().used() < 6 * MIB);
 
         assertThat(a.catalog.items()).containsExactly(kept);
@@ -228,7 +228,7 @@ class SuccessionTest {
         assertThat(b.catalog.item(orphan.digest())).isEmpty();
         assertThat(a.bytes(orphan.digest())).isEqualTo(Site.random(3 * MIB, 5));
 
-        a.group.dropAside("aside1");
+        a.group.deleteSetAsideChanges("aside1");
 
         await().until(() -> a.store.space().used() < 3 * MIB);
         assertThat(a.holds(orphan)).isFalse();
@@ -239,7 +239,7 @@ class SuccessionTest {
     private CatalogItem setAsideOnTheOldLeader() throws Exception {
         Takeover takeover = takeOver(b);
         CatalogItem orphan = uploadOnlyToTheOldLeader();
-        a.group.consider(takeover, b.identity.id());
+        a.group.onTakeover(takeover, b.identity.id());
         a.group.setAside(List.of(aside(takeover, orphan)));
         a.group.yieldTo(takeover);
         awaitReconciled(a);
@@ -260,7 +260,7 @@ class SuccessionTest {
         awaitReconciled(a);
 
         assertThat(a.bytes(orphan.digest())).isEqualTo(Site.random(3 * MIB, 5));
-        assertThat(new ContentLinkParticipant(a.store, a.contentSlice).brings())
+        assertThat(new ContentLinkParticipant(a.store, a.contentSlice).contributions())
                 .containsExactly("kept, revision 1, 2.0 MiB");
 
         a.group.setAside(List.of(unreadable("another")));
@@ -271,18 +271,18 @@ class SuccessionTest {
     @Test
     void contentSetAsideTwiceIsKeptUntilBothRecordsAreDiscarded() throws Exception {
         CatalogItem orphan = setAsideOnTheOldLeader();
-        SetAsideChanges first = a.group.aside().get(0);
+        SetAsideChanges first = a.group.setAsideChanges().get(0);
         SetAsideChanges second = new SetAsideChanges(
                 "aside2", first.group(), first.generation(), first.successor(), Instant.EPOCH, first.items());
 
         a.group.setAside(List.of(second, first));
-        a.group.dropAside("aside1");
+        a.group.deleteSetAsideChanges("aside1");
         awaitReconciled(a);
         a.group.setAside(List.of(unreadable("aside2")));
         awaitReconciled(a);
         assertThat(a.holds(orphan)).isTrue();
 
-        a.group.dropAside("aside2");
+        a.group.deleteSetAsideChanges("aside2");
         await().until(() -> !a.holds(orphan));
     }
 
@@ -292,11 +292,11 @@ class SuccessionTest {
         CatalogItem late = uploadAndFetchPartly(d, 7);
         d.group.setAside(List.of(unreadable("aside1")));
 
-        a.catalog.retire(late.digest(), Optional.empty(), Site.ADMIN);
+        a.catalog.remove(late.digest(), Optional.empty(), Site.ADMIN);
         awaitReconciled(d);
         assertThat(d.store.fetches().get(late.digest())).isPresent();
 
-        d.group.dropAside("aside1");
+        d.group.deleteSetAsideChanges("aside1");
         await().until(() -> d.store.fetches().get(late.digest()).isEmpty());
     }
 
@@ -304,11 +304,11 @@ class SuccessionTest {
     void setAsideContentIsNeverMerged() throws Exception {
         Takeover takeover = takeOver(b);
         CatalogItem orphan = uploadOnlyToTheOldLeader();
-        a.group.consider(takeover, b.identity.id());
+        a.group.onTakeover(takeover, b.identity.id());
         a.group.setAside(List.of(aside(takeover, orphan)));
         a.group.yieldTo(takeover);
         awaitReconciled(a);
-        assertThat(new ContentLinkParticipant(a.store, a.contentSlice).brings())
+        assertThat(new ContentLinkParticipant(a.store, a.contentSlice).contributions())
                 .containsExactly("kept, revision 1, 2.0 MiB");
 
         takeOver(a);
@@ -321,7 +321,7 @@ class SuccessionTest {
     void contentOnlyOnTheOldLeaderIsKeptEvenWithoutASetAsideRecord() throws Exception {
         Takeover takeover = takeOver(b);
         CatalogItem orphan = uploadOnlyToTheOldLeader();
-        a.group.consider(takeover, b.identity.id());
+        a.group.onTakeover(takeover, b.identity.id());
 
         a.group.yieldTo(takeover);
 

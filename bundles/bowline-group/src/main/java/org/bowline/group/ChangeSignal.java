@@ -73,7 +73,7 @@ final class ChangeSignal implements Closeable {
     }
 
     private Duration callWatchers() {
-        watchers.wake();
+        watchers.notifyListeners();
         return ReconcileLoop.IDLE;
     }
 

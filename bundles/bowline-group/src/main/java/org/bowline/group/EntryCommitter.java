@@ -117,7 +117,7 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
     }
 
     private static RefusedException noQuorum(Membership of) {
-        String unreachable = of.view().silentNames();
+        String unreachable = of.view().unreachableVoterNames();
         return new RefusedException(
                 Refusal.NO_QUORUM,
                 "No quorum in the control plane"

@@ -15,7 +15,7 @@ import org.bowline.base.file.StateFile;
 import org.bowline.group.raft.RaftStorageCheck;
 
 /** The health check {@code group-state}: fails while this host cannot open its group's state, or is recovering it. */
-record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
+record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
     /** A newly linked host normally receives the state well within this time. */
     private static final Duration FIRST_FEED = Duration.ofSeconds(5);
 
@@ -30,47 +30,47 @@ record GroupHealth(Supplier<Optional<Complaint>> check) implements HealthCheck {
     }
 
     @Override
-    public Optional<Complaint> complaint() {
+    public Optional<Problem> problem() {
         return check.get();
     }
 
     /** Returns the problem with an open group's state, if there is one. */
-    static Optional<Complaint> of(Membership membership, boolean restoring, Path directory) {
+    static Optional<Problem> of(Membership membership, boolean restoring, Path directory) {
         GroupView view = membership.view();
         String fix = view.leaderLost().isPresent()
                 ? "Start the leaders. If they are lost, or this host was the only leader, use Take over on a host"
                         + " that has the group state."
                 : "Wait a moment. Check that most control-plane nodes are running.";
         if (restoring) {
-            return Optional.of(new Complaint(
+            return Optional.of(new Problem(
                     "The group state of this host was damaged or restored, and the host has not rejoined yet", fix));
         }
         if (view.revision() == 0
                 && view.leaderLost()
                         .filter(lost -> lost.compareTo(FIRST_FEED) > 0)
                         .isPresent()) {
-            return Optional.of(new Complaint("This host has not received the state of its group", fix));
+            return Optional.of(new Problem("This host has not received the state of its group", fix));
         }
         return membership.startFailure().map(failure -> cannotOpen(failure, directory));
     }
 
     /** Explains a failure to open the group. Advises discarding the state only if it is known to be damaged. */
-    static Complaint cannotOpen(Throwable thrown, Path directory) {
+    static Problem cannotOpen(Throwable thrown, Path directory) {
         Throwable cause = thrown;
         while (cause.getCause() != null && cause.getCause().toString().equals(cause.getMessage())) {
             cause = cause.getCause();
         }
         String reason = "The group cannot be opened: " + cause.getMessage();
         if (isDamage(thrown)) {
-            return new Complaint(
+            return new Problem(
                     reason,
                     "Stop the agent and move " + directory + " elsewhere. The host then starts unlinked, and you can"
                             + " link it again.");
         }
         if (isDenied(thrown) && !reason.contains("chown")) {
-            return new Complaint(reason, "The agent's user cannot access that file; " + StateFile.ownerFix(directory));
+            return new Problem(reason, "The agent's user cannot access that file; " + StateFile.ownerFix(directory));
         }
-        return new Complaint(reason, "The agent keeps trying. Check the disk and the load of this host.");
+        return new Problem(reason, "The agent keeps trying. Check the disk and the load of this host.");
     }
 
     private static boolean isDamage(Throwable thrown) {

@@ -18,7 +18,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
@@ -72,7 +72,7 @@ public final class GroupStarter {
     private final Thread thread = new NamedThreads("bowline-group-open", 0).newThread(this::open);
     private final List<ServiceRegistration<?>> registrations = new ArrayList<>(); // guarded by this
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile Optional<Complaint> openFailure = Optional.empty(); // written only by the opening thread
+    private volatile Optional<Problem> openFailure = Optional.empty(); // written only by the opening thread
     private volatile boolean opened;
 
     @Activate // wiring only
@@ -87,7 +87,7 @@ public final class GroupStarter {
         this.context = context;
         this.directory = host.data().resolve("group");
         Duration election = Duration.ofMillis(config.election_timeout_ms());
-        var timeouts = new GroupTimeouts(election, Group.LOST, REMOVAL_GRACE);
+        var timeouts = new GroupTimeouts(election, Group.LEADER_LOST_TIMEOUT, REMOVAL_GRACE);
         this.group = new ReplicatedGroup(peers, trust, identity, host, presence, timeouts, step -> {});
     }
 
@@ -95,14 +95,14 @@ public final class GroupStarter {
     void start() {
         Supplier<String> problem = () -> openFailure.map(GroupStarter::text).orElse("");
         registrations.add(context.registerService(Supplier.class, problem, properties(true)));
-        HealthCheck health = new GroupHealth(() -> opened ? group.complaint() : openFailure);
+        HealthCheck health = new GroupHealth(() -> opened ? group.problem() : openFailure);
         registrations.add(context.registerService(HealthCheck.class, health, null));
         thread.start();
     }
 
     /** The installer does not report the agent as started while a module is still starting. */
     private static Dictionary<String, Object> properties(boolean starting) {
-        return new Hashtable<>(Map.of(StartupProblem.OF_MODULE, "group", "bowline.starting", starting));
+        return new Hashtable<>(Map.of(StartupProblem.MODULE_PROPERTY, "group", "bowline.starting", starting));
     }
 
     private void open() {
@@ -137,7 +137,7 @@ public final class GroupStarter {
             group.open();
             return true;
         } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
-            Complaint complaint = GroupHealth.cannotOpen(e, directory);
+            Problem complaint = GroupHealth.cannotOpen(e, directory);
             if (!openFailure.equals(Optional.of(complaint))) {
                 openFailure = Optional.of(complaint);
                 LOG.error("{}", text(complaint), e);
@@ -147,7 +147,7 @@ public final class GroupStarter {
     }
 
     /** Omits the fix for a full disk, which the installer adds, and for a reason that already mentions chown. */
-    private static String text(Complaint complaint) {
+    private static String text(Problem complaint) {
         String reason = complaint.reason();
         return reason.contains("No space left") || reason.contains("chown") ? reason : reason + ". " + complaint.fix();
     }

@@ -38,7 +38,7 @@ final class GroupStatusReporter {
         }
         long time = System.nanoTime();
         if (before == null || !before.id().equals(report.id()) || time - publishedAt > MIN_INTERVAL) {
-            presence.say(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(report));
+            presence.publish(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(report));
             published = report;
             publishedAt = time;
         }
@@ -46,7 +46,7 @@ final class GroupStatusReporter {
 
     /** Returns the reachable hosts that report being in the given group. */
     Set<HostId> membersOf(String group) {
-        return presence.heard().entrySet().stream()
+        return presence.reports().entrySet().stream()
                 .filter(host -> host.getValue().reachable())
                 .filter(host -> host.getValue()
                         .text(GroupReport.KEY)

@@ -35,7 +35,7 @@ final class MemberConnections {
     private final Trust trust;
     private final Presence presence;
     private final FeedServer feeds;
-    private final SilentMemberDialler dialler;
+    private final UnreachableMemberDialler dialler;
     private final Duration removalGrace;
     private final ConditionTimer leaderless = new ConditionTimer();
     private Set<HostId> dialled = Set.of();
@@ -52,7 +52,7 @@ final class MemberConnections {
         this.presence = presence;
         this.feeds = feeds;
         this.removalGrace = removalGrace;
-        this.dialler = new SilentMemberDialler(self.id(), presence, feeds::fed, nanos);
+        this.dialler = new UnreachableMemberDialler(self.id(), presence, feeds::fed, nanos);
     }
 
     /** Whether any of the given hosts is currently trusted. */
@@ -66,7 +66,7 @@ final class MemberConnections {
         if (state.has(self.id()) || membership.votes()) {
             trust(state.memberList(), state.revision());
         } // a removed host keeps its old list, to query its former peers about its membership
-        arrange(membership, state);
+        configurePeers(membership, state);
     }
 
     /**
@@ -105,7 +105,7 @@ final class MemberConnections {
         return new TrustedHost(member.id(), member.key(), endpoints);
     }
 
-    private void arrange(Membership membership, GroupState state) {
+    private void configurePeers(Membership membership, GroupState state) {
         boolean votes = membership.votes();
         Set<HostId> dial = new HashSet<>();
         Optional<HostId> leader = membership.leader();
@@ -125,7 +125,7 @@ final class MemberConnections {
     }
 
     private Set<HostId> reachableHosts() {
-        return presence.heard().entrySet().stream()
+        return presence.reports().entrySet().stream()
                 .filter(report -> report.getValue().reachable())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -140,7 +140,7 @@ final class MemberConnections {
 
     private void updatePresence(Set<HostId> nextDialled, Set<HostId> nextLeaders, boolean nextLeads) {
         if (!nextDialled.equals(dialled) || !nextLeaders.equals(leaders) || nextLeads != leads) {
-            presence.arrange(nextDialled, nextLeaders, nextLeads);
+            presence.configurePeers(nextDialled, nextLeaders, nextLeads);
             dialled = nextDialled;
             leaders = nextLeaders;
             leads = nextLeads;

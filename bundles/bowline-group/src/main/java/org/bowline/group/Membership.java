@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class Membership implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-    private static final Duration UNWANTED_TIMEOUT = Duration.ofMinutes(1); // longer than a network stall
+    private static final Duration NOT_DESIRED_TIMEOUT = Duration.ofMinutes(1); // longer than a network stall
     private static final Duration RESTART_DELAY = Duration.ofSeconds(10);
 
     private final HostId self;
@@ -46,7 +46,7 @@ final class Membership implements Closeable {
     private volatile long removedAt; // revision
     private volatile long votingSince; // nanoTime
     private final ConditionTimer leaderless = new ConditionTimer();
-    private final ConditionTimer unwanted = new ConditionTimer(); // while joining the voters
+    private final ConditionTimer notDesired = new ConditionTimer(); // while joining the voters
     private final ConditionTimer stalled = new ConditionTimer();
     private final ConditionTimer removed = new ConditionTimer(); // while a leader still replicates to it
 
@@ -89,11 +89,11 @@ final class Membership implements Closeable {
         RaftVoter started = new RaftVoter(
                 new RaftVoter.Options(
                         directory, current.group(), self, replicated, dependencies.peers(), dependencies.election()),
-                this::answers,
+                this::acceptsRequestsFrom,
                 dependencies.changed(),
                 this::onRemovalNotice);
         voter = started;
-        unwanted.update(false); // reset the timer for the new voter
+        notDesired.update(false); // reset the timer for the new voter
         votingSince = System.nanoTime();
         try {
             launcher.start(started, voters, first);
@@ -168,12 +168,12 @@ final class Membership implements Closeable {
      * ignores its own log, which may still list former voters. They could otherwise regain a quorum with the vote of a
      * host that has forgotten what it acknowledged.
      */
-    boolean answers(HostId host) {
+    boolean acceptsRequestsFrom(HostId host) {
         GroupState state = state();
         RaftVoter now = voter;
-        return voterSlice.isWanted(state, host)
+        return voterSlice.isDesired(state, host)
                 || state.has(host) && settledVoters().contains(host)
-                || votes() && now != null && now.knows(host);
+                || votes() && now != null && now.isVoter(host);
     }
 
     /** Accepts a removal notice only from a peer with a newer revision. */
@@ -207,7 +207,7 @@ final class Membership implements Closeable {
                 Optional.ofNullable(current.origin()),
                 claim,
                 claim,
-                votes() && now != null ? now.silent() : Set.of());
+                votes() && now != null ? now.unreachableVoters() : Set.of());
     }
 
     /** Returns how long a follower has had no feed, or how long one of several voters has had no quorum. */
@@ -270,7 +270,7 @@ final class Membership implements Closeable {
     /** Moves this host towards its desired role, as far as the Raft configuration allows. */
     void adjustRole() throws IOException {
         leaderless.update(votes() && voters().size() > 1 && leader().isEmpty());
-        boolean isWanted = voterSlice.isWanted(state(), self);
+        boolean isWanted = voterSlice.isDesired(state(), self);
         RaftVoter now = voter;
         stalled.update(now != null && (now.stalled() || hasOldVoters(now)));
         removed.update(now != null
@@ -330,8 +330,8 @@ final class Membership implements Closeable {
      */
     private boolean isJoinCancelled(RaftVoter now, boolean isWanted) {
         boolean isIsolated = now.leader().isEmpty() || !now.voters().contains(self);
-        unwanted.update(!isWanted && isIsolated && feedState() == FeedState.CONNECTED);
-        return unwanted.exceeds(UNWANTED_TIMEOUT);
+        notDesired.update(!isWanted && isIsolated && feedState() == FeedState.CONNECTED);
+        return notDesired.exceeds(NOT_DESIRED_TIMEOUT);
     }
 
     /**
@@ -341,7 +341,7 @@ final class Membership implements Closeable {
     private boolean isRemoved(RaftVoter now) {
         boolean isIsolated = now.broken() || now.leader().isEmpty();
         if (isIsolated && !now.voters().contains(self)) {
-            now.askOthers();
+            now.checkVoterStatus();
         }
         boolean isConfirmed = removedAt > state().revision(); // ignore outdated notices
         return isIsolated && isConfirmed || removed.exceeds(RESTART_DELAY);

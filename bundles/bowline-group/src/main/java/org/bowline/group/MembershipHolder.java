@@ -82,7 +82,7 @@ final class MembershipHolder implements Closeable {
      */
     void open(Runnable started) throws IOException {
         GroupStorage storage = dependencies.storage();
-        Optional<CurrentGroup> known = storage.read().filter(this::isOurs);
+        Optional<CurrentGroup> known = storage.read().filter(this::belongsToThisHost);
         CurrentGroup current = known.orElseGet(() -> CurrentGroup.founded(self));
         if (known.isEmpty()) {
             storage.write(current);
@@ -104,7 +104,7 @@ final class MembershipHolder implements Closeable {
      * Whether the stored group belongs to this host's key. After a key renewal, the group knows only the old key and no
      * host is trusted, so the host starts from scratch. A removed host keeps its group until it learns of the removal.
      */
-    private boolean isOurs(CurrentGroup current) {
+    private boolean belongsToThisHost(CurrentGroup current) {
         boolean ours = current.knows(self.id()) || connections.trustsAny(current.voters());
         if (!ours) {
             LOG.info("Group {} does not know this host's key; starting as a standalone host", current.group());
@@ -124,7 +124,7 @@ final class MembershipHolder implements Closeable {
     }
 
     /** Runs the action while preventing a move to another group. Such actions may run concurrently. */
-    <T> T stay(Work<T> work) throws IOException {
+    <T> T withoutMoving(Work<T> work) throws IOException {
         committing.readLock().lock();
         try {
             return work.with(current());

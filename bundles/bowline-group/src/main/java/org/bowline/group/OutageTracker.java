@@ -25,8 +25,9 @@ import org.bowline.base.json.Json;
  * Tracks which members lost contact with this voter because it was down. It relies only on local observations:
  * followers can fake a lost leader by blocking their own route to it, but they cannot fake its outage.
  *
- * <p>An outage is a period of at least {@link Group#LOST} in which the agent was stopped or frozen. It strands the
- * members that were in contact when it began. A member remains stranded until it reports being in this group again.
+ * <p>An outage is a period of at least {@link Group#LEADER_LOST_TIMEOUT} in which the agent was stopped or frozen. It
+ * strands the members that were in contact when it began. A member remains stranded until it reports being in this
+ * group again.
  *
  * <p>Two files in {@code group/} preserve this across restarts: {@code contacts}, a {@link Contacts} as JSON, and
  * {@code alive}, the time of the last update in epoch milliseconds (8 bytes). The latter is not synced, so a power
@@ -45,8 +46,11 @@ final class OutageTracker {
 
     private static final Contacts NONE = new Contacts("", 0, Set.of(), Set.of());
 
-    /** Presence lists a member for 5 s after its last heartbeat. The sum must stay below {@link Group#LOST}. */
-    private static final long GRACE = Group.LOST.minusSeconds(10).toNanos();
+    /**
+     * Presence lists a member for 5 s after its last heartbeat. The sum must stay below
+     * {@link Group#LEADER_LOST_TIMEOUT}.
+     */
+    private static final long GRACE = Group.LEADER_LOST_TIMEOUT.minusSeconds(10).toNanos();
 
     /** After a freeze, presence returns stale data for up to 5 s. */
     private static final long STALE_PRESENCE = Duration.ofSeconds(8).toNanos();
@@ -78,7 +82,7 @@ final class OutageTracker {
     /** Loads the data of the previous run when the agent starts. */
     void resume(CurrentGroup current) throws IOException {
         saved = contactsFile
-                .readOrDrop(bytes -> Json.MAPPER.readValue(bytes, Contacts.class))
+                .readOrDelete(bytes -> Json.MAPPER.readValue(bytes, Contacts.class))
                 .orElse(NONE);
         Contacts before = saved.group().equals(current.group()) ? saved : NONE;
         updatedAt = nanos.getAsLong();
@@ -97,7 +101,7 @@ final class OutageTracker {
         }
         long stopped =
                 clock.millis() - ByteBuffer.wrap(Files.readAllBytes(aliveFile)).getLong();
-        return stopped < 0 || stopped >= Group.LOST.toMillis();
+        return stopped < 0 || stopped >= Group.LEADER_LOST_TIMEOUT.toMillis();
     }
 
     /**
@@ -119,7 +123,7 @@ final class OutageTracker {
             return;
         }
         Set<HostId> stranded = new HashSet<>(contacts.stranded());
-        if (now - updatedAt >= Group.LOST.toNanos()) {
+        if (now - updatedAt >= Group.LEADER_LOST_TIMEOUT.toNanos()) {
             stranded.addAll(contacts.inContact());
             staleUntil = now + STALE_PRESENCE;
         }

@@ -177,10 +177,10 @@ public final class ReplicatedGroup implements Group, Closeable {
         return List.of(new RaftChannelHandler(() -> current().voter(), this::known), feedServer);
     }
 
-    private RaftChannelHandler.Known known() {
+    private RaftChannelHandler.VoterView known() {
         Membership now = current();
-        return new RaftChannelHandler.Known(
-                now.current().group(), now.state().revision(), now::answers, presence.heard());
+        return new RaftChannelHandler.VoterView(
+                now.current().group(), now.state().revision(), now::acceptsRequestsFrom, presence.reports());
     }
 
     @Override
@@ -209,7 +209,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     public long commit(Commit commit) throws IOException {
         commit.changes().forEach(EntryCommitter::check);
         checkOriginal();
-        return memberships.stay(now -> {
+        return memberships.withoutMoving(now -> {
             if (!EntryCommitter.removesChallenger(now, commit)) {
                 checkMayChange(now);
             }
@@ -243,7 +243,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     @Override
-    public MembershipStatus standing(HostId host, String groupId) {
+    public MembershipStatus membershipStatus(HostId host, String groupId) {
         Membership membership = current();
         CurrentGroup now = membership.current();
         GroupState state = membership.state();
@@ -272,7 +272,7 @@ public final class ReplicatedGroup implements Group, Closeable {
             if (!view.voter()) {
                 throw new RefusedException(Refusal.ALREADY_FOLLOWER, "This host already follows a leader");
             }
-            if (!view.alone() || view.voters().size() > 1) {
+            if (!view.hasSingleMember() || view.voters().size() > 1) {
                 throw new RefusedException(Refusal.HAS_FOLLOWERS, "Other hosts are linked to this one");
             }
             return Optional.of(new Move(next, next.seed(), Actor.SYSTEM));
@@ -312,7 +312,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     @Override
-    public void consider(Takeover takeover, HostId from) throws IOException {
+    public void onTakeover(Takeover takeover, HostId from) throws IOException {
         takeovers.consider(takeover, from);
     }
 
@@ -327,31 +327,31 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     @Override
-    public List<SetAsideChanges> aside() {
+    public List<SetAsideChanges> setAsideChanges() {
         return takeovers.aside();
     }
 
     @Override
-    public void dropAside(String id) throws IOException {
+    public void deleteSetAsideChanges(String id) throws IOException {
         takeovers.dropAside(id);
     }
 
     @Override
-    public void wantVoters(Set<HostId> voters) throws IOException {
+    public void setDesiredVoters(Set<HostId> voters) throws IOException {
         GroupState state = current().state();
         if (voters.isEmpty() || !voters.stream().allMatch(state::has)) {
             throw new IllegalArgumentException("at least one voter is required, and all voters must be members");
         }
         checkOriginal();
-        memberships.stay(now -> {
+        memberships.withoutMoving(now -> {
             checkMayChange(now);
-            return committer.commit(now, Commit.of(Actor.SYSTEM, voterSlice.want(voters)));
+            return committer.commit(now, Commit.of(Actor.SYSTEM, voterSlice.setDesired(voters)));
         });
     }
 
     @Override
-    public Set<HostId> wantedVoters() {
-        return voterSlice.wanted(current().state()).orElse(Set.of());
+    public Set<HostId> desiredVoters() {
+        return voterSlice.desired(current().state()).orElse(Set.of());
     }
 
     @Override
@@ -370,7 +370,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     /** Returns the problem with this host's copy of the state, if there is one. The group must be open. */
-    Optional<HealthCheck.Complaint> complaint() {
+    Optional<HealthCheck.Problem> problem() {
         return GroupHealth.of(current(), restored.isRecovering(), storage.directory());
     }
 

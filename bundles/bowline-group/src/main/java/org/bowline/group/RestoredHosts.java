@@ -37,7 +37,7 @@ final class RestoredHosts {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoredHosts.class);
 
-    private static final Duration ASK_ALL = Duration.ofSeconds(5); // well before a takeover is allowed
+    private static final Duration QUERY_ALL_TIMEOUT = Duration.ofSeconds(5); // well before a takeover is allowed
 
     private final HostId self;
     private final Presence presence;
@@ -79,7 +79,9 @@ final class RestoredHosts {
      */
     Set<HostId> feedSources(Membership now) {
         boolean asksAll = waiting
-                && now.leaderLost().filter(lost -> lost.compareTo(ASK_ALL) > 0).isPresent();
+                && now.leaderLost()
+                        .filter(lost -> lost.compareTo(QUERY_ALL_TIMEOUT) > 0)
+                        .isPresent();
         return asksAll ? now.state().memberList().stream().map(Member::id).collect(Collectors.toSet()) : now.voters();
     }
 
@@ -87,15 +89,15 @@ final class RestoredHosts {
     boolean mustWait(Membership now) throws IOException {
         if (waiting) {
             if (!now.votes() && !voters.isRestoreConfirmed(now.state(), self, request)) {
-                presence.say(NAME, request.getBytes(StandardCharsets.US_ASCII));
+                presence.publish(NAME, request.getBytes(StandardCharsets.US_ASCII));
                 return true;
             }
             new StateFile(file).delete();
             rejoining = true;
             waiting = false;
         }
-        if (rejoining && (now.votes() || !voters.isWanted(now.state(), self))) {
-            presence.say(NAME, new byte[0]);
+        if (rejoining && (now.votes() || !voters.isDesired(now.state(), self))) {
+            presence.publish(NAME, new byte[0]);
             rejoining = false;
             LOG.info("This host has rejoined its group after a restore");
         }
@@ -105,7 +107,7 @@ final class RestoredHosts {
     /** Returns the members that are waiting for confirmation, with their request ids. Thread-safe. */
     Map<HostId, String> unconfirmed(GroupState state) {
         Map<HostId, String> hosts = new HashMap<>();
-        presence.heard()
+        presence.reports()
                 .forEach((host, report) -> report.text(NAME)
                         .filter(id ->
                                 !host.equals(self) && state.has(host) && !voters.isRestoreConfirmed(state, host, id))

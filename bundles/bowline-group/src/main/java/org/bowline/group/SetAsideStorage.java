@@ -17,7 +17,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.group.SetAsideChanges.Item;
-import org.bowline.api.group.SetAsideChanges.What;
+import org.bowline.api.group.SetAsideChanges.Type;
 import org.bowline.api.group.Takeover;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -46,9 +46,9 @@ final class SetAsideStorage {
         this.directory = directory;
     }
 
-    /** Sets aside all changes after revision {@code kept} and syncs them to disk. */
-    void keep(CurrentGroup from, GroupState state, long kept, Takeover successor) throws IOException {
-        List<Item> items = beyond(state, kept);
+    /** Sets aside all changes after revision {@code forkRevision} and syncs them to disk. */
+    void keep(CurrentGroup from, GroupState state, long forkRevision, Takeover successor) throws IOException {
+        List<Item> items = beyond(state, forkRevision);
         if (items.isEmpty()) {
             return;
         }
@@ -68,25 +68,25 @@ final class SetAsideStorage {
         new StateFile(directory.resolve(aside.id() + SUFFIX)).write(Json.MAPPER.writeValueAsBytes(aside));
     }
 
-    private List<Item> beyond(GroupState state, long kept) throws IOException {
+    private List<Item> beyond(GroupState state, long forkRevision) throws IOException {
         List<Item> items = new ArrayList<>();
         for (Member member : state.memberList()) {
-            items.add(host(What.ADMITTED, member.id().value(), Json.MAPPER.writeValueAsBytes(member), member.link()));
+            items.add(host(Type.ADMITTED, member.id().value(), Json.MAPPER.writeValueAsBytes(member), member.link()));
         }
-        state.removed().forEach((id, since) -> items.add(host(What.EXPELLED, id, null, since)));
+        state.removed().forEach((id, since) -> items.add(host(Type.EXPELLED, id, null, since)));
         state.slices().forEach((slice, values) -> values.forEach((key, stored) -> items.add(item(slice, key, stored))));
-        items.removeIf(item -> item.revision() <= kept || BOOKKEEPING.contains(item.slice()));
+        items.removeIf(item -> item.revision() <= forkRevision || BOOKKEEPING.contains(item.slice()));
         items.sort(Comparator.comparingLong(Item::revision));
         return items;
     }
 
-    private static Item host(What what, String id, byte @Nullable [] value, long revision) {
+    private static Item host(Type what, String id, byte @Nullable [] value, long revision) {
         return new Item(what, Precondition.MEMBERS, id, value, revision, null, null, null);
     }
 
     private static Item item(String slice, String key, StoredValue stored) {
         return new Item(
-                What.PUT, slice, key, stored.value(), stored.revision(), stored.actor(), stored.host(), stored.time());
+                Type.PUT, slice, key, stored.value(), stored.revision(), stored.actor(), stored.host(), stored.time());
     }
 
     /**

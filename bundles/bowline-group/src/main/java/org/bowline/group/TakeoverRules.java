@@ -67,7 +67,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
             return false;
         }
         GroupView view = now.view();
-        return view.alone() && view.voters().equals(Set.of(view.self()));
+        return view.hasSingleMember() && view.voters().equals(Set.of(view.self()));
     }
 
     /** A voter may take over only if another host challenges it or it has lost the quorum. */
@@ -214,13 +214,13 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
 
     /** Returns the last revision that this host shares with the takeover, or empty if they have no common group. */
     static OptionalLong fork(CurrentGroup current, Takeover takeover) {
-        OptionalLong kept = kept(takeover.ancestors(), current.group());
+        OptionalLong kept = lastSurvivingRevision(takeover.ancestors(), current.group());
         List<Ancestor> mine = ancestors(current);
         for (int i = mine.size() - 1; i >= 0 && kept.isEmpty(); i--) {
             String shared = mine.get(i).group();
-            kept = kept(takeover.ancestors(), shared);
+            kept = lastSurvivingRevision(takeover.ancestors(), shared);
             if (kept.isPresent()) {
-                long here = kept(mine, shared).orElse(0);
+                long here = lastSurvivingRevision(mine, shared).orElse(0);
                 kept = OptionalLong.of(Math.min(here, kept.getAsLong()));
             }
         }
@@ -228,7 +228,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
     }
 
     /** Returns the last revision of the group that survived all later takeovers in the list. */
-    private static OptionalLong kept(List<Ancestor> line, String group) {
+    private static OptionalLong lastSurvivingRevision(List<Ancestor> line, String group) {
         return line.stream()
                 .dropWhile(ancestor -> !ancestor.group().equals(group))
                 .mapToLong(Ancestor::revision)
@@ -249,7 +249,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         }
         return CurrentGroup.isId(takeover.group())
                 && takeover.generation() > below
-                && kept(takeover.ancestors(), takeover.group()).isEmpty();
+                && lastSurvivingRevision(takeover.ancestors(), takeover.group()).isEmpty();
     }
 
     /** Whether another member signed the takeover, according to the key in this host's member list. */

@@ -42,7 +42,7 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
         return now.current().succeededBy(takeover, now.link(), state.memberList(), self);
     }
 
-    /** See {@link org.bowline.api.group.Group#consider}. */
+    /** See {@link org.bowline.api.group.Group#onTakeover}. */
     void consider(Takeover takeover, HostId from) throws IOException {
         Membership before = memberships.current();
         if (isKnown(before, takeover)) {
@@ -82,18 +82,18 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
     /** Prepares the move to the new leader's group, after saving the changes that only this host has. */
     private Optional<Move> moveTo(Membership now, Takeover takeover) throws IOException {
         GroupState state = now.state();
-        long kept = TakeoverRules.fork(now.current(), takeover).orElse(0);
-        storage.keep(now.current(), state, kept, takeover);
-        return Optional.of(new Move(next(now, state, takeover), resumeState(state, kept), Actor.SYSTEM));
+        long forkRevision = TakeoverRules.fork(now.current(), takeover).orElse(0);
+        storage.keep(now.current(), state, forkRevision, takeover);
+        return Optional.of(new Move(next(now, state, takeover), resumeState(state, forkRevision), Actor.SYSTEM));
     }
 
     /**
-     * Returns the state from which the feed resumes. History up to {@code kept} is identical on all hosts, so a host
-     * with nothing newer needs only the new entries. Any other host needs a snapshot, and shows its old data until that
-     * arrives.
+     * Returns the state from which the feed resumes. History up to {@code forkRevision} is identical on all hosts, so a
+     * host with nothing newer needs only the new entries. Any other host needs a snapshot, and shows its old data until
+     * that arrives.
      */
-    private static GroupState resumeState(GroupState state, long kept) {
-        boolean same = state.revision() <= kept;
+    private static GroupState resumeState(GroupState state, long forkRevision) {
+        boolean same = state.revision() <= forkRevision;
         return new GroupState(
                 same ? state.revision() : 0,
                 same ? state.logHash() : "",

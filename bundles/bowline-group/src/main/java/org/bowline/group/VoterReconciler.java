@@ -72,7 +72,7 @@ final class VoterReconciler implements Closeable {
         return !membership.isNew() // the founding entry must be committed first
                 && membership.leads()
                 && !(isSettled(membership)
-                        && hasWanted(membership)
+                        && hasDesiredVoters(membership)
                         && restored.unconfirmed(membership.state()).isEmpty());
     }
 
@@ -85,7 +85,7 @@ final class VoterReconciler implements Closeable {
             if (confirmRestored(membership)) {
                 continue;
             }
-            if (hasWanted(membership)) {
+            if (hasDesiredVoters(membership)) {
                 return;
             }
             step(membership);
@@ -100,7 +100,7 @@ final class VoterReconciler implements Closeable {
             if (raft == null || raft.isResponsive(host)) {
                 continue; // the original is still voting, so the request comes from a copy
             }
-            if (raft.knows(host)) {
+            if (raft.isVoter(host)) {
                 Set<HostId> others = raft.voters();
                 others.remove(host);
                 raft.keepVoters(others);
@@ -118,16 +118,16 @@ final class VoterReconciler implements Closeable {
         return voters.settled(membership.state()).equals(Optional.of(membership.voters()));
     }
 
-    private boolean hasWanted(Membership membership) {
-        return wanted(membership).equals(membership.voters());
+    private boolean hasDesiredVoters(Membership membership) {
+        return desired(membership).equals(membership.voters());
     }
 
     /** Returns the desired voters that are members, or the current voters if there are none. */
-    private Set<HostId> wanted(Membership membership) {
+    private Set<HostId> desired(Membership membership) {
         GroupState state = membership.state();
-        Set<HostId> wanted = new TreeSet<>(voters.wanted(state).orElse(Set.of()));
-        wanted.removeIf(id -> !state.has(id));
-        return wanted.isEmpty() ? membership.voters() : wanted;
+        Set<HostId> desired = new TreeSet<>(voters.desired(state).orElse(Set.of()));
+        desired.removeIf(id -> !state.has(id));
+        return desired.isEmpty() ? membership.voters() : desired;
     }
 
     /** Adds one missing voter. If that fails or none is missing, removes the voters that are not desired. */
@@ -137,10 +137,10 @@ final class VoterReconciler implements Closeable {
             return;
         }
         Set<HostId> now = membership.voters();
-        Set<HostId> wanted = wanted(membership);
-        List<HostId> missing = wanted.stream().filter(id -> !now.contains(id)).toList();
+        Set<HostId> desired = desired(membership);
+        List<HostId> missing = desired.stream().filter(id -> !now.contains(id)).toList();
         if (missing.isEmpty()) {
-            keepOnly(raft, wanted);
+            keepOnly(raft, desired);
             return;
         }
         HostId next = missing.get(turn++ % missing.size()); // rotate, so that an unreachable host blocks no other
@@ -153,12 +153,12 @@ final class VoterReconciler implements Closeable {
                 // none.
                 committer.commit(membership, Commit.of(Actor.SYSTEM, voters.settle(now)));
             }
-            wanted.retainAll(now);
-            if (wanted.isEmpty() || wanted.equals(now)) {
+            desired.retainAll(now);
+            if (desired.isEmpty() || desired.equals(now)) {
                 throw e;
             }
             LOG.debug("Host {} cannot vote yet; removing surplus voters first", next, e);
-            keepOnly(raft, wanted);
+            keepOnly(raft, desired);
         }
     }
 

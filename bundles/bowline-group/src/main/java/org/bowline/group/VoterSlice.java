@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class VoterSlice {
     static final String SLICE = "group";
-    private static final String WANTED = "wanted";
+    private static final String DESIRED = "wanted";
     private static final String SETTLED = "voters";
     private static final String ORIGIN = "origin";
     private static final String RESTORED = "restored/";
@@ -63,18 +63,18 @@ final class VoterSlice {
         }
     }
 
-    private final Reading<Set<HostId>> wanted = new Reading<>(WANTED, new TypeReference<>() {});
+    private final Reading<Set<HostId>> desired = new Reading<>(DESIRED, new TypeReference<>() {});
     private final Reading<Set<HostId>> settled = new Reading<>(SETTLED, new TypeReference<>() {});
     private final Reading<Takeover> origin = new Reading<>(ORIGIN, new TypeReference<>() {});
 
     /** Returns the desired voters, or empty if none have been set. */
-    Optional<Set<HostId>> wanted(GroupState state) {
-        return wanted.in(state).map(Collections::unmodifiableSet);
+    Optional<Set<HostId>> desired(GroupState state) {
+        return desired.in(state).map(Collections::unmodifiableSet);
     }
 
     /** Whether the host is a member and a desired voter. */
-    boolean isWanted(GroupState state, HostId host) {
-        return state.has(host) && wanted(state).orElse(Set.of()).contains(host);
+    boolean isDesired(GroupState state, HostId host) {
+        return state.has(host) && desired(state).orElse(Set.of()).contains(host);
     }
 
     /** Returns the voters recorded in the log, or empty before the first entry. */
@@ -82,8 +82,8 @@ final class VoterSlice {
         return settled.in(state).map(Collections::unmodifiableSet);
     }
 
-    Change want(Set<HostId> voters) {
-        return put(WANTED, new TreeSet<>(voters));
+    Change setDesired(Set<HostId> voters) {
+        return put(DESIRED, new TreeSet<>(voters));
     }
 
     Change settle(Set<HostId> voters) {
@@ -92,7 +92,7 @@ final class VoterSlice {
 
     /** Returns the first changes after a takeover, which make the new leader the only voter. */
     Change[] succeed(Takeover takeover) {
-        return new Change[] {settle(Set.of(takeover.by())), new Change.Remove(SLICE, WANTED), put(ORIGIN, takeover)};
+        return new Change[] {settle(Set.of(takeover.by())), new Change.Remove(SLICE, DESIRED), put(ORIGIN, takeover)};
     }
 
     /**

@@ -67,7 +67,7 @@ class ChallengeTest {
         assertThat(a.view().challenge().map(Takeover::group)).contains(takeover.group());
         assertSuperseded();
         TestGroup.awaitFed(c);
-        assertThat(a.group().standing(c.id(), old).state()).isEqualTo(MembershipStatus.State.MEMBER);
+        assertThat(a.group().membershipStatus(c.id(), old).state()).isEqualTo(MembershipStatus.State.MEMBER);
     }
 
     @Test
@@ -79,7 +79,7 @@ class ChallengeTest {
         assertThat(a.view().claim()).contains(takeover);
         assertThat(a.view().challenge()).isEmpty();
         a.write("still writable");
-        a.group().wantVoters(Set.of(a.id(), c.id()));
+        a.group().setDesiredVoters(Set.of(a.id(), c.id()));
         await().until(() -> a.view().voters().contains(c.id()));
         a.seeInGroup(b.id(), takeover.group());
         a.write("and on");
@@ -109,7 +109,8 @@ class ChallengeTest {
     void aConnectedFollowerCannotChallengeItsLeader() throws IOException {
         Takeover forged = forgedBy(b);
 
-        assertThat(TestGroup.refusal(() -> a.group().consider(forged, c.id()))).isEqualTo(Refusal.LEADER_REACHABLE);
+        assertThat(TestGroup.refusal(() -> a.group().onTakeover(forged, c.id())))
+                .isEqualTo(Refusal.LEADER_REACHABLE);
 
         assertThat(a.view().challenge()).isEmpty();
         a.write("still writable");
@@ -140,7 +141,7 @@ class ChallengeTest {
 
         await().until(() -> a.view().challenge().isEmpty());
         a.write("still writable");
-        assertThat(TestGroup.refusal(() -> a.group().consider(takeover, b.id())))
+        assertThat(TestGroup.refusal(() -> a.group().onTakeover(takeover, b.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED);
         a.kill();
         a.start();
@@ -151,7 +152,7 @@ class ChallengeTest {
 
     private void assertSuperseded() {
         assertThat(TestGroup.refusal(() -> a.write("no"))).isEqualTo(Refusal.SUPERSEDED);
-        assertThat(TestGroup.refusal(() -> a.group().wantVoters(Set.of(a.id()))))
+        assertThat(TestGroup.refusal(() -> a.group().setDesiredVoters(Set.of(a.id()))))
                 .isEqualTo(Refusal.SUPERSEDED);
         assertThat(TestGroup.refusal(() -> a.group().invitation(c.id()))).isEqualTo(Refusal.SUPERSEDED);
     }
@@ -176,8 +177,8 @@ class ChallengeTest {
         assertThat(a.view().challenge()).isEmpty();
         TestGroup.awaitSame(a, b);
         assertThat(a.texts()).containsExactly("one", "three", "two");
-        SetAsideChanges aside = a.group().aside().get(0);
-        assertThat(a.group().aside()).hasSize(1);
+        SetAsideChanges aside = a.group().setAsideChanges().get(0);
+        assertThat(a.group().setAsideChanges()).hasSize(1);
         assertThat(aside.group()).isEqualTo(old);
         assertThat(aside.generation()).isEqualTo(1);
         assertThat(aside.successor()).isEqualTo(takeover.group());
@@ -188,20 +189,20 @@ class ChallengeTest {
                         SetAsideChanges.Item::key,
                         i -> i.revision())
                 .containsExactly(
-                        tuple(SetAsideChanges.What.PUT, GroupHost.SLICE, "alone", alone),
-                        tuple(SetAsideChanges.What.PUT, GroupHost.SLICE, "one", changed),
-                        tuple(SetAsideChanges.What.EXPELLED, Precondition.MEMBERS, d.id().value(), out),
-                        tuple(SetAsideChanges.What.ADMITTED, Precondition.MEMBERS, e.id().value(), in));
+                        tuple(SetAsideChanges.Type.PUT, GroupHost.SLICE, "alone", alone),
+                        tuple(SetAsideChanges.Type.PUT, GroupHost.SLICE, "one", changed),
+                        tuple(SetAsideChanges.Type.EXPELLED, Precondition.MEMBERS, d.id().value(), out),
+                        tuple(SetAsideChanges.Type.ADMITTED, Precondition.MEMBERS, e.id().value(), in));
         assertThat(aside.items().get(0).value()).isEqualTo("{\"text\":\"alone\"}".getBytes(StandardCharsets.UTF_8));
         assertThat(aside.items().get(0).actor()).isEqualTo(GroupHost.ANNA);
 
         a.kill();
         a.start();
-        assertThat(a.group().aside()).extracting(SetAsideChanges::id).containsExactly(aside.id());
-        a.group().dropAside(aside.id());
-        a.group().dropAside(aside.id());
-        a.group().dropAside("../current");
-        assertThat(a.group().aside()).isEmpty();
+        assertThat(a.group().setAsideChanges()).extracting(SetAsideChanges::id).containsExactly(aside.id());
+        a.group().deleteSetAsideChanges(aside.id());
+        a.group().deleteSetAsideChanges(aside.id());
+        a.group().deleteSetAsideChanges("../current");
+        assertThat(a.group().setAsideChanges()).isEmpty();
         TestGroup.awaitFed(a);
     }
 
@@ -217,7 +218,7 @@ class ChallengeTest {
 
         TestGroup.awaitSame(c, b);
         assertThat(c.texts()).containsExactly("one", "two");
-        assertThat(c.group().aside().get(0).items())
+        assertThat(c.group().setAsideChanges().get(0).items())
                 .extracting(SetAsideChanges.Item::key)
                 .containsExactly("late");
     }
@@ -232,7 +233,7 @@ class ChallengeTest {
         a.group().yieldTo(takeover);
 
         TestGroup.awaitSame(a, b);
-        assertThat(a.group().aside()).isEmpty();
+        assertThat(a.group().setAsideChanges()).isEmpty();
     }
 
     @Test
@@ -243,15 +244,15 @@ class ChallengeTest {
         a.group().yieldTo(takeover);
 
         await().until(() -> c.view().feed() == FeedState.REFUSED);
-        MembershipStatus standing = a.group().standing(c.id(), c.view().id());
+        MembershipStatus standing = a.group().membershipStatus(c.id(), c.view().id());
         assertThat(standing.state()).isEqualTo(MembershipStatus.State.RETIRED);
         assertThat(standing.groupId()).isEqualTo(takeover.group());
-        c.group().consider(standing.successor(), a.id());
+        c.group().onTakeover(standing.successor(), a.id());
 
         assertThat(c.view().id()).isEqualTo(takeover.group());
         TestGroup.awaitSame(c, b);
-        assertThat(c.group().standing(a.id(), old).state()).isEqualTo(MembershipStatus.State.RETIRED);
-        assertThat(c.group().standing(a.id(), "aaaaaaaaaaaaaaaa").state())
+        assertThat(c.group().membershipStatus(a.id(), old).state()).isEqualTo(MembershipStatus.State.RETIRED);
+        assertThat(c.group().membershipStatus(a.id(), "aaaaaaaaaaaaaaaa").state())
                 .isEqualTo(MembershipStatus.State.OTHER_GROUP);
     }
 
@@ -278,25 +279,26 @@ class ChallengeTest {
         assertThat(higher.ancestors()).extracting(Takeover.Ancestor::group).containsExactly(old);
         assertThat(a.texts()).containsExactly("alone", "one", "two");
         a.write("again");
-        assertThat(a.group().aside()).isEmpty();
+        assertThat(a.group().setAsideChanges()).isEmpty();
 
         TestGroup.challenge(b, higher, a);
         assertThat(TestGroup.refusal(() -> b.write("no"))).isEqualTo(Refusal.SUPERSEDED);
         b.group().yieldTo(higher);
 
         TestGroup.awaitSame(b, a);
-        assertThat(b.group().aside().get(0).items())
+        assertThat(b.group().setAsideChanges().get(0).items())
                 .extracting(SetAsideChanges.Item::key)
                 .containsExactly("only b");
-        MembershipStatus first = b.group().standing(c.id(), old);
-        MembershipStatus second = b.group().standing(c.id(), takeover.group());
+        MembershipStatus first = b.group().membershipStatus(c.id(), old);
+        MembershipStatus second = b.group().membershipStatus(c.id(), takeover.group());
         assertThat(List.of(first, second)).allSatisfy(standing -> {
             assertThat(standing.state()).isEqualTo(MembershipStatus.State.RETIRED);
             assertThat(standing.successor().group()).isEqualTo(higher.group());
         });
         b.kill();
         b.start();
-        assertThat(b.group().standing(c.id(), takeover.group()).state()).isEqualTo(MembershipStatus.State.RETIRED);
+        assertThat(b.group().membershipStatus(c.id(), takeover.group()).state())
+                .isEqualTo(MembershipStatus.State.RETIRED);
     }
 
     @Test
@@ -310,7 +312,7 @@ class ChallengeTest {
         hosts.network.isolate(a.id());
         late.awaitLost();
 
-        assertThat(TestGroup.refusal(() -> late.group().consider(takeover, b.id())))
+        assertThat(TestGroup.refusal(() -> late.group().onTakeover(takeover, b.id())))
                 .isEqualTo(Refusal.HOST_UNKNOWN);
 
         assertThat(late.view().id()).isEqualTo(old);

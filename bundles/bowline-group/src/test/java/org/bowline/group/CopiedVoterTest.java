@@ -24,7 +24,7 @@ class CopiedVoterTest {
             a.start();
 
             assertThat(TestGroup.refusal(() -> a.write("three"))).isEqualTo(Refusal.HOST_COPIED);
-            assertThat(TestGroup.refusal(() -> a.group().wantVoters(Set.of(a.id()))))
+            assertThat(TestGroup.refusal(() -> a.group().setDesiredVoters(Set.of(a.id()))))
                     .isEqualTo(Refusal.HOST_COPIED);
             assertThat(TestGroup.refusal(() -> a.group().takeOver(GroupHost.ANNA)))
                     .isEqualTo(Refusal.HOST_COPIED);

@@ -51,7 +51,7 @@ class DamagedStateTest {
             a.writeWithRetry("four");
             assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three", "four");
             assertThat(a.view().generation()).isOne();
-            assertThat(a.group().complaint()).isEmpty();
+            assertThat(a.group().problem()).isEmpty();
         }
     }
 
@@ -70,9 +70,9 @@ class DamagedStateTest {
             c.start();
 
             TestGroup.awaitSame(c, a);
-            await().until(() -> c.presence.heard().get(c.id()).values().containsKey(RestoredHosts.NAME));
+            await().until(() -> c.presence.reports().get(c.id()).values().containsKey(RestoredHosts.NAME));
             assertThat(c.group().current().voter()).isNull();
-            assertThat(c.group().complaint()).isPresent();
+            assertThat(c.group().problem()).isPresent();
             assertThat(files(c, "raft-meta"))
                     .hasSize(loss == Loss.DIRECTORY ? 0 : 1)
                     .allMatch(DamagedStateTest::isAside);
@@ -80,7 +80,7 @@ class DamagedStateTest {
             a.seeRestored(c);
             b.seeRestored(c);
 
-            await().until(() -> c.group().complaint().isEmpty());
+            await().until(() -> c.group().problem().isEmpty());
             assertThat(c.view().voter()).isTrue();
             c.writeWithRetry("four");
             assertThat(c.texts()).containsExactlyInAnyOrder("one", "two", "three", "four");
@@ -97,16 +97,16 @@ class DamagedStateTest {
 
             a.start();
 
-            assertThat(a.group().complaint()).isPresent();
+            assertThat(a.group().problem()).isPresent();
             a.awaitLost();
             assertThat(TestGroup.refusal(() -> a.group().takeOver(GroupHost.ANNA)))
                     .isEqualTo(Refusal.TAKEOVER_REFUSED);
             Takeover takeover = hosts.takeOver(b);
             hosts.follow(a, takeover, b);
-            await().until(() -> a.presence.heard().get(a.id()).values().containsKey(RestoredHosts.NAME));
+            await().until(() -> a.presence.reports().get(a.id()).values().containsKey(RestoredHosts.NAME));
             b.seeRestored(a);
             b.write("three");
-            await().until(() -> a.group().complaint().isEmpty());
+            await().until(() -> a.group().problem().isEmpty());
             TestGroup.awaitSame(a, b);
             assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three");
         }
@@ -143,11 +143,11 @@ class DamagedStateTest {
 
             b.start();
 
-            await().until(() -> b.group().complaint().isPresent());
+            await().until(() -> b.group().problem().isPresent());
             assertThat(files(b, "snapshot\\.damaged")).hasSize(1);
             hosts.network.heal();
             TestGroup.awaitSame(b, hosts.get("a"));
-            assertThat(b.group().complaint()).isEmpty();
+            assertThat(b.group().problem()).isEmpty();
         }
     }
 

@@ -227,20 +227,21 @@ class FollowTest {
             leader.link(other);
 
             await().untilAsserted(() -> {
-                assertThat(follower.presence.dial()).containsExactly(leader.id());
-                assertThat(other.presence.dial()).containsExactly(leader.id());
+                assertThat(follower.presence.dialTargets()).containsExactly(leader.id());
+                assertThat(other.presence.dialTargets()).containsExactly(leader.id());
                 assertThat(follower.presence.leaders()).containsExactly(leader.id());
             });
             await().untilAsserted(() -> {
-                assertThat(follower.presence.decides()).isFalse();
-                assertThat(leader.presence.decides()).isTrue();
-                assertThat(leader.presence.dial()).isEmpty();
+                assertThat(follower.presence.isDetector()).isFalse();
+                assertThat(leader.presence.isDetector()).isTrue();
+                assertThat(leader.presence.dialTargets()).isEmpty();
                 assertThat(leader.presence.leaders()).isEmpty();
             });
 
             network.isolate(leader.id());
 
-            await().untilAsserted(() -> assertThat(follower.presence.dial()).contains(other.id()));
+            await().untilAsserted(
+                            () -> assertThat(follower.presence.dialTargets()).contains(other.id()));
             assertThat(follower.presence.leaders()).containsExactly(leader.id());
         }
     }
@@ -271,15 +272,17 @@ class FollowTest {
         leader.link(follower);
         long link = leader.view().member(follower.id()).orElseThrow().link();
 
-        assertThat(leader.group().standing(follower.id(), group))
+        assertThat(leader.group().membershipStatus(follower.id(), group))
                 .isEqualTo(new MembershipStatus(MembershipStatus.State.MEMBER, group, 1, link, null));
-        assertThat(leader.group().standing(follower.id(), "aaaaaaaaaaaaaaaa").state())
+        assertThat(leader.group()
+                        .membershipStatus(follower.id(), "aaaaaaaaaaaaaaaa")
+                        .state())
                 .isEqualTo(MembershipStatus.State.OTHER_GROUP);
 
         long out = leader.group().commit(Commit.of(GroupHost.ANNA, new Change.Expel(follower.id(), link)));
         leader.write("later");
 
-        assertThat(leader.group().standing(follower.id(), group))
+        assertThat(leader.group().membershipStatus(follower.id(), group))
                 .isEqualTo(new MembershipStatus(MembershipStatus.State.OUT, group, 1, out, null));
     }
 
@@ -308,7 +311,7 @@ class FollowTest {
 
         assertThat(follower.view().id()).isNotEqualTo(leader.view().id());
         assertThat(follower.view().voter()).isTrue();
-        assertThat(follower.view().alone()).isTrue();
+        assertThat(follower.view().hasSingleMember()).isTrue();
         assertThat(follower.texts()).isEmpty();
         assertThat(follower.trusted()).containsExactly(follower.id());
         awaitOnly(follower.view().id());

@@ -182,8 +182,8 @@ final class GroupHost implements Closeable {
     /** Makes this host's presence show the other host as restored and waiting. */
     void seeRestored(GroupHost other) {
         byte[] request =
-                other.presence.heard().get(other.id()).values().getOrDefault(RestoredHosts.NAME, new byte[] {'1'});
-        new MemoryPresence(board, other.id(), other.host.bootId()).say(RestoredHosts.NAME, request);
+                other.presence.reports().get(other.id()).values().getOrDefault(RestoredHosts.NAME, new byte[] {'1'});
+        new MemoryPresence(board, other.id(), other.host.bootId()).publish(RestoredHosts.NAME, request);
     }
 
     /** Returns the ids of the groups that have a directory on this host's disk. */
@@ -263,7 +263,7 @@ final class GroupHost implements Closeable {
     /** Makes this host's presence show the other host as a member of the given group. */
     void seeInGroup(HostId other, String inGroup) {
         String report = "{\"id\":\"%s\",\"generation\":2,\"revision\":1}".formatted(inGroup);
-        new MemoryPresence(board, other, "boot").say("group", report.getBytes(StandardCharsets.UTF_8));
+        new MemoryPresence(board, other, "boot").publish("group", report.getBytes(StandardCharsets.UTF_8));
     }
 
     boolean leads() {
@@ -292,7 +292,7 @@ final class GroupHost implements Closeable {
     /** Sets the desired voters, retrying while there is no leader. */
     void requestVoters(GroupHost... voters) {
         Awaitility.await().ignoreException(RefusedException.class).until(() -> {
-            group.wantVoters(ids(voters));
+            group.setDesiredVoters(ids(voters));
             return true;
         });
     }

@@ -92,8 +92,8 @@ class GroupOfOneTest {
     @Test
     void trustsOnlyItself() {
         assertThat(host.trusted()).isEqualTo(Set.of(host.id()));
-        await().untilAsserted(() -> assertThat(host.presence.decides()).isTrue());
-        assertThat(host.presence.dial()).isEmpty();
+        await().untilAsserted(() -> assertThat(host.presence.isDetector()).isTrue());
+        assertThat(host.presence.dialTargets()).isEmpty();
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryPresence;
@@ -74,12 +74,12 @@ class GroupStarterTest {
                     new MemoryPresence(new MemoryPresence.Board(), identity.id(), host.bootId()),
                     new Settings(800));
             starter.start();
-            await().until(() -> health.complaint().isPresent());
+            await().until(() -> health.problem().isPresent());
 
             Files.delete(obstacle);
 
             await().until(() -> registered.contains(Group.class));
-            assertThat(health.complaint()).isEmpty();
+            assertThat(health.problem()).isEmpty();
             starter.stop();
         }
     }
@@ -90,10 +90,10 @@ class GroupStarterTest {
         Path meta = data.resolve("group/raft-meta");
         Exception denied = new IOException(new AccessDeniedException(meta.toString()));
 
-        Complaint complaint = GroupHealth.cannotOpen(denied, data.resolve("group"));
+        Problem problem = GroupHealth.cannotOpen(denied, data.resolve("group"));
 
-        assertThat(complaint.reason()).contains(meta.toString());
-        assertThat(complaint.fix())
+        assertThat(problem.reason()).contains(meta.toString());
+        assertThat(problem.fix())
                 .contains("chown -R", data.resolve("group").toString())
                 .doesNotContain("link it again");
     }

@@ -27,7 +27,7 @@ class GroupStatusReporterTest {
     }
 
     private static JsonNode reported(GroupHost host) throws IOException {
-        String text = host.presence.heard().get(host.id()).text("group").orElse("");
+        String text = host.presence.reports().get(host.id()).text("group").orElse("");
         return new JsonMapper().readTree(text);
     }
 

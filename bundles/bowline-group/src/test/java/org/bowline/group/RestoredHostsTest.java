@@ -50,7 +50,7 @@ class RestoredHostsTest {
     }
 
     private static boolean isWaiting(GroupHost host) {
-        return host.presence.heard().get(host.id()).values().containsKey(RestoredHosts.NAME);
+        return host.presence.reports().get(host.id()).values().containsKey(RestoredHosts.NAME);
     }
 
     @Test
@@ -118,7 +118,9 @@ class RestoredHostsTest {
             a.writeWithRetry("three");
             assertThat(a.view().generation()).isEqualTo(2);
             assertThat(a.texts()).containsExactlyInAnyOrder("one", "two", "three");
-            assertThat(a.group().standing(new TestIdentity().id(), group).state())
+            assertThat(a.group()
+                            .membershipStatus(new TestIdentity().id(), group)
+                            .state())
                     .as("the status of a host that was linked after the backup")
                     .isEqualTo(MembershipStatus.State.OTHER_GROUP);
         }

@@ -133,13 +133,13 @@ class SuccessionCrashTest {
 
             assertThat(a.view().id()).as(step.getKey()).isIn(old, takeover.group());
             if (a.view().id().equals(old)) {
-                assertThat(a.group().aside()).as(step.getKey()).isEmpty(); // the change is still in force
+                assertThat(a.group().setAsideChanges()).as(step.getKey()).isEmpty(); // the change is still in force
                 assertThat(a.texts()).contains("alone");
                 assertThat(a.view().challenge()).isPresent();
                 a.group().yieldTo(takeover);
             }
             TestGroup.awaitSame(a, b);
-            assertThat(a.group().aside())
+            assertThat(a.group().setAsideChanges())
                     .as(step.getKey())
                     .singleElement()
                     .satisfies(aside -> assertThat(aside.items())

@@ -95,7 +95,7 @@ class TakeOverTest {
         b.write("three");
         c.awaitLost();
 
-        c.group().consider(takeover, b.id());
+        c.group().onTakeover(takeover, b.id());
 
         assertThat(c.texts()).contains("one", "two"); // the state is never empty during the move
         assertThat(c.view().members()).hasSize(3);
@@ -106,9 +106,9 @@ class TakeOverTest {
         assertThat(c.view().generation()).isEqualTo(2);
         assertThat(c.view().member(c.id()).orElseThrow().link()).isEqualTo(link);
         assertThat(c.view().origin().map(Takeover::group)).contains(takeover.group());
-        assertThat(c.group().aside()).isEmpty();
+        assertThat(c.group().setAsideChanges()).isEmpty();
 
-        c.group().consider(takeover, b.id()); // repeating it has no effect
+        c.group().onTakeover(takeover, b.id()); // repeating it has no effect
 
         TestGroup.awaitFed(c);
         c.kill();
@@ -122,7 +122,7 @@ class TakeOverTest {
         hosts.network.cut(a.id(), b.id());
         Takeover takeover = hosts.takeOver(b);
 
-        assertThat(TestGroup.refusal(() -> c.group().consider(takeover, b.id())))
+        assertThat(TestGroup.refusal(() -> c.group().onTakeover(takeover, b.id())))
                 .isEqualTo(Refusal.LEADER_REACHABLE);
 
         a.write("three");

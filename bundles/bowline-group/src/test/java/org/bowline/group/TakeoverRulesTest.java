@@ -61,7 +61,7 @@ class TakeoverRulesTest {
     private void assertRefused(Takeover takeover) {
         for (GroupHost host : List.of(a, c)) {
             String id = host.view().id();
-            assertThat(TestGroup.refusal(() -> host.group().consider(takeover, b.id())))
+            assertThat(TestGroup.refusal(() -> host.group().onTakeover(takeover, b.id())))
                     .isEqualTo(Refusal.TAKEOVER_REFUSED);
             assertThat(host.view().id()).isEqualTo(id);
             assertThat(host.view().challenge()).isEmpty();
@@ -82,7 +82,7 @@ class TakeoverRulesTest {
         assertRefused(new Takeover(
                 NEW, 2, b.id(), List.of(new Ancestor(c.view().id(), 1, c.view().revision() + 9)), genuine.signature()));
         assertRefused(new Takeover(NEW, 2, b.id(), genuine.ancestors(), new byte[] {1, 2}));
-        assertThat(TestGroup.refusal(() -> b.group().consider(genuine, b.id())))
+        assertThat(TestGroup.refusal(() -> b.group().onTakeover(genuine, b.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED); // a takeover in its own name that it never made
     }
 
@@ -114,27 +114,27 @@ class TakeoverRulesTest {
         TestGroup.awaitSame(d, lower);
         hosts.network.heal();
 
-        assertThat(TestGroup.refusal(() -> higher.group().consider(low, lower.id())))
+        assertThat(TestGroup.refusal(() -> higher.group().onTakeover(low, lower.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED);
         TestGroup.challenge(lower, high, higher);
         assertThat(lower.view().challenge()).contains(high);
-        assertThat(TestGroup.refusal(() -> d.group().consider(high, higher.id())))
+        assertThat(TestGroup.refusal(() -> d.group().onTakeover(high, higher.id())))
                 .isEqualTo(Refusal.LEADER_REACHABLE);
         hosts.network.cut(lower.id(), d.id());
         d.awaitLost();
-        assertThat(TestGroup.refusal(() -> d.group().consider(high, higher.id())))
+        assertThat(TestGroup.refusal(() -> d.group().onTakeover(high, higher.id())))
                 .isEqualTo(Refusal.TAKEOVER_REFUSED); // it stays in its current group of that generation
         hosts.network.heal();
 
         lower.group().yieldTo(high);
-        MembershipStatus standing = lower.group().standing(d.id(), low.group());
+        MembershipStatus standing = lower.group().membershipStatus(d.id(), low.group());
         assertThat(standing.state()).isEqualTo(MembershipStatus.State.RETIRED);
-        d.group().consider(standing.successor(), lower.id()); // accepted because it comes from its own voter
+        d.group().onTakeover(standing.successor(), lower.id()); // accepted because it comes from its own voter
 
         TestGroup.awaitSame(lower, higher);
         TestGroup.awaitSame(d, higher);
         assertThat(d.texts()).containsExactly("high", "one", "two");
-        assertThat(lower.group().aside().get(0).items())
+        assertThat(lower.group().setAsideChanges().get(0).items())
                 .extracting(SetAsideChanges.Item::key)
                 .containsExactly("low");
         TestGroup.challenge(a, high, higher);
@@ -179,13 +179,13 @@ class TakeoverRulesTest {
         assertThat(third.ancestors()).extracting(Ancestor::generation).containsExactly(1L, 2L);
         TestGroup.awaitSame(d, c);
         assertThat(d.texts()).containsExactly("one", "second", "third", "two");
-        assertThat(d.group().aside()).isEmpty();
+        assertThat(d.group().setAsideChanges()).isEmpty();
         hosts.network.heal();
         for (GroupHost old : List.of(a, b)) {
             TestGroup.challenge(old, third, c);
             old.group().yieldTo(third);
             TestGroup.awaitSame(old, c);
-            assertThat(old.group().aside()).isEmpty();
+            assertThat(old.group().setAsideChanges()).isEmpty();
         }
         for (GroupHost host : List.of(a, b, c, d)) {
             host.kill();
@@ -206,7 +206,7 @@ class TakeoverRulesTest {
         Takeover second = hosts.takeOver(b);
         hosts.network.isolate(b.id());
         c.awaitLost();
-        c.group().consider(second, d.id());
+        c.group().onTakeover(second, d.id());
 
         Takeover third = hosts.takeOver(c);
         hosts.follow(d, third, c);
@@ -265,6 +265,7 @@ class TakeoverRulesTest {
 
         await().untilAsserted(() ->
                 assertThat(late.view().origin().map(Takeover::group)).contains(takeover.group()));
-        assertThat(late.group().standing(c.id(), c.view().id()).state()).isEqualTo(MembershipStatus.State.RETIRED);
+        assertThat(late.group().membershipStatus(c.id(), c.view().id()).state())
+                .isEqualTo(MembershipStatus.State.RETIRED);
     }
 }

@@ -65,7 +65,7 @@ final class TestGroup implements Closeable {
         if (!host.view().voter() && !host.view().voters().contains(presenter.id())) {
             host.awaitLost();
         }
-        host.group().consider(takeover, presenter.id());
+        host.group().onTakeover(takeover, presenter.id());
         assertThat(host.view().id()).isEqualTo(takeover.group());
         awaitFed(host);
     }
@@ -80,7 +80,7 @@ final class TestGroup implements Closeable {
     static void show(GroupHost voter, Takeover takeover, GroupHost presenter) {
         await().until(() -> {
             try {
-                voter.group().consider(takeover, presenter.id());
+                voter.group().onTakeover(takeover, presenter.id());
                 return true;
             } catch (RefusedException e) {
                 assertThat(e.refusal()).isEqualTo(Refusal.LEADER_REACHABLE);

@@ -198,7 +198,7 @@ class VoterKillsTest {
 
     private static boolean tryRequestVoters(GroupHost leader, List<GroupHost> voters) {
         try {
-            leader.group().wantVoters(ids(voters));
+            leader.group().setDesiredVoters(ids(voters));
             return true;
         } catch (IOException e) {
             return false; // the leader was killed or has stepped down

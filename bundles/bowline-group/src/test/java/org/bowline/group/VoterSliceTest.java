@@ -35,7 +35,7 @@ class VoterSliceTest {
             assertThat(voters.settled(two)).contains(Set.of(a, b));
             assertThat(voters.settled(one)).contains(Set.of(a));
             assertThat(voters.settled(gone)).isEmpty();
-            assertThat(voters.wanted(two)).isEmpty();
+            assertThat(voters.desired(two)).isEmpty();
         }
     }
 
@@ -44,7 +44,7 @@ class VoterSliceTest {
         byte[] other = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
         GroupState later = after(GroupState.EMPTY, new Change.Put(VoterSlice.SLICE, "wanted", other));
 
-        assertThat(voters.wanted(later)).isEmpty();
-        assertThat(voters.wanted(after(later, voters.want(Set.of(b))))).contains(Set.of(b));
+        assertThat(voters.desired(later)).isEmpty();
+        assertThat(voters.desired(after(later, voters.setDesired(Set.of(b))))).contains(Set.of(b));
     }
 }

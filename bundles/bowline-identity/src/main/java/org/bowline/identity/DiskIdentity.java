@@ -170,7 +170,7 @@ public final class DiskIdentity implements Identity {
         if (!signature.verify(proof)) {
             throw new GeneralSecurityException("the private key does not match the certificate");
         }
-        return HostId.ofShownKey(parsed.certificate().getPublicKey())
+        return HostId.ofPeerKey(parsed.certificate().getPublicKey())
                 .orElseThrow(() -> new GeneralSecurityException("the key is not a P-256 key"));
     }
 

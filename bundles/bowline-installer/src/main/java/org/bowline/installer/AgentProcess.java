@@ -3,7 +3,7 @@ package org.bowline.installer;
 /** Controls the agent's process. */
 interface AgentProcess {
     /** The exit code that makes the launcher restart the agent. */
-    int START_AGAIN = 75;
+    int RESTART_EXIT_CODE = 75;
 
     /** Halts the process immediately, without stopping modules, since one may hang. The launcher restarts it. */
     void killForRestart();

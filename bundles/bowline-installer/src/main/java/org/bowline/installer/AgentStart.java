@@ -23,26 +23,26 @@ final class AgentStart {
     private final InstalledFeatures karaf;
     private final FeatureInstaller changes;
     private final UpdateFolder folder;
-    private final AgentHomes homes;
+    private final AgentInstallations installations;
     private final InstallerClock time;
-    private final String product;
+    private final String agentVersion;
     private final Duration startedAt;
     private boolean counted; // whether this start has been recorded on disk
 
-    /** @param product the agent version; state saved by another version is discarded */
+    /** @param agentVersion the agent version; state saved by another version is discarded */
     AgentStart(
             InstalledFeatures karaf,
             FeatureInstaller changes,
             UpdateFolder folder,
-            AgentHomes homes,
+            AgentInstallations installations,
             InstallerClock time,
-            String product) {
+            String agentVersion) {
         this.karaf = karaf;
         this.changes = changes;
         this.folder = folder;
-        this.homes = homes;
+        this.installations = installations;
         this.time = time;
-        this.product = product;
+        this.agentVersion = agentVersion;
         this.startedAt = time.elapsed();
     }
 
@@ -57,13 +57,13 @@ final class AgentStart {
             throw new RestartRequiredException(
                     "the updated agent did not start within " + limit.toSeconds() + " s", false);
         }
-        if (counted || homes.onTrial(open.order())) {
+        if (counted || installations.onTrial(open.requestId())) {
             return;
         }
-        if (open.tries() > InstallerStateMachine.MAX_TRIES) {
+        if (open.attempts() > InstallerStateMachine.MAX_ATTEMPTS) {
             throw new RestartRequiredException("the updated agent crashed repeatedly during startup", false);
         }
-        folder.write(open.tried(open.tries() + 1));
+        folder.write(open.withAttempts(open.attempts() + 1));
         counted = true;
     }
 
@@ -73,7 +73,7 @@ final class AgentStart {
 
     /** Returns the state without this start in its attempt count, because resuming the request counts it again. */
     InstallerState uncounted(InstallerState now) {
-        return counted ? now.tried(now.tries() - 1) : now;
+        return counted ? now.withAttempts(now.attempts() - 1) : now;
     }
 
     /**
@@ -90,16 +90,19 @@ final class AgentStart {
         }
         FeatureVersions features = changes.installed(FeatureVersions.NONE);
         FeatureVersions active = karaf.snapshot(Set.of()).active(Set.of());
-        FallbackSet kept = new FallbackSet(product, features, active, Set.of());
-        return new InstallerState(id, InstallPhase.IDLE, "", time.now(), features, kept, 0);
+        FallbackSet fallback = new FallbackSet(agentVersion, features, active, Set.of());
+        return new InstallerState(id, InstallPhase.IDLE, "", time.now(), features, fallback, 0);
     }
 
     boolean isSameVersion(InstallerState one) {
-        return one.kept().product().equals(product);
+        return one.fallback().agentVersion().equals(agentVersion);
     }
 
     private boolean movedHere(InstallerState one, String id, Properties file) {
-        String home = InstallRequest.homeOf(file);
-        return one.phase().open() && one.order().equals(id) && !home.isEmpty() && homes.runs(home);
+        String home = InstallRequest.installationOf(file);
+        return one.phase().isUnfinished()
+                && one.requestId().equals(id)
+                && !home.isEmpty()
+                && installations.runsFrom(home);
     }
 }

@@ -2,7 +2,7 @@ package org.bowline.installer;
 
 import java.util.Properties;
 import java.util.Set;
-import org.bowline.base.installer.BlankSeparatedList;
+import org.bowline.base.installer.SpaceSeparatedList;
 
 /**
  * The components that existed when an install request started, each named {@code bundle/component}.
@@ -20,14 +20,14 @@ record ComponentBaseline(Set<String> known, Set<String> satisfied) {
 
     Properties write() {
         Properties file = new Properties();
-        file.setProperty("known", BlankSeparatedList.line(known));
-        file.setProperty("satisfied", BlankSeparatedList.line(satisfied));
+        file.setProperty("known", SpaceSeparatedList.format(known));
+        file.setProperty("satisfied", SpaceSeparatedList.format(satisfied));
         return file;
     }
 
     static ComponentBaseline read(Properties file) {
         return new ComponentBaseline(
-                BlankSeparatedList.of(file.getProperty("known", "")),
-                BlankSeparatedList.of(file.getProperty("satisfied", "")));
+                SpaceSeparatedList.parse(file.getProperty("known", "")),
+                SpaceSeparatedList.parse(file.getProperty("satisfied", "")));
     }
 }

@@ -42,8 +42,8 @@ record ComponentSnapshot(List<BundleStatus> bundles, Map<String, ComponentStatus
     }
 
     /** Returns the name of the first of the given OSGi bundles that is not installed. */
-    Optional<String> firstMissing(FeatureVersions wanted) {
-        return wanted.versions().keySet().stream()
+    Optional<String> firstMissing(FeatureVersions desired) {
+        return desired.versions().keySet().stream()
                 .filter(name -> named(name).isEmpty())
                 .findFirst();
     }

@@ -55,7 +55,7 @@ final class FailedComponentRestarter {
             backoff.reset();
         } else if (backoff.isDue()) {
             karaf.restart(causes.isEmpty() ? failed.keySet() : causes.keySet());
-            backoff.failed();
+            backoff.recordFailure();
         }
         return reasons;
     }

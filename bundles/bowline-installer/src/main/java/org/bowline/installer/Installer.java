@@ -77,7 +77,7 @@ public final class Installer implements Runnable {
                 karaf,
                 changes,
                 new UpdateFolder(Path.of(data).resolve("update")),
-                new AgentHomes(
+                new AgentInstallations(
                         Path.of(data).resolve("releases"),
                         context.getProperty("bowline.release"),
                         context.getProperty("bowline.trial")),
@@ -130,7 +130,7 @@ public final class Installer implements Runnable {
             for (long round = 0; !Thread.interrupted(); round++) {
                 Duration pause = step();
                 if (!activity.isIdle() || !machine.isIdle() || round % IDLE_ROUNDS == 0) {
-                    problems.set(machine.phase().open() ? "" : retryFailed());
+                    problems.set(machine.phase().isUnfinished() ? "" : retryFailed());
                 }
                 if (machine.isIdle()) {
                     problems.started();

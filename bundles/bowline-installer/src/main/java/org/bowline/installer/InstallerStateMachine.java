@@ -23,18 +23,18 @@ import org.slf4j.LoggerFactory;
 final class InstallerStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(InstallerStateMachine.class);
 
-    static final int MAX_TRIES = 3;
+    static final int MAX_ATTEMPTS = 3;
     private static final Duration BUSY_INTERVAL = Duration.ofMillis(250);
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
     private final InstalledFeatures karaf;
     private final FeatureInstaller changes;
     private final UpdateFolder folder;
-    private final AgentHomes homes;
+    private final AgentInstallations installations;
     private final AgentStart start;
     private final AgentProcess jvm;
     private final InstallerClock time;
-    private final String product;
+    private final String version;
 
     private volatile @Nullable InstallerState state; // null until the agent has started
     private @Nullable InstallRequest request; // null if no request has been read since startup
@@ -43,23 +43,23 @@ final class InstallerStateMachine {
     private String lastError = ""; // why a step of this request could not be saved
     private volatile boolean shuttingDown;
 
-    /** @param product the agent version; state saved by another version is discarded */
+    /** @param version the agent version; state saved by another version is discarded */
     InstallerStateMachine(
             InstalledFeatures karaf,
             FeatureInstaller changes,
             UpdateFolder folder,
-            AgentHomes homes,
+            AgentInstallations installations,
             AgentProcess jvm,
             InstallerClock time,
-            String product) {
+            String version) {
         this.karaf = karaf;
         this.changes = changes;
         this.folder = folder;
-        this.homes = homes;
-        this.start = new AgentStart(karaf, changes, folder, homes, time, product);
+        this.installations = installations;
+        this.start = new AgentStart(karaf, changes, folder, installations, time, version);
         this.jvm = jvm;
         this.time = time;
-        this.product = product;
+        this.version = version;
     }
 
     /** Returns the delay until the next step, unless the installer is woken earlier. */
@@ -69,7 +69,7 @@ final class InstallerStateMachine {
 
     /** Returns whether there is no unfinished request that the next start would resume. */
     boolean isIdle() {
-        return state != null && !phase().open();
+        return state != null && !phase().isUnfinished();
     }
 
     /** Returns the phase of the last request. A restart for a request counts as installing. Thread-safe. */
@@ -81,7 +81,7 @@ final class InstallerStateMachine {
     void step() throws InterruptedException {
         try {
             InstallerState now = state;
-            Properties file = folder.order();
+            Properties file = folder.rawRequest();
             String id = InstallRequest.idOf(file);
             if (now != null && folder.lacksState()) {
                 folder.write(now); // the state file was deleted externally
@@ -94,7 +94,7 @@ final class InstallerStateMachine {
                 begin(now, id, file);
             } else if (now.phase() == InstallPhase.INSTALLED && request != null) {
                 watch(now, request);
-            } else if (now.phase().open()) {
+            } else if (now.phase().isUnfinished()) {
                 resume(now, id, file);
             }
         } catch (RestartRequiredException e) {
@@ -109,21 +109,21 @@ final class InstallerStateMachine {
         InstallerState found = start.loadState(id, file);
         if (karaf.started()) {
             changes.startUnresolved();
-            boolean interrupted = found.phase().open() && found.order().equals(id);
-            FeatureVersions ordered = interrupted ? InstallRequest.read(file).features() : FeatureVersions.NONE;
-            InstallerState now = write(found.with(changes.installed(known(found).and(ordered))));
+            boolean interrupted = found.phase().isUnfinished() && id.equals(found.requestId());
+            FeatureVersions requested = interrupted ? InstallRequest.read(file).features() : FeatureVersions.NONE;
+            InstallerState now = write(found.with(changes.installed(known(found).merge(requested))));
             state = start.uncounted(now);
-            boolean settled = now.phase().open() || now.phase() == InstallPhase.FAILED;
-            FeatureVersions kept = now.kept().bundles();
-            Optional<String> lost = karaf.snapshot(kept.versions().keySet()).firstMissing(kept);
-            if (!settled && !now.features().equals(now.kept().features())) {
-                restoreKept(now);
+            boolean settled = now.phase().isUnfinished() || now.phase() == InstallPhase.FAILED;
+            FeatureVersions fallback = now.fallback().bundles();
+            Optional<String> lost = karaf.snapshot(fallback.versions().keySet()).firstMissing(fallback);
+            if (!settled && !now.features().equals(now.fallback().features())) {
+                restoreCommitted(now);
             } else if (!settled && lost.isPresent() && !found.features().isEmpty()) {
                 // the features service does not detect this; features are empty after a clean start, so it cannot loop
                 throw new RestartRequiredException(
                         lost.get() + " is missing, possibly because of a power failure", true);
             }
-        } else if (found.phase().open()) {
+        } else if (found.phase().isUnfinished()) {
             try {
                 start.check(found);
             } catch (RestartRequiredException e) {
@@ -131,14 +131,14 @@ final class InstallerStateMachine {
                 throw e;
             }
         } else if (isNew(id, found) && start.isPast(AgentStart.MAX_TIMEOUT)) {
-            take(found.of(id), InstallRequest.read(file));
+            accept(found.forRequest(id), InstallRequest.read(file));
             throw new RestartRequiredException(
                     "the agent did not finish starting, so the installation cannot begin", true);
         }
     }
 
     private static boolean isNew(String id, InstallerState last) {
-        return !id.isEmpty() && !id.equals(last.order());
+        return !id.isEmpty() && !id.equals(last.requestId());
     }
 
     /** Starts a new request. If the previous one is still being monitored, it is committed first. */
@@ -148,45 +148,45 @@ final class InstallerStateMachine {
         if (last.phase() == InstallPhase.INSTALLED && request != null) {
             before = commit(last, request);
         }
-        InstallerState now = before.of(id);
-        InstallRequest ordered;
+        InstallerState now = before.forRequest(id);
+        InstallRequest requested;
         try {
-            ordered = InstallRequest.read(file);
+            requested = InstallRequest.read(file);
         } catch (IllegalArgumentException e) {
             LOG.warn("Cannot execute install request {}: {}", id, e.getMessage());
-            write(now.to(InstallPhase.RETURNED, e.getMessage(), time.now()));
+            write(now.withPhase(InstallPhase.RETURNED, e.getMessage(), time.now()));
             return;
         }
-        LOG.info("Starting install request {}: {}", id, ordered.features().without(now.features()));
-        execute(take(now, ordered), ordered, 1);
+        LOG.info("Starting install request {}: {}", id, requested.features().without(now.features()));
+        execute(accept(now, requested), requested, 1);
     }
 
-    private InstallerState take(InstallerState last, InstallRequest ordered) {
+    private InstallerState accept(InstallerState last, InstallRequest requested) {
         lastError = "";
-        folder.write(changes.snapshot(new PostInstallCheck(ordered.bundles(), ComponentBaseline.NOTHING))
+        folder.write(changes.snapshot(new PostInstallCheck(requested.bundles(), ComponentBaseline.NOTHING))
                 .before());
-        return write(last.to(InstallPhase.INSTALLING, "", time.now()));
+        return write(last.withPhase(InstallPhase.INSTALLING, "", time.now()));
     }
 
-    private void execute(InstallerState begun, InstallRequest ordered, int times)
+    private void execute(InstallerState begun, InstallRequest requested, int times)
             throws RestartRequiredException, InterruptedException {
-        if (homes.runs(ordered.home())) {
-            install(begun, ordered, times);
+        if (installations.runsFrom(requested.home())) {
+            install(begun, requested, times);
         } else {
-            shutDownForRestart(begun, ordered);
+            shutDownForRestart(begun, requested);
         }
     }
 
     /** Exits this JVM so that the launcher starts another installation on trial, which completes the request. */
-    private void shutDownForRestart(InstallerState begun, InstallRequest ordered)
+    private void shutDownForRestart(InstallerState begun, InstallRequest requested)
             throws RestartRequiredException, InterruptedException {
-        Optional<String> problem = homes.problem(ordered.home());
+        Optional<String> problem = installations.problem(requested.home());
         if (problem.isPresent()) {
             revert(begun, problem.get());
             return;
         }
         jvm.at("before-asking");
-        homes.requestTrial(begun.order(), ordered.home(), ordered.trial());
+        installations.requestTrial(begun.requestId(), requested.home(), requested.trial());
         jvm.at("asked");
         shuttingDown = true;
         jvm.shutDownForRestart();
@@ -195,40 +195,40 @@ final class InstallerStateMachine {
     /** Resumes a request after a crash or a failed disk write. */
     private void resume(InstallerState now, String id, Properties file)
             throws RestartRequiredException, InterruptedException {
-        Optional<String> returned = homes.returned(now.order());
+        Optional<String> returned = installations.rollbackReason(now.requestId());
         if (now.phase() == InstallPhase.RETURNING) {
             restoreBefore(now);
-        } else if (!id.equals(now.order())) {
+        } else if (!id.equals(now.requestId())) {
             revert(now, "the install request was withdrawn");
-        } else if (!start.isSameVersion(now) && !homes.onTrial(id)) {
+        } else if (!start.isSameVersion(now) && !installations.onTrial(id)) {
             commit(now, InstallRequest.read(file)); // the trial passed, or the launcher would have rolled back
-        } else if (returned.isPresent() && !homes.onTrial(id)) {
+        } else if (returned.isPresent() && !installations.onTrial(id)) {
             revert(now, returned.get());
-        } else if (now.tries() >= MAX_TRIES) {
-            String ended = "the agent exited " + (MAX_TRIES + 1) + " times during the installation";
+        } else if (now.attempts() >= MAX_ATTEMPTS) {
+            String ended = "the agent exited " + (MAX_ATTEMPTS + 1) + " times during the installation";
             revert(now, lastError.isEmpty() ? ended : lastError);
         } else {
             InstallerState again =
-                    write(now.to(InstallPhase.INSTALLING, "", time.now()).tried(now.tries() + 1));
-            LOG.info("Resuming install request {}", again.order());
-            execute(again, InstallRequest.read(file), MAX_TRIES);
+                    write(now.withPhase(InstallPhase.INSTALLING, "", time.now()).withAttempts(now.attempts() + 1));
+            LOG.info("Resuming install request {}", again.requestId());
+            execute(again, InstallRequest.read(file), MAX_ATTEMPTS);
         }
     }
 
-    private void install(InstallerState begun, InstallRequest ordered, int times)
+    private void install(InstallerState begun, InstallRequest requested, int times)
             throws RestartRequiredException, InterruptedException {
-        request = ordered;
-        PostInstallCheck verifier = verifier(ordered.bundles());
-        FallbackSet wanted = new FallbackSet(product, ordered.features(), ordered.bundles(), ordered.repositories());
+        request = requested;
+        PostInstallCheck verifier = verifier(requested.bundles());
+        var desired = new FallbackSet(version, requested.features(), requested.bundles(), requested.repositories());
         FeatureVersions known = known(begun);
         Optional<String> problem = changes.ensureInstalled(
-                wanted, known, verifier, ordered.limits().install(), times);
+                desired, known, verifier, requested.limits().install(), times);
         jvm.at("after-call");
         InstallerState now = begun.with(changes.installed(known));
         if (problem.isEmpty()) {
-            now = write(now.to(InstallPhase.GATE, "", time.now()));
+            now = write(now.withPhase(InstallPhase.GATE, "", time.now()));
             jvm.at("gate");
-            problem = changes.awaitHealthy(verifier, ordered.limits());
+            problem = changes.awaitHealthy(verifier, requested.limits());
         }
         if (problem.isPresent()) {
             revert(now, problem.get());
@@ -236,22 +236,22 @@ final class InstallerStateMachine {
         }
         installed = time.elapsed();
         failing = new StableCondition();
-        LOG.info("Install request {} has been applied", now.order());
-        write(now.to(InstallPhase.INSTALLED, "", time.now()));
+        LOG.info("Install request {} has been applied", now.requestId());
+        write(now.withPhase(InstallPhase.INSTALLED, "", time.now()));
         jvm.at("installed");
     }
 
-    private void watch(InstallerState now, InstallRequest ordered)
+    private void watch(InstallerState now, InstallRequest requested)
             throws RestartRequiredException, InterruptedException {
         Optional<TrialVerdict> verdict =
-                folder.verdict().filter(each -> each.order().equals(now.order()));
-        InstallerTimeouts limits = ordered.limits();
-        PostInstallCheck verifier = verifier(ordered.bundles());
+                folder.verdict().filter(each -> each.requestId().equals(now.requestId()));
+        InstallerTimeouts limits = requested.limits();
+        PostInstallCheck verifier = verifier(requested.bundles());
         Optional<String> problem = verifier.problem(changes.snapshot(verifier));
         changes.abortIfStopping();
         boolean persistent = failing.holds(problem.isPresent(), time.elapsed(), limits.steady());
-        if (verdict.isPresent() && verdict.get().keep() && homes.onTrial(now.order())) {
-            homes.healthy(now.order());
+        if (verdict.isPresent() && verdict.get().keep() && installations.onTrial(now.requestId())) {
+            installations.markHealthy(now.requestId());
         }
         if (verdict.isPresent() && !verdict.get().keep()) {
             revert(now, verdict.get().reason());
@@ -261,7 +261,7 @@ final class InstallerStateMachine {
             long seconds = limits.verdict().toSeconds();
             revert(now, "the installation was not confirmed within " + seconds + " s");
         } else if (verdict.isPresent() && problem.isEmpty() && isPast(limits.watch())) {
-            commit(now, ordered);
+            commit(now, requested);
         }
     }
 
@@ -269,31 +269,31 @@ final class InstallerStateMachine {
         return time.elapsed().minus(installed).compareTo(limit) > 0;
     }
 
-    private InstallerState commit(InstallerState now, InstallRequest ordered) throws InterruptedException {
-        Set<String> before = now.kept().repositories();
-        changes.forget(before, ordered.repositories(), ordered.limits().install());
-        Set<String> names = ordered.bundles().versions().keySet();
+    private InstallerState commit(InstallerState now, InstallRequest requested) throws InterruptedException {
+        Set<String> before = now.fallback().repositories();
+        changes.forget(before, requested.repositories(), requested.limits().install());
+        Set<String> names = requested.bundles().versions().keySet();
         FeatureVersions active = karaf.snapshot(names).active(names);
-        LOG.info("Install request {} is committed", now.order());
-        if (homes.onTrial(now.order())) {
-            homes.kept(now.order());
+        LOG.info("Install request {} is committed", now.requestId());
+        if (installations.onTrial(now.requestId())) {
+            installations.markKept(now.requestId());
             jvm.at("kept");
         }
-        return write(now.keeping(new FallbackSet(product, ordered.features(), active, ordered.repositories()))
-                .to(InstallPhase.WATCHED, "", time.now())
-                .tried(0));
+        return write(now.withFallback(new FallbackSet(version, requested.features(), active, requested.repositories()))
+                .withPhase(InstallPhase.WATCHED, "", time.now())
+                .withAttempts(0));
     }
 
     private void revert(InstallerState now, String reason) throws RestartRequiredException, InterruptedException {
-        LOG.warn("Rolling back install request {}: {}", now.order(), reason);
-        if (homes.onTrial(now.order())) { // the previous agent records the rollback when it starts
-            homes.unhealthy(now.order(), reason);
+        LOG.warn("Rolling back install request {}: {}", now.requestId(), reason);
+        if (installations.onTrial(now.requestId())) { // the previous agent records the rollback when it starts
+            installations.markUnhealthy(now.requestId(), reason);
             shuttingDown = true;
             jvm.shutDownForRestart();
             return;
         }
         InstallerState returning =
-                write(now.to(InstallPhase.RETURNING, reason, time.now()).tried(0));
+                write(now.withPhase(InstallPhase.RETURNING, reason, time.now()).withAttempts(0));
         jvm.at("returning");
         restoreBefore(returning);
     }
@@ -302,16 +302,17 @@ final class InstallerStateMachine {
     private void restoreBefore(InstallerState begun) throws RestartRequiredException, InterruptedException {
         InstallerState now = begun;
         Optional<String> problem = Optional.of("the agent exited during the rollback");
-        while (now.tries() < MAX_TRIES) {
-            now = write(now.tried(now.tries() + 1));
+        while (now.attempts() < MAX_ATTEMPTS) {
+            now = write(now.withAttempts(now.attempts() + 1));
             problem = restore(now);
             now = now.with(changes.installed(known(now)));
             if (problem.isEmpty()) {
                 // a later release may contain a rebuilt feature with the same version
-                Set<String> ordered = InstallRequest.repositoriesOf(folder.order());
-                changes.forget(ordered, now.kept().repositories(), InstallerTimeouts.USUAL.install());
-                write(now.to(InstallPhase.RETURNED, now.reason(), time.now()).tried(0));
-                LOG.info("Rolled back install request {}", now.order());
+                Set<String> requested = InstallRequest.repositoriesOf(folder.rawRequest());
+                changes.forget(requested, now.fallback().repositories(), InstallerTimeouts.DEFAULTS.install());
+                write(now.withPhase(InstallPhase.RETURNED, now.reason(), time.now())
+                        .withAttempts(0));
+                LOG.info("Rolled back install request {}", now.requestId());
                 return;
             }
         }
@@ -321,10 +322,10 @@ final class InstallerStateMachine {
 
     /** Tries once to restore the committed features. Returns the problem, or empty on success. */
     private Optional<String> restore(InstallerState now) throws RestartRequiredException, InterruptedException {
-        FallbackSet kept = now.kept();
-        PostInstallCheck verifier = verifier(kept.bundles());
-        InstallerTimeouts limits = request == null ? InstallerTimeouts.USUAL : request.limits();
-        Optional<String> problem = changes.ensureInstalled(kept, known(now), verifier, limits.install(), 1);
+        FallbackSet fallback = now.fallback();
+        PostInstallCheck verifier = verifier(fallback.bundles());
+        InstallerTimeouts limits = request == null ? InstallerTimeouts.DEFAULTS : request.limits();
+        Optional<String> problem = changes.ensureInstalled(fallback, known(now), verifier, limits.install(), 1);
         return problem.isPresent() ? problem : changes.awaitHealthy(verifier, limits);
     }
 
@@ -332,25 +333,26 @@ final class InstallerStateMachine {
      * Reinstalls the committed features after the loss of Karaf's cache has left only the agent's built-in ones. Only
      * their OSGi bundles are checked, because the dependencies of their components may have changed since the commit.
      */
-    private void restoreKept(InstallerState begun) throws RestartRequiredException, InterruptedException {
+    private void restoreCommitted(InstallerState begun) throws RestartRequiredException, InterruptedException {
         LOG.info(
                 "The installed features differ from the committed ones; restoring: {}",
-                begun.kept().features());
+                begun.fallback().features());
         InstallerState now = begun;
         Optional<String> problem = Optional.of(now.reason());
-        while (now.tries() < MAX_TRIES) {
-            now = write(now.tried(now.tries() + 1));
-            PostInstallCheck verifier = verifier(now.kept().bundles());
-            problem = changes.ensureInstalled(now.kept(), known(now), verifier, InstallerTimeouts.USUAL.install(), 1);
+        while (now.attempts() < MAX_ATTEMPTS) {
+            now = write(now.withAttempts(now.attempts() + 1));
+            PostInstallCheck verifier = verifier(now.fallback().bundles());
+            problem = changes.ensureInstalled(
+                    now.fallback(), known(now), verifier, InstallerTimeouts.DEFAULTS.install(), 1);
             now = now.with(changes.installed(known(now)));
             if (problem.isEmpty()) {
-                write(now.tried(0));
+                write(now.withAttempts(0));
                 return;
             }
         }
         String reason = "the committed features could not be restored: " + problem.orElseThrow();
         LOG.error("{}; the agent is running with its built-in modules", reason);
-        write(now.to(InstallPhase.FAILED, reason, time.now()));
+        write(now.withPhase(InstallPhase.FAILED, reason, time.now()));
     }
 
     /**
@@ -363,26 +365,27 @@ final class InstallerStateMachine {
         if (now == null) {
             throw new IllegalStateException(reason);
         }
-        LOG.error("Install request {} requires a restart: {}", now.order(), reason);
-        if (homes.onTrial(now.order()) && now.phase().open()) {
-            homes.unhealthy(now.order(), reason);
+        LOG.error("Install request {} requires a restart: {}", now.requestId(), reason);
+        if (installations.onTrial(now.requestId()) && now.phase().isUnfinished()) {
+            installations.markUnhealthy(now.requestId(), reason);
             shuttingDown = true;
             jvm.killForRestart();
             return;
         }
         folder.requestCleanCache(); // do this first: startup is not monitored once the request is closed
-        boolean retries = hang.predatesRequest() && now.phase() == InstallPhase.INSTALLING && now.tries() == 0;
-        boolean returns = now.phase().open() && !retries;
-        InstallerState next =
-                returns ? now.to(InstallPhase.RETURNED, reason, time.now()).tried(0) : now;
+        boolean retries = hang.predatesRequest() && now.phase() == InstallPhase.INSTALLING && now.attempts() == 0;
+        boolean returns = now.phase().isUnfinished() && !retries;
+        InstallerState next = returns
+                ? now.withPhase(InstallPhase.RETURNED, reason, time.now()).withAttempts(0)
+                : now;
         write(next.with(FeatureVersions.NONE)); // so that the rollback is not reported as complete yet
         jvm.killForRestart();
     }
 
     /** Returns all features that a request has installed, including plug-ins. */
     private FeatureVersions known(InstallerState now) {
-        FeatureVersions known = now.kept().features().and(now.features());
-        return request == null ? known : known.and(request.features());
+        FeatureVersions known = now.fallback().features().merge(now.features());
+        return request == null ? known : known.merge(request.features());
     }
 
     private PostInstallCheck verifier(FeatureVersions bundles) {

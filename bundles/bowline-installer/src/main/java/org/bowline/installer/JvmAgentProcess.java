@@ -40,7 +40,7 @@ final class JvmAgentProcess implements AgentProcess {
     @Override
     public void killForRestart() {
         LOG.error("Restarting the agent without Karaf's cache");
-        Runtime.getRuntime().halt(START_AGAIN);
+        Runtime.getRuntime().halt(RESTART_EXIT_CODE);
     }
 
     @Override
@@ -66,7 +66,7 @@ final class JvmAgentProcess implements AgentProcess {
     }
 
     private static void exitForRestart() {
-        Runtime.getRuntime().halt(START_AGAIN);
+        Runtime.getRuntime().halt(RESTART_EXIT_CODE);
     }
 
     @Override

@@ -44,7 +44,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
 
     private static final String ROOT = FeaturesService.ROOT_REGION;
     private static final Pattern REQUIREMENT = Pattern.compile("feature:([^/]+)(?:/[\\[(]?([^,\\])]+).*)?");
-    private static final int WORKS = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;
+    private static final int HEALTHY_STATES = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;
 
     @Override
     public FeatureVersions features() {
@@ -83,12 +83,12 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
     }
 
     /** Returns all required repositories, and refreshes those that may have been staged again. */
-    private Set<URI> known(Set<String> wanted) throws Exception {
+    private Set<URI> known(Set<String> desired) throws Exception {
         Set<URI> all = new HashSet<>();
         for (Repository repository : service.listRequiredRepositories()) {
             all.add(repository.getURI());
         }
-        for (String each : wanted) {
+        for (String each : desired) {
             URI uri = URI.create(each);
             if (!all.add(uri)) {
                 service.refreshRepository(uri);
@@ -228,7 +228,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
                 .findAny()
                 .orElse("");
         return new ComponentSnapshot.ComponentStatus(
-                configurations.stream().anyMatch(each -> (each.state & WORKS) != 0), failure);
+                configurations.stream().anyMatch(each -> (each.state & HEALTHY_STATES) != 0), failure);
     }
 
     @Override

@@ -44,7 +44,7 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
     /** Reports a failed activation. It is checked first, because unsatisfied components are often just a symptom. */
     private Optional<String> failure(ComponentSnapshot snapshot) {
         return snapshot.components().entrySet().stream()
-                .filter(each -> each.getValue().failed() && matters(each.getKey()))
+                .filter(each -> each.getValue().failed() && isRelevant(each.getKey()))
                 .min(Map.Entry.comparingByKey())
                 .map(each -> each.getKey() + " failed: " + each.getValue().failure());
     }
@@ -58,7 +58,7 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
     }
 
     /** Returns false for a component that was already unsatisfied before the installation. */
-    private boolean matters(String component) {
+    private boolean isRelevant(String component) {
         return !before.known().contains(component) || before.satisfied().contains(component);
     }
 

@@ -22,7 +22,7 @@ record UpdateFolder(Path folder) {
     private static final Logger LOG = LoggerFactory.getLogger(UpdateFolder.class);
 
     /** Returns the request file without validating it, or empty properties if it does not exist. */
-    Properties order() {
+    Properties rawRequest() {
         return read(InstallRequest.FILE).orElseGet(Properties::new);
     }
 

@@ -66,17 +66,17 @@ final class FakeModules implements InstalledFeatures {
     }
 
     @Override
-    public void apply(FeatureVersions set, Set<String> managed, Set<String> wanted) throws Exception {
+    public void apply(FeatureVersions set, Set<String> managed, Set<String> desired) throws Exception {
         calls.add(set.toString());
         onApply.run();
-        Set<String> requested = new TreeSet<>(wanted);
+        Set<String> requested = new TreeSet<>(desired);
         requested.addAll(List.of(set.toString().split(" ")));
         for (String each : requested) {
             if (refused.containsKey(each)) {
                 throw new IOException(refused.get(each));
             }
         }
-        repositories.addAll(wanted);
+        repositories.addAll(desired);
         if (features().toString().contains(stuck) && !stuck.isEmpty()) {
             stopping = bundle(stuck.replaceFirst("/.*", ""));
             new CountDownLatch(1).await();

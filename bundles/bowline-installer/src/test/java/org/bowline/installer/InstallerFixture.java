@@ -81,7 +81,7 @@ abstract class InstallerFixture {
                 karaf,
                 new FeatureInstaller(karaf, calls, jvm, time),
                 new UpdateFolder(update),
-                new AgentHomes(releases, home, trial),
+                new AgentInstallations(releases, home, trial),
                 jvm,
                 time,
                 product);

@@ -36,7 +36,7 @@ class JvmAgentProcessTest {
                 .inheritIO()
                 .start();
 
-        assertThat(agent.waitFor()).isEqualTo(AgentProcess.START_AGAIN);
+        assertThat(agent.waitFor()).isEqualTo(AgentProcess.RESTART_EXIT_CODE);
     }
 
     @Test

@@ -33,10 +33,10 @@ import org.slf4j.LoggerFactory;
 public final class AutomaticJoin {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticJoin.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
-    private static final Duration FOR_MODULES = Duration.ofMinutes(2);
-    private static final Duration WHILE_STARTING = Duration.ofMillis(500);
-    private static final List<String> BRINGING = List.of("content", "settings");
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(2);
+    private static final Duration MODULE_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STARTING_INTERVAL = Duration.ofMillis(500);
+    private static final List<String> REQUIRED_PARTICIPANTS = List.of("content", "settings");
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<LinkParticipant> participants = List.of();
@@ -64,7 +64,7 @@ public final class AutomaticJoin {
         this.group = group;
         this.nanos = nanos;
         this.startedAt = nanos.getAsLong();
-        this.backoff = new Backoff(nanos, FIRST_PAUSE, LONGEST_PAUSE);
+        this.backoff = new Backoff(nanos, FIRST_PAUSE, MAX_PAUSE);
     }
 
     @Activate
@@ -88,19 +88,19 @@ public final class AutomaticJoin {
             watches.forEach(Subscription::close);
             return ReconcileLoop.IDLE;
         }
-        if (pairing.link().operations().stream().anyMatch(link -> !link.status().over())) {
+        if (pairing.link().operations().stream().anyMatch(link -> !link.status().finished())) {
             return ReconcileLoop.IDLE;
         }
-        if (!group.view().alone() || pairing.leader().leading()) {
+        if (!group.view().hasSingleMember() || pairing.leader().leading()) {
             return pairing.isConfirmed() ? finish() : ReconcileLoop.IDLE;
         }
         if (!mayBegin()) {
-            return WHILE_STARTING;
+            return STARTING_INTERVAL;
         }
         if (backoff.isDue()) {
             tryNext(join.get());
         }
-        return backoff.left();
+        return backoff.remaining();
     }
 
     /**
@@ -110,17 +110,17 @@ public final class AutomaticJoin {
     private boolean mayBegin() {
         List<String> running =
                 participants.stream().map(LinkParticipant::module).toList();
-        return running.containsAll(BRINGING) || nanos.getAsLong() - startedAt > FOR_MODULES.toNanos();
+        return running.containsAll(REQUIRED_PARTICIPANTS) || nanos.getAsLong() - startedAt > MODULE_TIMEOUT.toNanos();
     }
 
     /** Also called if an operator has already linked this host or made it a leader. */
     private Duration finish() {
         try {
-            host.joined();
+            host.markJoined();
             return Duration.ZERO;
         } catch (IOException e) {
             LOG.warn("Cannot record that the join token was used; retrying", e);
-            return LONGEST_PAUSE;
+            return MAX_PAUSE;
         }
     }
 
@@ -128,7 +128,7 @@ public final class AutomaticJoin {
         JoinConfig.Leader leader = join.leaders().get(next);
         next = (next + 1) % join.leaders().size();
         if (next == 0) {
-            backoff.failed(); // matters only if the host is still standalone afterwards
+            backoff.recordFailure(); // matters only if the host is still standalone afterwards
         }
         try {
             byte[] secret = join.secret().getBytes(StandardCharsets.US_ASCII);

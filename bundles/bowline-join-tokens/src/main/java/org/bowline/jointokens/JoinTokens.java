@@ -181,7 +181,7 @@ public final class JoinTokens implements TokenAuthority {
             pairing.startLeading(actor);
             return store(name, hours, uses, actor);
         };
-        return audit.during(
+        return audit.call(
                 actor,
                 "link.join-token-create",
                 name,
@@ -216,7 +216,7 @@ public final class JoinTokens implements TokenAuthority {
         long now = clock.instant().getEpochSecond();
         long end = now + Duration.ofHours(hours).toSeconds();
         var token = new StoredJoinToken(Sha256.hex(secret), actor.name(), now, end, uses, uses);
-        Attempt.untilFresh(() -> {
+        Attempt.retryOnConflict(() -> {
             requireCreatable(name, hours, uses);
             return group.commit(new Commit(List.of(tokens.put(name, token)), List.of(tokens.absent(name)), actor));
         });
@@ -257,7 +257,7 @@ public final class JoinTokens implements TokenAuthority {
             return group.commit(
                     new Commit(List.of(tokens.remove(name)), List.of(tokens.unchanged(name, token)), actor));
         };
-        audit.run(actor, "link.join-token-revoke", name, "", () -> Attempt.untilFresh(remove));
+        audit.run(actor, "link.join-token-revoke", name, "", () -> Attempt.retryOnConflict(remove));
     }
 
     @Override

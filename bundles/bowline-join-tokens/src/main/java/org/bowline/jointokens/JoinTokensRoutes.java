@@ -16,7 +16,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @RoutePaths("/join-tokens")
 public final class JoinTokensRoutes implements Routes {
-    private record WantedJoinToken(String name, Integer hours, Integer uses) {}
+    private record JoinTokenRequest(String name, Integer hours, Integer uses) {}
 
     private final JoinTokens tokens;
 
@@ -34,7 +34,7 @@ public final class JoinTokensRoutes implements Routes {
                 Route.of("POST", "/join-tokens", Role.ADMIN, this::create)
                         .describedAs(
                                 "Creates a join token, whose secret is shown only once. An unlinked host becomes a leader.")
-                        .withBody(WantedJoinToken.class)
+                        .withBody(JoinTokenRequest.class)
                         .returns(201, JoinTokens.Created.class),
                 Route.of("DELETE", "/join-tokens/{name}", Role.ADMIN, this::revoke)
                         .describedAs("Revokes a join token. Hosts that used it stay linked."));
@@ -45,7 +45,7 @@ public final class JoinTokensRoutes implements Routes {
     }
 
     private void create(Exchange exchange) throws IOException {
-        WantedJoinToken request = exchange.body(WantedJoinToken.class);
+        JoinTokenRequest request = exchange.body(JoinTokenRequest.class);
         exchange.respond(201, tokens.create(request.name(), request.hours(), request.uses(), exchange.actor()));
     }
 

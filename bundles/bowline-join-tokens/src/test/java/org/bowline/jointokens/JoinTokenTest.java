@@ -96,7 +96,7 @@ class JoinTokenTest {
         LinkView.Operation ended() {
             return await().until(
                             () -> pairing.link().last().orElseThrow(),
-                            link -> link.status().over());
+                            link -> link.status().finished());
         }
     }
 
@@ -184,7 +184,7 @@ class JoinTokenTest {
         a.tokens.revoke("rack", OPERATOR);
 
         assertThat(refusalDetail(link(b, join))).isEqualTo(wrong).contains("revoked");
-        assertThat(a.audit.acts())
+        assertThat(a.audit.events())
                 .filteredOn(act -> act.outcome() == AuditEvent.Outcome.DONE)
                 .extracting(AuditEvent::action)
                 .contains("link.join-token-create", "link.join-token-revoke");
@@ -222,7 +222,7 @@ class JoinTokenTest {
     void aHostTriesItsLeadersUntilOneAdmitsIt() throws IOException {
         JoinConfig join = create("rack", 1);
         JoinConfig.Leader off = new JoinConfig.Leader(network.reserve(), a.identity.id());
-        b.host.joinBy(new JoinConfig(
+        b.host.setJoinConfig(new JoinConfig(
                 "rack", join.secret(), List.of(off, join.leaders().get(0))));
         a.pairing.stopLeading(OPERATOR);
         AtomicLong nanos = new AtomicLong();

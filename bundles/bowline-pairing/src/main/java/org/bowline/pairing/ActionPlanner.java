@@ -20,7 +20,7 @@ import org.bowline.pairing.state.PairingServices;
 
 /** Describes what an action would change on each host, and what it would leave unchanged. Never blocks. */
 record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
-    private static final String CONTENT_STAYS = "Every host keeps its content";
+    private static final String CONTENT_UNCHANGED = "Every host keeps its content";
 
     ActionPlan plan(Action action, Optional<HostId> host) throws RefusedException {
         return switch (action) {
@@ -60,7 +60,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 List.of(
                         new Change("all hosts", "remove " + name + " from Linked Edge Hosts and stop trusting it"),
                         new Change(name, "becomes standalone if it ever reconnects, and does not rejoin")),
-                List.of(CONTENT_STAYS),
+                List.of(CONTENT_UNCHANGED),
                 eligibility.cannotForget(member, services.groups()));
     }
 
@@ -80,7 +80,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 Action.TAKE_OVER,
                 changes,
                 List.of(
-                        CONTENT_STAYS,
+                        CONTENT_UNCHANGED,
                         "All hosts that " + self + " currently knows stay linked",
                         "Changes that only another host accepted are set aside and listed on that host"),
                 eligibility.cannotTakeOver());
@@ -111,7 +111,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 List.of(
                         new Change(self, "stops leading and follows " + by),
                         new Change("its followers", "follow " + by + " too")),
-                List.of(CONTENT_STAYS, "Changes that only " + self + " accepted are set aside and listed here"),
+                List.of(CONTENT_UNCHANGED, "Changes that only " + self + " accepted are set aside and listed here"),
                 view.claim().isPresent()
                         ? Optional.empty()
                         : Optional.of(new Reason(Refusal.NOT_CHALLENGED, "There has been no takeover")));
@@ -139,7 +139,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         return new ActionPlan(
                 Action.STOP_LEADING,
                 List.of(new Change(self, "stops generating tokens; the current token becomes invalid immediately")),
-                List.of(CONTENT_STAYS, self + " can be linked to another leader"),
+                List.of(CONTENT_UNCHANGED, self + " can be linked to another leader"),
                 eligibility.cannotStop());
     }
 }

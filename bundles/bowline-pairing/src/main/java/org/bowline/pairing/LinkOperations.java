@@ -42,7 +42,7 @@ public final class LinkOperations implements Operations {
                 "Link to " + link.leader(),
                 status,
                 run.since(),
-                status.over() ? Optional.of(lastTaken(steps)) : Optional.empty(),
+                status.finished() ? Optional.of(lastTaken(steps)) : Optional.empty(),
                 steps,
                 link.reason()
                         .map(reason -> new Operation.Cause(
@@ -64,7 +64,7 @@ public final class LinkOperations implements Operations {
 
     @Override
     public void cancel(String id, Actor actor) throws RefusedException {
-        boolean inProgress = operations().stream().anyMatch(it -> it.id().equals(id) && !it.over());
+        boolean inProgress = operations().stream().anyMatch(it -> it.id().equals(id) && !it.finished());
         throw inProgress
                 ? new RefusedException(
                         Refusal.LINK_IN_PROGRESS,

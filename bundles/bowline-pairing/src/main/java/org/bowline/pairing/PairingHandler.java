@@ -98,7 +98,7 @@ final class PairingHandler {
                 if (request.group() == null) {
                     throw new IOException("the membership request contains no group id");
                 }
-                stream.send(PairingMessages.MEMBERSHIP, group.standing(peer, request.group()));
+                stream.send(PairingMessages.MEMBERSHIP, group.membershipStatus(peer, request.group()));
             }
             default -> throw new IOException("unknown message kind " + first.kind());
         }
@@ -123,7 +123,7 @@ final class PairingHandler {
      */
     private void leave(HostId peer, String address, PairingMessages.Member member) throws IOException {
         boolean takenOver = member.group() != null
-                && group.standing(peer, member.group()).state() == MembershipStatus.State.RETIRED;
+                && group.membershipStatus(peer, member.group()).state() == MembershipStatus.State.RETIRED;
         if (!takenOver) {
             requireThisGroup(member.group());
         }

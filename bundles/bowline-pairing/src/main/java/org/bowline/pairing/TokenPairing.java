@@ -136,8 +136,12 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         Path folder = services.host().data().resolve("pairing");
         groupLeave = new GroupLeave(services, new PendingLeaveNotices(folder));
         linkClient = new LinkClient(
-                services, groupLeave, () -> participants, listeners::wake, new NamedThreads("bowline-link", 0));
-        takeovers = new TakeoverAnnouncer(services, groupLeave, listeners::wake);
+                services,
+                groupLeave,
+                () -> participants,
+                listeners::notifyListeners,
+                new NamedThreads("bowline-link", 0));
+        takeovers = new TakeoverAnnouncer(services, groupLeave, listeners::notifyListeners);
         membershipQuery = new MembershipQuery(services, groupLeave, takeovers);
         factsUpdater = new HostFactsUpdater(services);
         table = new HostTable(services, eligibility);
@@ -166,12 +170,12 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     private void changed() {
         leaderRounds.wake();
         followerRounds.wake();
-        listeners.wake();
+        listeners.notifyListeners();
     }
 
     /** Handles a presence update. Always notifies listeners, but wakes a loop only if it may have work to do. */
     private void onPresence() {
-        listeners.wake();
+        listeners.notifyListeners();
         GroupView view = eligibility.group();
         if (view.voter()) {
             leaderRounds.wake(); // to commit changed host facts
@@ -181,15 +185,15 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     }
 
     synchronized Duration leaderRound() {
-        return ReconcileLoop.sooner(leaderRole.round(listeners::wake), factsUpdater.round());
+        return ReconcileLoop.min(leaderRole.round(listeners::notifyListeners), factsUpdater.round());
     }
 
     /** Runs one follower round. It blocks on other hosts, so it uses a different lock from {@link #leaderRound}. */
     Duration followerRound() {
         synchronized (membershipQuery) {
-            return ReconcileLoop.sooner(
-                    ReconcileLoop.sooner(linkClient.round(), groupLeave.round()),
-                    ReconcileLoop.sooner(membershipQuery.round(), takeovers.round()));
+            return ReconcileLoop.min(
+                    ReconcileLoop.min(linkClient.round(), groupLeave.round()),
+                    ReconcileLoop.min(membershipQuery.round(), takeovers.round()));
         }
     }
 
@@ -361,7 +365,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     public void changeAddresses(HostId host, List<String> addresses, Actor actor) throws IOException {
         audited(actor, "host.addresses", host, () -> {
             throw new RefusedException(
-                    eligibility.group().alone() ? Refusal.SETTING_IN_FILE : Refusal.ADDRESS_FIXED,
+                    eligibility.group().hasSingleMember() ? Refusal.SETTING_IN_FILE : Refusal.ADDRESS_FIXED,
                     "Cannot change the address of "
                             + services.member(host).facts().name() + " to " + String.join(", ", addresses));
         });

@@ -53,7 +53,7 @@ class ClusterUseTest {
             host.link(a.token());
         }
         commitCluster(Phase.RUNNING, a);
-        a.group.wantVoters(Set.of(a.id(), b.id()));
+        a.group.setDesiredVoters(Set.of(a.id(), b.id()));
         await().until(() -> b.pairing().leader().token().isPresent());
     }
 

@@ -19,7 +19,7 @@ class CopiedHostTest extends TwoHosts {
     void aCopyOfAMemberCannotLink() throws IOException {
         b.link(a.lead());
         String reportedGroup = "{\"id\":\"" + b.group.view().id() + "\",\"generation\":1,\"revision\":1}";
-        b.presence.say(GroupReport.KEY, reportedGroup.getBytes(StandardCharsets.US_ASCII));
+        b.presence.publish(GroupReport.KEY, reportedGroup.getBytes(StandardCharsets.US_ASCII));
         String before = a.state();
 
         try (LinkClientChannel copy = LinkClientChannel.dial(b.services(), Joiner.read(a.token()))) {
@@ -36,7 +36,7 @@ class CopiedHostTest extends TwoHosts {
         b.link(a.lead());
         String before = a.state() + b.state();
         String ip = b.host.facts().endpoints().get(0).ip();
-        a.presence.say(Presence.COPIES, (b.id() + " " + ip).getBytes(StandardCharsets.US_ASCII));
+        a.presence.publish(Presence.COPIES, (b.id() + " " + ip).getBytes(StandardCharsets.US_ASCII));
 
         assertThat(catchThrowableOfType(
                                 RefusedException.class, () -> b.pairing().unlink(TestAgent.OPERATOR))

@@ -195,7 +195,7 @@ class HostFactsUpdaterTest {
 
     @Test
     void onlyAnUnreachableFollowerCanBeForgotten() throws IOException {
-        b.presence.say("content", new byte[] {1});
+        b.presence.publish("content", new byte[] {1});
         assertThat(row(a).cannotForget().map(Reason::refusal)).contains(Refusal.HOST_REACHABLE);
         assertThat(TwoHosts.refusal(() -> a.pairing().forget(b.id(), TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.HOST_REACHABLE);

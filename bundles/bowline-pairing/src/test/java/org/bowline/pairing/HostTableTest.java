@@ -181,6 +181,6 @@ class HostTableTest {
     }
 
     private static void publish(TestAgent agent, String key, String text) {
-        agent.presence.say(key, text.getBytes(StandardCharsets.UTF_8));
+        agent.presence.publish(key, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -311,7 +311,7 @@ class MemberAdmissionTest extends TwoHosts {
         }
 
         @Override
-        public List<String> brings() {
+        public List<String> contributions() {
             return List.of("one file");
         }
 

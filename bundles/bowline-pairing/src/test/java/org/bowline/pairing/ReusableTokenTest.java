@@ -72,7 +72,7 @@ class ReusableTokenTest extends TwoHosts {
 
         assertThat(link(b, "rack").status()).isEqualTo(Status.COMPLETED);
         b.pairing().unlink(TestAgent.OPERATOR);
-        await().until(() -> a.group.view().alone());
+        await().until(() -> a.group.view().hasSingleMember());
 
         assertThat(link(b, "rack").reason()).map(Reason::refusal).contains(Refusal.TOKEN_USED);
     }

@@ -106,7 +106,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         TestAgent d = lan.host("d");
         assertThat(d.link(a.token()).status()).isEqualTo(Status.COMPLETED);
         await().until(() -> isConfirmed(d));
-        a.group.wantVoters(Set.of(a.id(), d.id()));
+        a.group.setDesiredVoters(Set.of(a.id(), d.id()));
         a.group.returnFromOutage(b.id(), c.id());
         lan.network.isolate(d.id());
         b.group.loseLeader(LONG);
@@ -170,7 +170,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
 
     @Test
     void aLeaderThatIgnoresAClaimKeepsLeadingUntilItsOperatorYields() throws IOException {
-        a.group.heedClaims(false);
+        a.group.setHonoursClaims(false);
         b.group.loseLeader(LONG);
 
         b.pairing().takeOver(TestAgent.OPERATOR);
@@ -237,7 +237,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         await().until(() -> {
             a.time.pass(31);
             a.pairing().followerRound();
-            return a.group.view().alone();
+            return a.group.view().hasSingleMember();
         });
 
         assertThat(a.group.view().id()).isNotEqualTo(b.group.view().id());
@@ -288,7 +288,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
 
     @Test
     void aMemberOfAnotherGenerationIsShownAsUnhealthy() throws IOException {
-        b.presence.say(
+        b.presence.publish(
                 "group",
                 "{\"id\":\"zzzzzzzzzzzzzzzz\",\"generation\":2,\"revision\":9}".getBytes(StandardCharsets.UTF_8));
 

@@ -66,7 +66,8 @@ final class TestAgent implements Closeable {
                 lan.world, new Member(identity.id(), identity.key(), host.facts(), 0), trust, identity::sign);
         audit = new MemoryAudit(identity.id());
         presence = new MemoryPresence(lan.board, identity.id(), host.bootId());
-        presence.say(GroupReport.KEY, new byte[] {'{', '}'}); // marks the group as loaded; tests set an id if needed
+        presence.publish(
+                GroupReport.KEY, new byte[] {'{', '}'}); // marks the group as loaded; tests set an id if needed
         peers = new LoopbackPeers(lan.network.join(at, identity, trust), trust);
         services = new PairingServices(
                 identity, host, group, new CountingPeers(), presence, audit, time, time::nanos, () -> online);
@@ -131,7 +132,7 @@ final class TestAgent implements Closeable {
 
     /** Returns the audit events, each formatted as {@code action outcome cause}. */
     List<String> recorded() {
-        return audit.acts().stream()
+        return audit.events().stream()
                 .map(act -> (act.action() + " " + act.outcome() + " " + act.cause())
                         .toLowerCase(Locale.ROOT)
                         .strip())

@@ -30,7 +30,7 @@ class TokenIssuerTest {
 
         time.passNanos(LIFE_NANOS - 1);
         assertThat(current().text()).isEqualTo(issued.text());
-        assertThat(tokens.left(issued)).isEqualTo(Duration.ofNanos(1));
+        assertThat(tokens.remaining(issued)).isEqualTo(Duration.ofNanos(1));
 
         time.passNanos(1);
         assertThat(current().text()).isNotEqualTo(issued.text());
@@ -46,7 +46,7 @@ class TokenIssuerTest {
         String third = current().text();
 
         assertThat(List.of(first, second, third)).doesNotHaveDuplicates();
-        assertThat(tokens.left(current())).isEqualTo(Duration.ofSeconds(120));
+        assertThat(tokens.remaining(current())).isEqualTo(Duration.ofSeconds(120));
     }
 
     @Test
@@ -81,7 +81,7 @@ class TokenIssuerTest {
         time.pass(1);
         IssuedToken fresh = toPaste();
 
-        assertThat(tokens.left(fresh)).isEqualTo(Duration.ofSeconds(120));
+        assertThat(tokens.remaining(fresh)).isEqualTo(Duration.ofSeconds(120));
         assertThat(List.of(current(), toPaste())).containsOnly(fresh);
         assertThat(tokens.find(first.token().id()).orElseThrow().state()).isEqualTo(State.LIVE);
         time.pass(28);

@@ -39,14 +39,14 @@ enum ChannelAck {
             return channel.input().read();
         } catch (IOException e) {
             if (e instanceof SocketTimeoutException || channel.outlived()) {
-                throw late(channel, e);
+                throw timeoutException(channel, e);
             }
             throw e;
         }
     }
 
     /** Creates the exception for an acknowledgement that was not received in time. */
-    static IOException late(Channel channel, @Nullable IOException cause) {
+    static IOException timeoutException(Channel channel, @Nullable IOException cause) {
         return new IOException(channel.peer() + " connected, but did not respond in time", cause);
     }
 }

@@ -55,10 +55,10 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
     /**
      * Parses and verifies an untrusted datagram.
      *
-     * @param wanted looks up a host by id; returns empty to ignore the host without checking its signature
+     * @param desired looks up a host by id; returns empty to ignore the host without checking its signature
      * @return empty if the datagram is invalid or comes from an ignored host
      */
-    static Optional<LanAnnouncement> read(ByteBuffer datagram, Function<HostId, Optional<TrustedHost>> wanted) {
+    static Optional<LanAnnouncement> read(ByteBuffer datagram, Function<HostId, Optional<TrustedHost>> desired) {
         if (datagram.remaining() > MAX_BYTES) {
             return Optional.empty();
         }
@@ -68,7 +68,7 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
             byte[] signature = new byte[datagram.remaining()];
             datagram.get(signature);
             Content content = Json.MAPPER.readValue(json, Content.class);
-            Optional<TrustedHost> host = wanted.apply(content.host());
+            Optional<TrustedHost> host = desired.apply(content.host());
             return host.isPresent() && content.host().hasSigned(host.get().key(), withPurpose(json), signature)
                     ? Optional.of(new LanAnnouncement(content.host(), addresses(content)))
                     : Optional.empty();

@@ -88,7 +88,7 @@ public final class LanDiscovery {
     private final Map<LanAnnouncement, Long> failed = new ConcurrentHashMap<>(); // nanoTime of the failure
     final ThreadPoolExecutor threads = ThreadPools.queued("bowline-discovery", MAX_CONCURRENT_DIALS);
 
-    final AtomicBoolean resting = new AtomicBoolean(true); // no round is scheduled
+    final AtomicBoolean idle = new AtomicBoolean(true); // no round is scheduled
 
     // Accessed only by round().
     private Set<HostId> missed = Set.of();
@@ -122,7 +122,7 @@ public final class LanDiscovery {
     }
 
     private void wake() {
-        if (resting.compareAndSet(true, false)) {
+        if (idle.compareAndSet(true, false)) {
             registry.later(this::round, ROUND);
         }
     }
@@ -149,7 +149,7 @@ public final class LanDiscovery {
         } catch (RuntimeException e) {
             LOG.warn("LAN discovery failed; retrying", e);
         } finally {
-            resting.set(true); // set before the check, so that a concurrent miss is not overlooked
+            idle.set(true); // set before the check, so that a concurrent miss is not overlooked
             if (!missed.isEmpty() || !knownAddresses.missed().isEmpty()) {
                 wake();
             }

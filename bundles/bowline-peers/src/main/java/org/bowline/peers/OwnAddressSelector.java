@@ -59,7 +59,7 @@ public final class OwnAddressSelector {
         reviewedAt = System.nanoTime();
         closeIfMoved();
         try {
-            self.talksWith(peers);
+            self.reportPeerAddresses(peers);
         } catch (IOException | RuntimeException e) {
             LOG.debug("Cannot save this host's primary address", e);
         }

@@ -40,7 +40,7 @@ final class TransportListener implements Closeable {
             LOG.info("Listening for other hosts over {} on port {}", transport.name(), transport.port());
         } catch (IOException e) {
             logFailure(String.valueOf(e.getMessage()));
-            registry.later(this::begin, backoff.failed());
+            registry.later(this::begin, backoff.recordFailure());
         }
     }
 

@@ -103,7 +103,7 @@ public final class TransportPeers implements Peers {
             ChannelAck.expect(channel);
             channel.restrict(Duration.ZERO, Duration.ZERO);
             if (channel.outlived(timeout)) { // the registry may already be closing it
-                throw ChannelAck.late(channel, null);
+                throw ChannelAck.timeoutException(channel, null);
             }
             channel.dialled();
             accepted = true;

@@ -93,7 +93,7 @@ final class WatchedChannel extends ForwardingChannel {
     }
 
     @Override
-    public void holds(int bytes) throws IOException {
+    public void reportBufferedBytes(int bytes) throws IOException {
         read = bytes;
         holding.hold(this, (long) bytes + unread);
     }

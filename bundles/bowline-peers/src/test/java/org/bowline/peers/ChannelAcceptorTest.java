@@ -91,8 +91,8 @@ class ChannelAcceptorTest {
     void aChannelThatGetsNoThreadReleasesItsSlot() throws IOException {
         limits.channelsPerHost = 1;
         try (Node there = member()) {
-            there.acceptor.threads.setThreadFactory(new Shortage(1));
-            there.registry.closers.setThreadFactory(new Shortage(1));
+            there.acceptor.threads.setThreadFactory(new FailingThreadFactory(1));
+            there.registry.closers.setThreadFactory(new FailingThreadFactory(1));
             assertThatThrownBy(() -> feed(there)).isInstanceOf(IOException.class);
 
             assertThat(Echo.answers(feed(there))).isTrue();

@@ -73,13 +73,13 @@ class LanDiscoveryTest {
                 return LanDiscovery.Config.class;
             }
         });
-        await().untilTrue(discovery.resting);
+        await().untilTrue(discovery.idle);
 
         assertThatThrownBy(() -> here.peers().open(moved.id(), "feed/1")).isInstanceOf(IOException.class);
-        assertThat(discovery.resting).isFalse();
+        assertThat(discovery.idle).isFalse();
 
         discovery.onAnnouncement(announcement(NEW_IP));
-        await().untilTrue(discovery.resting);
+        await().untilTrue(discovery.idle);
     }
 
     @Test

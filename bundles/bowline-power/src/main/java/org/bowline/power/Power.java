@@ -115,7 +115,7 @@ public final class Power implements Routes {
     static List<String> warnings(GroupView view) {
         int voters = view.voters().size();
         int remaining = voters - view.silent().size() - 1;
-        if (view.alone() || !view.voter() || remaining > voters / 2) {
+        if (view.hasSingleMember() || !view.voter() || remaining > voters / 2) {
             return List.of();
         }
         String cause =
@@ -133,7 +133,7 @@ public final class Power implements Routes {
      */
     public Plan schedule(Action action, String name, Actor actor) throws IOException {
         String verb = action.name().toLowerCase(Locale.ROOT);
-        return audit.during(
+        return audit.call(
                 actor,
                 "host." + verb,
                 "",

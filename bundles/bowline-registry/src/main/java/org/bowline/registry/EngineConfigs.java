@@ -14,7 +14,8 @@ final class EngineConfigs {
 
     private static final String MARK = "# Written by Bowline, which keeps this file as it is if you change it. ";
 
-    private static final List<String> USUAL = List.of("docker.io", "ghcr.io", "quay.io", "registry.k8s.io");
+    private static final List<String> DEFAULT_REGISTRIES =
+            List.of("docker.io", "ghcr.io", "quay.io", "registry.k8s.io");
 
     private static final int MAX_REGISTRIES = 100; // in podman's file, from the newest archives
 
@@ -42,7 +43,7 @@ final class EngineConfigs {
 
     /** See containers-registries.conf(5). It has no pattern for all registries. */
     private static Mirror podman(String address, List<CatalogItem> archives) {
-        Set<String> registries = new TreeSet<>(USUAL);
+        Set<String> registries = new TreeSet<>(DEFAULT_REGISTRIES);
         archives.stream()
                 .flatMap(archive -> archive.images().stream())
                 .flatMap(image -> image.names().stream())

@@ -140,7 +140,7 @@ public final class HostRegistry implements ImageRegistry {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         Refusal.NOT_FOUND, "The engines are podman, containerd, k3s, rke2 and docker"));
-        return audit.during(actor, "registry.configure", engine, () -> write(mirror), Mirror::path);
+        return audit.call(actor, "registry.configure", engine, () -> write(mirror), Mirror::path);
     }
 
     private synchronized Mirror write(Mirror mirror) throws IOException {

@@ -39,7 +39,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
                 return new Repository(name, asPath(name), archives);
             }
         }
-        String name = DisplayName.shown(meant.get(meant.size() - 1), Image.MAX_NAME);
+        String name = DisplayName.sanitise(meant.get(meant.size() - 1), Image.MAX_NAME);
         throw new RegistryException(404, "NAME_UNKNOWN", "Bowline has no image " + name + ". Upload it on the leader.");
     }
 
@@ -86,7 +86,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
                         "MANIFEST_UNKNOWN",
                         "Bowline has no tag %s of %s, only %s."
                                 .formatted(
-                                        DisplayName.shown(tag, Image.MAX_NAME),
+                                        DisplayName.sanitise(tag, Image.MAX_NAME),
                                         name,
                                         tags().distinct().limit(10).toList())));
     }

@@ -41,7 +41,7 @@ record AuditExport(Audit audit, AuditQuery query) {
     private record End(Map<HostId, String> missing, Optional<Instant> next) {}
 
     void respond(Exchange exchange) throws IOException {
-        AuditPage page = query.search().read(audit, AuditSearch.PAGE, query.before());
+        AuditPage page = query.search().read(audit, AuditSearch.MAX_PAGE_SIZE, query.before());
         exchange.setHeader("Content-Disposition", "attachment; filename=\"audit.jsonl\"");
         exchange.stream("application/jsonl", out -> send(page, out));
     }
@@ -59,7 +59,7 @@ record AuditExport(Audit audit, AuditQuery query) {
                 if (remaining == 0) {
                     break;
                 }
-                if (query.search().fits(line)) {
+                if (query.search().matches(line)) {
                     line(out, line);
                     remaining--;
                     next = remaining == 0 ? Optional.of(line.time()) : next;
@@ -74,7 +74,7 @@ record AuditExport(Audit audit, AuditQuery query) {
     /** Reads the next page. If that fails, writes a problem to the output and returns empty. */
     private Optional<AuditPage> read(Optional<Instant> earlier, OutputStream out) throws IOException {
         try {
-            return Optional.of(query.search().read(audit, AuditSearch.PAGE, earlier));
+            return Optional.of(query.search().read(audit, AuditSearch.MAX_PAGE_SIZE, earlier));
         } catch (IOException e) {
             LOG.error("Cannot read the rest of the audit log", e);
             line(out, Problem.of(Refusal.INTERNAL, "The rest of the audit log could not be read"));

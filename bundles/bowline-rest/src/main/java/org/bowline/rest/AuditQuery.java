@@ -56,8 +56,8 @@ record AuditQuery(AuditSearch search, Optional<Integer> limit, Optional<Instant>
 
     private static int number(String text) throws RefusedException {
         int number = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
-        if (number < 1 || number > AuditSearch.PAGE) {
-            throw Exchange.invalid("The parameter most must be a number from 1 to " + AuditSearch.PAGE);
+        if (number < 1 || number > AuditSearch.MAX_PAGE_SIZE) {
+            throw Exchange.invalid("The parameter most must be a number from 1 to " + AuditSearch.MAX_PAGE_SIZE);
         }
         return number;
     }

@@ -71,7 +71,7 @@ public final class ClusterRoutes implements Routes, EventSource {
 
         private static NodeRole role(NodeRequest request) throws RefusedException {
             return Arrays.stream(NodeRole.values())
-                    .filter(role -> role.word().equals(request.role()))
+                    .filter(role -> role.label().equals(request.role()))
                     .findFirst()
                     .orElseThrow(() -> Exchange.invalid("The role of " + request.host()
                             + " must be control-plane or worker, but is " + request.role()));
@@ -169,7 +169,7 @@ public final class ClusterRoutes implements Routes, EventSource {
 
     private void show(Exchange exchange) throws IOException {
         exchange.respond(WaitParameter.until(
-                ClusterView::rests,
+                ClusterView::settled,
                 clusters::watch,
                 () -> Optional.of(clusters.view()),
                 clusters.view(),
@@ -229,11 +229,11 @@ public final class ClusterRoutes implements Routes, EventSource {
             exchange.respond(clusters.plan(change));
             return;
         }
-        Optional<String> before = clusters.view().cluster().map(ClusterView.Running::id);
+        Optional<String> before = clusters.view().cluster().map(ClusterView.Details::id);
         clusters.change(change, exchange.actor(), roleCheck); // the cluster may have changed since the check
         ClusterView now = clusters.view();
         now.cluster()
-                .map(ClusterView.Running::id)
+                .map(ClusterView.Details::id)
                 .or(() -> before) // the cluster may already be deleted
                 .ifPresent(exchange::locateOperation);
         exchange.respond(202, now);

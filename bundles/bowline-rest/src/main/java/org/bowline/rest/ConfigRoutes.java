@@ -49,7 +49,7 @@ public final class ConfigRoutes implements Routes, EventSource {
      *
      * @param hosts the status of the change on each host, or empty if the setting has changed again since
      */
-    private record JournalEntry(@JsonUnwrapped SettingChange change, List<Setting.OnHost> hosts) {}
+    private record JournalEntry(@JsonUnwrapped SettingChange change, List<Setting.HostStatus> hosts) {}
 
     /** The response to a conflicting edit: a problem with both versions as RFC 9457 extension members. */
     private record StaleSetting(@JsonUnwrapped Problem problem, Setting current, Map<String, List<String>> wanted) {}
@@ -104,7 +104,7 @@ public final class ConfigRoutes implements Routes, EventSource {
     }
 
     private void journal(Exchange exchange) throws IOException {
-        Map<String, List<Setting.OnHost>> hostsByPid = new HashMap<>();
+        Map<String, List<Setting.HostStatus>> hostsByPid = new HashMap<>();
         settings.all().forEach(setting -> hostsByPid.put(setting.pid(), setting.hosts()));
         List<JournalEntry> lines = new ArrayList<>();
         for (SettingChange change : settings.journal()) { // newest first
@@ -139,7 +139,7 @@ public final class ConfigRoutes implements Routes, EventSource {
         try {
             respond(exchange, settings.change(pid, values, revision, exchange.actor()));
         } catch (StaleSettingException e) {
-            exchange.respond(412, new StaleSetting(Problem.of(e), e.current(), e.wanted()));
+            exchange.respond(412, new StaleSetting(Problem.of(e), e.current(), e.requested()));
         }
     }
 
@@ -168,7 +168,7 @@ public final class ConfigRoutes implements Routes, EventSource {
      */
     private static long revision(String match) throws RefusedException {
         if (match.equals("*")) {
-            return Settings.WHATEVER;
+            return Settings.ANY_REVISION;
         }
         if (!match.matches("\"[0-9]{1,18}\"")) {
             throw Exchange.invalid("The If-Match header is required. Send the ETag that you received with the setting,"

@@ -94,13 +94,13 @@ public final class ContentRoutes implements Routes, EventSource {
     }
 
     private void retire(Exchange exchange) throws IOException {
-        catalog.retire(digest(exchange.pathParameter("digest")), exchange.query("name"), exchange.actor());
+        catalog.remove(digest(exchange.pathParameter("digest")), exchange.query("name"), exchange.actor());
     }
 
     private void retireFolder(Exchange exchange) throws IOException {
         String folder =
                 exchange.query("folder").orElseThrow(() -> Exchange.invalid("The parameter folder is required"));
-        catalog.retireFolder(folder, exchange.actor());
+        catalog.removeFolder(folder, exchange.actor());
     }
 
     private void download(Exchange exchange) throws IOException {
@@ -125,7 +125,7 @@ public final class ContentRoutes implements Routes, EventSource {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
                     "Set-aside content requires the role admin, but you have the role "
-                            + exchange.role().word());
+                            + exchange.role().label());
         }
         return item;
     }

@@ -167,7 +167,7 @@ public final class EventHub {
     /** Returns the event number in an id, or empty if this hub did not issue the id for the given role. */
     private OptionalLong number(String id, Role role) {
         String[] parts = id.split("-");
-        boolean valid = parts.length == 3 && parts[0].equals(hubId) && parts[1].equals(role.word());
+        boolean valid = parts.length == 3 && parts[0].equals(hubId) && parts[1].equals(role.label());
         return valid && parts[2].matches("[0-9]{1,18}")
                 ? OptionalLong.of(Long.parseLong(parts[2]))
                 : OptionalLong.empty();
@@ -345,7 +345,7 @@ public final class EventHub {
     }
 
     private byte[] event(long number, Role role, String name, Object data) {
-        String id = hubId + "-" + role.word() + "-" + number;
+        String id = hubId + "-" + role.label() + "-" + number;
         String text = "id: " + id + "\nevent: " + name + "\ndata: ";
         byte[] head = text.getBytes(StandardCharsets.UTF_8);
         byte[] json = ApiJson.bytes(data); // can be megabytes in a large group, so avoid extra copies

@@ -96,9 +96,9 @@ public final class LinkRoutes implements Routes, EventSource {
         Duration wait = WaitParameter.of(exchange);
         LinkView.Operation started = pairing.link(token(exchange), exchange.actor());
         LinkView.Operation now = WaitParameter.until(
-                link -> link.status().over(), pairing::watch, () -> findOperation(started.id()), started, wait);
+                link -> link.status().finished(), pairing::watch, () -> findOperation(started.id()), started, wait);
         exchange.locateOperation(started.id());
-        exchange.respond(now.status().over() ? 200 : 202, now);
+        exchange.respond(now.status().finished() ? 200 : 202, now);
     }
 
     private static String token(Exchange exchange) throws IOException {

@@ -66,7 +66,7 @@ public final class OperationsRoutes implements Routes {
     private void show(Exchange exchange) throws IOException {
         Found found = find(exchange.pathParameter("id"));
         exchange.respond(WaitParameter.until(
-                now -> now.over() || now.status() == Operation.Status.PAUSED,
+                now -> now.finished() || now.status() == Operation.Status.PAUSED,
                 found.provider()::watch,
                 () -> lookUp(found.operation().id()).map(Found::operation),
                 found.operation(),

@@ -61,7 +61,7 @@ final class PlainUpload {
                 || exchange.header("Content-Range").isPresent()) {
             throw Exchange.invalid("With unpack, send the whole archive in one request, without a name or digest");
         }
-        Uploads.Unpacked unpacked = uploads.unpack(exchange.input(), exchange.actor());
+        Uploads.UnpackResult unpacked = uploads.unpack(exchange.input(), exchange.actor());
         exchange.respond(
                 201,
                 new RestViews.Unpacked(
@@ -73,14 +73,14 @@ final class PlainUpload {
         Optional<Digest> expected = expected(exchange);
         long bodyLength = ServletExchange.of(exchange).request().getContentLengthLong();
         Range range = range(exchange, bodyLength);
-        Uploads.Taken taken = uploads.take(
-                new Uploads.Announced(name, range.length(), expected),
+        Uploads.UploadResult taken = uploads.upload(
+                new Uploads.FileMetadata(name, range.length(), expected),
                 range.from(),
                 exchange.input(),
                 exchange.actor());
         exchange.setHeader(
                 "Location", RestContext.PATH + "/content/" + taken.item().digest());
-        exchange.respond(201, new RestViews.Taken(ContentItem.of(taken.item()), catalog.shortages(taken.added())));
+        exchange.respond(201, new RestViews.Uploaded(ContentItem.of(taken.item()), catalog.shortages(taken.added())));
     }
 
     /**

@@ -35,7 +35,7 @@ public final class Readiness implements Routes {
     volatile Catalog catalog;
 
     @Reference(
-            target = StartupProblem.INSTALLER,
+            target = StartupProblem.INSTALLER_FILTER,
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -56,10 +56,10 @@ public final class Readiness implements Routes {
 
     /** Returns a human-readable reason why this host is not ready, or an empty string if it is ready. */
     private String reason() {
-        String problem = StartupProblem.trouble(installer);
+        String problem = StartupProblem.description(installer);
         if (ready() || !problem.isEmpty()) {
             return problem;
         }
-        return StartupProblem.isUpdate(installer) ? "The agent is being updated" : "The agent is starting";
+        return StartupProblem.isUpdating(installer) ? "The agent is being updated" : "The agent is starting";
     }
 }

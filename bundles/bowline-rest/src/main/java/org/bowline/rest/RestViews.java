@@ -35,7 +35,7 @@ final class RestViews {
      *
      * @param noSpaceOn the hosts that do not have enough free space for the file
      */
-    record Taken(@JsonUnwrapped ContentItem item, List<Catalog.Shortage> noSpaceOn) {}
+    record Uploaded(@JsonUnwrapped ContentItem item, List<Catalog.Shortage> noSpaceOn) {}
 
     /**
      * The result of uploading and unpacking an archive.
@@ -80,12 +80,13 @@ final class RestViews {
     }
 
     static ItemList<SetAsideRow> aside(Group group) {
-        return new ItemList<>(group.aside().stream().map(SetAsideRow::of).toList());
+        return new ItemList<>(
+                group.setAsideChanges().stream().map(SetAsideRow::of).toList());
     }
 
     /** Returns the status of every item on every host. In a large group, that is thousands of rows. */
     static ItemList<SyncRow> sync(Catalog catalog) {
-        return new ItemList<>(rows(catalog.holdings(), held -> true));
+        return new ItemList<>(rows(catalog.statusByHost(), held -> true));
     }
 
     /**
@@ -96,7 +97,7 @@ final class RestViews {
     record Unsynced(List<HostId> hosts, List<Digest> digests, List<SyncRow> items) {}
 
     static Unsynced unsynced(Catalog catalog) {
-        Map<HostId, Map<Digest, HostContentStatus>> holdings = catalog.holdings();
+        Map<HostId, Map<Digest, HostContentStatus>> holdings = catalog.statusByHost();
         return new Unsynced(
                 List.copyOf(holdings.keySet()),
                 holdings.values().stream() // each host has a status for every item

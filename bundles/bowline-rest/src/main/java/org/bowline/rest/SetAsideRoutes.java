@@ -42,7 +42,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class SetAsideRoutes implements Routes, EventSource {
     /** A set-aside change with its value parsed back into JSON. */
     private record SetAsideItem(
-            SetAsideChanges.What what,
+            SetAsideChanges.Type what,
             String slice,
             String key,
             Optional<JsonNode> value,
@@ -109,8 +109,8 @@ public final class SetAsideRoutes implements Routes, EventSource {
     }
 
     private void list(Exchange exchange) throws IOException {
-        exchange.respond(
-                new ItemList<>(group.aside().stream().map(AsideView::of).toList()));
+        exchange.respond(new ItemList<>(
+                group.setAsideChanges().stream().map(AsideView::of).toList()));
     }
 
     private void drop(Exchange exchange) throws IOException {
@@ -120,7 +120,7 @@ public final class SetAsideRoutes implements Routes, EventSource {
             exchange.respond(plan(what));
             return;
         }
-        group.dropAside(aside.id());
+        group.deleteSetAsideChanges(aside.id());
         records.record(AuditEvent.done(exchange.actor(), "group.drop-aside", aside.id(), what));
     }
 
@@ -134,7 +134,7 @@ public final class SetAsideRoutes implements Routes, EventSource {
     }
 
     private SetAsideChanges find(String id) throws RefusedException {
-        return group.aside().stream()
+        return group.setAsideChanges().stream()
                 .filter(aside -> aside.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "No set-aside changes have that id"));

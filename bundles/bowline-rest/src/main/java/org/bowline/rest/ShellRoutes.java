@@ -48,7 +48,7 @@ public final class ShellRoutes implements Routes {
                         whileSignedIn(exchange),
                         response.getOutputStream(),
                         exchange.actor().name(),
-                        exchange.role().word(),
+                        exchange.role().label(),
                         exchange.remoteAddress())
                 .ifPresent(exchange.client().forbidden());
     }

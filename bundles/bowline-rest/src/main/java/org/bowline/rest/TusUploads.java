@@ -143,7 +143,7 @@ final class TusUploads {
     private Uploads.Upload find(Exchange exchange) throws RefusedException {
         String id = exchange.pathParameter("id");
         return uploads.find(id)
-                .or(() -> uploads.kept(id, exchange.actor()))
+                .or(() -> uploads.findInterrupted(id, exchange.actor()))
                 .orElseThrow(() -> new RefusedException(Refusal.UPLOAD_UNKNOWN, "This host has no such upload"));
     }
 

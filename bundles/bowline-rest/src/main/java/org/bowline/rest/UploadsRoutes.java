@@ -96,7 +96,7 @@ public final class UploadsRoutes implements Routes {
                 .withQuery("unpack", "If true, the body is a tar archive, and each file in it becomes a content item.")
                 .withHeader("Content-Range", "Resumes an upload with the rest of the file, as curl -C OFFSET does.")
                 .withBody("application/octet-stream")
-                .returns(201, RestViews.Taken.class)
+                .returns(201, RestViews.Uploaded.class)
                 .returns(201, RestViews.Unpacked.class);
     }
 

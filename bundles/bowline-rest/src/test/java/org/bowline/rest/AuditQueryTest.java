@@ -44,7 +44,7 @@ class AuditQueryTest {
         }
 
         @Override
-        public AuditPage own(int limit, Optional<Instant> before) throws IOException {
+        public AuditPage localPage(int limit, Optional<Instant> before) throws IOException {
             if (++reads > maxReads) {
                 throw new IOException("simulated disk failure");
             }
@@ -59,8 +59,8 @@ class AuditQueryTest {
         }
 
         @Override
-        public AuditPage merged(int limit, Optional<Instant> before) throws IOException {
-            AuditPage own = own(limit, before);
+        public AuditPage mergedPage(int limit, Optional<Instant> before) throws IOException {
+            AuditPage own = localPage(limit, before);
             boolean unreachable = reads >= unreachableFrom;
             return new AuditPage(
                     own.lines(),
@@ -236,7 +236,7 @@ class AuditQueryTest {
     private String exported(boolean all) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         AuditQuery query = everything(all);
-        new AuditExport(log, query).send(query.search().read(log, AuditSearch.PAGE, Optional.empty()), out);
+        new AuditExport(log, query).send(query.search().read(log, AuditSearch.MAX_PAGE_SIZE, Optional.empty()), out);
         return out.toString(StandardCharsets.UTF_8);
     }
 

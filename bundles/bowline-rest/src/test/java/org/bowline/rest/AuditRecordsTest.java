@@ -39,7 +39,7 @@ class AuditRecordsTest {
     }
 
     private List<String> recorded() {
-        return api.audit.acts().stream()
+        return api.audit.events().stream()
                 .map(event -> String.join(
                         " ",
                         event.actor().name(),
@@ -62,7 +62,7 @@ class AuditRecordsTest {
         api.send(api.to("/session").DELETE());
 
         assertThat(recorded()).containsExactly("ann session.open ann done ", "ann session.close ann done ");
-        assertThat(api.audit.acts().get(0).detail()).isEqualTo("From 127.0.0.1");
+        assertThat(api.audit.events().get(0).detail()).isEqualTo("From 127.0.0.1");
     }
 
     @Test
@@ -78,7 +78,7 @@ class AuditRecordsTest {
                         "anybody session.refused ann refused sign-in-failed",
                         "anybody session.refused unknown user refused sign-in-failed",
                         "anybody session.refused  refused sign-in-required");
-        assertThat(api.audit.acts().toString())
+        assertThat(api.audit.events().toString())
                 .contains("from 127.0.0.1")
                 .doesNotContain("battery")
                 .doesNotContain("correct cow")
@@ -104,7 +104,7 @@ class AuditRecordsTest {
         assertThat(recorded())
                 .containsExactly(
                         "admin-token token.make " + id + " done ", "admin-token token.remove " + id + " done ");
-        assertThat(api.audit.acts().toString())
+        assertThat(api.audit.events().toString())
                 .doesNotContain(TestApi.json(created).path("token").asText());
     }
 
@@ -134,14 +134,14 @@ class AuditRecordsTest {
             setUp(first, code);
             setUp(first, code);
 
-            assertThat(first.audit.acts())
+            assertThat(first.audit.events())
                     .extracting(AuditEvent::cause)
                     .containsExactly("setup-code-wrong", "", "setup-done");
-            assertThat(first.audit.acts()).extracting(AuditEvent::action).containsOnly("setup.admin");
-            assertThat(first.audit.acts())
+            assertThat(first.audit.events()).extracting(AuditEvent::action).containsOnly("setup.admin");
+            assertThat(first.audit.events())
                     .extracting(AuditEvent::subject)
                     .containsExactly("unknown user", "eve", "eve");
-            assertThat(first.audit.acts().toString()).doesNotContain(code).doesNotContain("long enough");
+            assertThat(first.audit.events().toString()).doesNotContain(code).doesNotContain("long enough");
         }
     }
 
@@ -163,7 +163,7 @@ class AuditRecordsTest {
         api.send(api.to("/hosts").header("Origin", "https://evil.example"));
 
         assertThat(recorded()).hasSize(61);
-        assertThat(api.audit.acts().get(60).detail()).contains("10 earlier refusals");
+        assertThat(api.audit.events().get(60).detail()).contains("10 earlier refusals");
     }
 
     @Test
@@ -177,19 +177,19 @@ class AuditRecordsTest {
 
         assertThat(recorded()).hasSize(121);
         assertThat(recorded().get(120)).endsWith("refused sign-in-failed");
-        assertThat(api.audit.acts().get(120).detail()).doesNotContain("earlier refusals");
+        assertThat(api.audit.events().get(120).detail()).doesNotContain("earlier refusals");
     }
 
     @Test
     void eventsAreQueuedWhileTheAuditModuleIsUnavailable() throws Exception {
         api.access.audits();
         assertThat(post("/session", CREDENTIALS).statusCode()).isEqualTo(200);
-        assertThat(api.audit.acts()).isEmpty();
+        assertThat(api.audit.events()).isEmpty();
 
         api.access.audits(api.audit);
         api.get("viewer", "/hosts");
 
         assertThat(recorded()).containsExactly("ann session.open ann done ");
-        assertThat(api.audit.acts().get(0).detail()).contains(", at 1970-01-01T00:00:01Z");
+        assertThat(api.audit.events().get(0).detail()).contains(", at 1970-01-01T00:00:01Z");
     }
 }

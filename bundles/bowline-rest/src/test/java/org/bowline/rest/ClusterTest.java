@@ -23,7 +23,7 @@ import org.bowline.spi.rest.EventTopic.Audience;
 import org.bowline.spi.rest.Role;
 import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.FakeClusters;
-import org.bowline.testkit.FakeClusters.Given;
+import org.bowline.testkit.FakeClusters.Request;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +79,7 @@ class ClusterTest {
         assertThat(started.headers().firstValue("Location"))
                 .hasValue("/api/v1/operations/"
                         + TestApi.json(started).at("/cluster/id").asText());
-        assertThat(api.clusters.orders).containsExactly(new Given(CREATE, OPERATOR));
+        assertThat(api.clusters.requests).containsExactly(new Request(CREATE, OPERATOR));
         var view = api.get("viewer", "/cluster");
         assertThat(view.body()).isEqualTo(started.body());
         assertThat(TestApi.json(view).at("/cluster/state").asText()).isEqualTo("forming");
@@ -91,7 +91,7 @@ class ClusterTest {
         assertThat(refused("operator", "POST", "/cluster", PROGRAMS)).isEqualTo("forbidden");
         assertThat(refused("operator", "POST", "/cluster?dryRun=true", PROGRAMS))
                 .isEqualTo("forbidden");
-        assertThat(api.clusters.orders).isEmpty();
+        assertThat(api.clusters.requests).isEmpty();
 
         var started = api.send("deployer", "POST", "/cluster", PROGRAMS);
 
@@ -110,8 +110,8 @@ class ClusterTest {
         api.send("deployer", "POST", "/cluster/rollback", "{}");
         api.send("operator", "POST", "/cluster/nodes/" + FakeClusters.BETA + "/restart", "{}");
 
-        assertThat(api.clusters.orders)
-                .extracting(Given::change)
+        assertThat(api.clusters.requests)
+                .extracting(Request::change)
                 .containsExactly(
                         CREATE,
                         new ClusterChange.Upgrade(FakeClusters.PROVIDER, true),
@@ -160,13 +160,13 @@ class ClusterTest {
             assertThat(TestApi.json(plan).at("/refused/code").asText()).isEqualTo("host-not-synced");
             assertThat(refused("admin", request[0], request[1], request[2])).isEqualTo("host-not-synced");
         }
-        assertThat(api.clusters.orders).isEmpty();
+        assertThat(api.clusters.requests).isEmpty();
     }
 
     @Test
     void addsRemovesAndReplacesNodesAndDeletesTheCluster() throws Exception {
         api.clusters.change(CREATE, ANN);
-        api.clusters.orders.clear();
+        api.clusters.requests.clear();
         String beta = "/cluster/nodes/" + FakeClusters.BETA;
         String gamma = "{\"nodes\":[{\"host\":\"" + FakeClusters.GAMMA + "\",\"role\":\"worker\"}]}";
 
@@ -177,8 +177,8 @@ class ClusterTest {
 
         assertThat(last.statusCode()).isEqualTo(202);
         assertThat(TestApi.json(last).at("/cluster/state").asText()).isEqualTo("deleting");
-        assertThat(api.clusters.orders)
-                .extracting(Given::change)
+        assertThat(api.clusters.requests)
+                .extracting(Request::change)
                 .containsExactly(
                         new ClusterChange.Add(Map.of(FakeClusters.GAMMA, NodeRole.WORKER)),
                         new ClusterChange.Remove(FakeClusters.BETA),
@@ -206,7 +206,7 @@ class ClusterTest {
         String replace = "/cluster/nodes/" + FakeClusters.BETA + "/replace";
         assertThat(refused("admin", "POST", replace, "{}")).isEqualTo("request-invalid");
         assertThat(refused("admin", "POST", replace, "{\"by\":\"gamma\"}")).isEqualTo("host-unknown");
-        assertThat(api.clusters.orders).isEmpty();
+        assertThat(api.clusters.requests).isEmpty();
     }
 
     private static String nodes(String nodes) {
@@ -224,8 +224,8 @@ class ClusterTest {
                 CompletableFuture.supplyAsync(() -> show("/cluster?wait=30s"));
         await().until(() -> !api.clusters.watchers.isEmpty());
 
-        api.clusters.stands(State.FORMING, NodeState.JOINING, "");
-        api.clusters.stands(State.RUNNING, NodeState.RUNNING, "");
+        api.clusters.setState(State.FORMING, NodeState.JOINING, "");
+        api.clusters.setState(State.RUNNING, NodeState.RUNNING, "");
 
         var formed = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
         assertThat(formed.at("/cluster/state").asText()).isEqualTo("running");
@@ -243,12 +243,12 @@ class ClusterTest {
     @Test
     void onlyAChangedClusterCausesAnEvent() throws Exception {
         api.clusters.change(CREATE, ANN);
-        api.clusters.stands(State.FORMING, NodeState.JOINING, "");
+        api.clusters.setState(State.FORMING, NodeState.JOINING, "");
         Topic before = topic();
 
-        api.clusters.stands(State.FORMING, NodeState.JOINING, "");
+        api.clusters.setState(State.FORMING, NodeState.JOINING, "");
         Topic again = topic();
-        api.clusters.stands(State.FORMING, NodeState.FAILED, "Port 2379 is taken");
+        api.clusters.setState(State.FORMING, NodeState.FAILED, "Port 2379 is taken");
         Topic failed = topic();
 
         assertThat(again.fingerprint()).isEqualTo(before.fingerprint());

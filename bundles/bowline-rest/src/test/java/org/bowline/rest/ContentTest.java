@@ -137,7 +137,7 @@ class ContentTest {
             }
             assertThat(api.get("admin", path).statusCode()).isEqualTo(200);
         }
-        assertThat(api.audit.acts()).hasSize(6);
+        assertThat(api.audit.events()).hasSize(6);
     }
 
     @Test
@@ -337,7 +337,7 @@ class ContentTest {
         assertThat(head(at).statusCode()).isEqualTo(404);
         assertThat(api.content.running).isEmpty();
         Actor actor = new Actor("operator-token", "rest");
-        assertThat(api.audit.acts()).containsExactly(AuditEvent.done(actor, "content.cancel", "", "a b.tar"));
+        assertThat(api.audit.events()).containsExactly(AuditEvent.done(actor, "content.cancel", "", "a b.tar"));
     }
 
     @Test

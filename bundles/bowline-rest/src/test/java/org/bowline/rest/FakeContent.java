@@ -91,21 +91,21 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
     }
 
     @Override
-    public Map<HostId, Map<Digest, HostContentStatus>> holdings() {
+    public Map<HostId, Map<Digest, HostContentStatus>> statusByHost() {
         Map<Digest, HostContentStatus> held = new LinkedHashMap<>();
         listed.keySet().forEach(digest -> held.put(digest, behind.getOrDefault(digest, SYNCED)));
         return Map.of(FakePairing.SELF, held);
     }
 
     @Override
-    public void retire(Digest digest, Optional<String> name, Actor actor) throws IOException {
+    public void remove(Digest digest, Optional<String> name, Actor actor) throws IOException {
         if (listed.remove(digest) == null) {
             throw new RefusedException(Refusal.CONTENT_UNKNOWN, "There is no " + digest);
         }
     }
 
     @Override
-    public void retireFolder(String folder, Actor actor) throws IOException {
+    public void removeFolder(String folder, Actor actor) throws IOException {
         if (!listed.values().removeIf(item -> item.name().startsWith(folder + "/"))) {
             throw new RefusedException(Refusal.CONTENT_UNKNOWN, "No content in " + folder);
         }
@@ -132,7 +132,7 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
     }
 
     @Override
-    public Set<Digest> held() {
+    public Set<Digest> digests() {
         return stored.keySet();
     }
 
@@ -200,21 +200,21 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
     }
 
     @Override
-    public Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException {
-        Optional<Upload> before = kept(file.name(), actor).filter(one -> one.offset() == from);
+    public UploadResult upload(FileMetadata file, long from, InputStream bytes, Actor actor) throws IOException {
+        Optional<Upload> before = findInterrupted(file.name(), actor).filter(one -> one.offset() == from);
         String id = from == 0
                 ? create(file.name(), file.length(), actor).id()
                 : before.map(Upload::id).orElse("none");
         append(id, from, bytes);
         CatalogItem item = finish(id, file.digest());
-        return new Taken(item, item.size());
+        return new UploadResult(item, item.size());
     }
 
     /** Treats each line of the archive as the name of a file. */
     @Override
-    public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
+    public UnpackResult unpack(InputStream archive, Actor actor) throws IOException {
         String text = new String(archive.readAllBytes(), StandardCharsets.UTF_8);
-        return new Unpacked(
+        return new UnpackResult(
                 text.lines()
                         .map(name -> list(name, name.getBytes(StandardCharsets.UTF_8)))
                         .toList(),
@@ -222,7 +222,7 @@ public final class FakeContent implements Catalog, ContentStore, Uploads {
     }
 
     @Override
-    public Optional<Upload> kept(String name, Actor actor) {
+    public Optional<Upload> findInterrupted(String name, Actor actor) {
         return all().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 

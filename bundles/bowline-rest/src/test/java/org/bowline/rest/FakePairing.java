@@ -246,8 +246,8 @@ public final class FakePairing implements Pairing {
         return new ReachabilityCheck(
                 host,
                 List.of(
-                        new ReachabilityCheck.Try("tls 192.0.2.7:5082", 3, Optional.empty()),
-                        new ReachabilityCheck.Try("ssh 192.0.2.7:5022", 1, Optional.of(unreachable))),
+                        new ReachabilityCheck.ConnectionAttempt("tls 192.0.2.7:5082", 3, Optional.empty()),
+                        new ReachabilityCheck.ConnectionAttempt("ssh 192.0.2.7:5022", 1, Optional.of(unreachable))),
                 "The host is a member");
     }
 

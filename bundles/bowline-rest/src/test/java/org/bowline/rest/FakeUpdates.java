@@ -32,7 +32,7 @@ final class FakeUpdates implements Updates {
 
     final List<String> acts = new CopyOnWriteArrayList<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
-    private final List<UpdatesView.Ordered> history = new CopyOnWriteArrayList<>();
+    private final List<UpdatesView.HistoryEntry> history = new CopyOnWriteArrayList<>();
 
     volatile Optional<RolloutView> rollout = Optional.empty();
     volatile Optional<UpdatesView.Freeze> frozen = Optional.empty();
@@ -174,7 +174,7 @@ final class FakeUpdates implements Updates {
     private String begin(String id, Optional<Digest> release, String title, Actor actor) {
         history.add(
                 0,
-                new UpdatesView.Ordered(
+                new UpdatesView.HistoryEntry(
                         history.size() + 1,
                         title,
                         release.map(of -> List.of(KEY)).orElse(List.of()),

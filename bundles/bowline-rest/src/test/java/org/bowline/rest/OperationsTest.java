@@ -33,8 +33,8 @@ class OperationsTest {
     @BeforeEach
     void start() throws Exception {
         api = new TestApi(data);
-        api.operations.stands("a", Status.FAILED, "beta went back");
-        api.operations.stands("b", Status.IN_PROGRESS, "");
+        api.operations.setStatus("a", Status.FAILED, "beta went back");
+        api.operations.setStatus("b", Status.IN_PROGRESS, "");
     }
 
     @AfterEach
@@ -55,13 +55,13 @@ class OperationsTest {
     @Test
     void waitsUntilTheOperationEndsOrIsPaused() throws Exception {
         for (Status target : List.of(Status.PAUSED, Status.COMPLETED)) {
-            api.operations.stands("b", Status.IN_PROGRESS, "");
+            api.operations.setStatus("b", Status.IN_PROGRESS, "");
             CompletableFuture<HttpResponse<String>> response =
                     CompletableFuture.supplyAsync(() -> get("/operations/b?wait=60s"));
             await().until(() -> !api.operations.watchers.isEmpty());
-            api.operations.stands("a", Status.FAILED, "beta went back again");
+            api.operations.setStatus("a", Status.FAILED, "beta went back again");
 
-            api.operations.stands("b", target, "");
+            api.operations.setStatus("b", target, "");
 
             var now = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
             assertThat(now.path("status").asText()).isEqualTo(target.name().toLowerCase());
@@ -84,7 +84,7 @@ class OperationsTest {
                         waiting -> waiting == WaitParameter.MAX_WAITING);
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);
 
-        api.operations.stands("b", Status.COMPLETED, "");
+        api.operations.setStatus("b", Status.COMPLETED, "");
         for (var response : responses) {
             assertThat(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS)
                             .statusCode())
@@ -98,7 +98,7 @@ class OperationsTest {
                 CompletableFuture.supplyAsync(() -> get("/operations/b?wait=60s"));
         await().until(() -> !api.operations.watchers.isEmpty());
         FakeOperations next = new FakeOperations();
-        next.stands("b", Status.COMPLETED, "");
+        next.setStatus("b", Status.COMPLETED, "");
         Operations stopped = pluginProvider(() -> {
             throw new IllegalStateException("the module has stopped");
         });

@@ -84,7 +84,7 @@ class PrivilegeEscalationTest {
     @Test
     void cancellingClusterCreationRequiresTheRoleForDeletingTheCluster() throws Exception {
         create("programs", NodeRole.CONTROL_PLANE);
-        api.operations.stands("c1", Operation.Status.IN_PROGRESS, "");
+        api.operations.setStatus("c1", Operation.Status.IN_PROGRESS, "");
         Class<?>[] both = {Clusters.class, Operations.class}; // the cluster module implements both
         api.work.providers = List.of((Operations) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
@@ -131,7 +131,7 @@ class PrivilegeEscalationTest {
      */
     private void assertNeeds(String minimumRole, String method, String path, String body) throws Exception {
         List<String> roles = List.of(TestApi.ROLES);
-        int orders = api.clusters.orders.size();
+        int orders = api.clusters.requests.size();
         for (String role : roles.subList(0, roles.indexOf(minimumRole))) {
             assertThat(api.send(role, method, path, body).statusCode())
                     .as("%s %s as %s", method, path, role)
@@ -139,7 +139,7 @@ class PrivilegeEscalationTest {
             assertThat(api.send(role, method, path + "?dryRun=true", body).statusCode())
                     .isIn(400, 403);
         }
-        assertThat(api.clusters.orders).hasSize(orders);
+        assertThat(api.clusters.requests).hasSize(orders);
         assertThat(api.send(minimumRole, method, path, body).statusCode())
                 .as("%s %s as %s", method, path, minimumRole)
                 .isNotIn(400, 401, 403);

@@ -42,7 +42,7 @@ class RoutesTest {
 
     private static int statusOf(TestApi api, Route route, Role role) throws Exception {
         String path = route.path().replaceAll("\\{[a-z]+}", "none");
-        var request = role == Role.ANYONE ? api.to(path) : api.as(role.word(), path);
+        var request = role == Role.ANYONE ? api.to(path) : api.as(role.label(), path);
         // Use HEAD for the event stream, which would otherwise never end.
         boolean stream = path.equals("/events") && role.covers(route.role());
         String method = stream ? "HEAD" : route.method();
@@ -57,7 +57,7 @@ class RoutesTest {
             api.pairing.leading = true;
             api.send("admin", "POST", "/link", "{\"token\":\"pasted\"}");
             api.updates.start(FakeUpdates.RELEASE, 0, ANN);
-            api.operations.stands("op1", Operation.Status.IN_PROGRESS, "");
+            api.operations.setStatus("op1", Operation.Status.IN_PROGRESS, "");
             api.group.set(SetAsideTest.aside("first"));
             String digest = api.content.list("bundle", new byte[3]).digest().value();
             String upload = api.content.create("half", OptionalLong.of(9), ANN).id();

@@ -44,7 +44,7 @@ class SetAsideTest {
                         put("item/1", "{\"name\":\"hidden-from-viewers\"}"),
                         put("item/2", "not json"),
                         new SetAsideChanges.Item(
-                                SetAsideChanges.What.EXPELLED,
+                                SetAsideChanges.Type.EXPELLED,
                                 "members",
                                 FakePairing.OTHER.value(),
                                 null,
@@ -60,7 +60,7 @@ class SetAsideTest {
 
     private static SetAsideChanges.Item put(String slice, String key, String value) {
         return new SetAsideChanges.Item(
-                SetAsideChanges.What.PUT,
+                SetAsideChanges.Type.PUT,
                 slice,
                 key,
                 value.getBytes(StandardCharsets.UTF_8),
@@ -110,7 +110,7 @@ class SetAsideTest {
 
         assertThat(done.statusCode()).isEqualTo(204);
         assertThat(api.group.asides).extracting(SetAsideChanges::id).containsExactly("second");
-        AuditEvent recorded = api.audit.acts().get(0);
+        AuditEvent recorded = api.audit.events().get(0);
         assertThat(recorded.action()).isEqualTo("group.drop-aside");
         assertThat(recorded.actor().name()).isEqualTo("admin-token");
         assertThat(recorded.subject()).isEqualTo("first");
@@ -125,6 +125,6 @@ class SetAsideTest {
         assertThat(TestApi.json(plan).at("/changes/0/host").asText()).isEqualTo("edge-1");
         assertThat(TestApi.json(plan).at("/changes/0/what").asText()).contains("3 changes");
         assertThat(api.group.asides).hasSize(1);
-        assertThat(api.audit.acts()).isEmpty();
+        assertThat(api.audit.events()).isEmpty();
     }
 }

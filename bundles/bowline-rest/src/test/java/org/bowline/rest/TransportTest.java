@@ -52,7 +52,7 @@ class TransportTest {
         assertThat(changed.statusCode()).isEqualTo(200);
         assertThat(TestApi.json(changed).path("preferred").asText()).isEqualTo("ssh");
         assertThat(api.transports.offered).containsExactly("ssh", "tls");
-        assertThat(api.audit.acts())
+        assertThat(api.audit.events())
                 .containsExactly(AuditEvent.done(ADMIN, "transport.prefer", "", "ssh, previously tls"));
     }
 
@@ -60,7 +60,7 @@ class TransportTest {
     void anUnchangedPreferenceIsNotRecorded() throws Exception {
         assertThat(prefer("{\"preferred\":\"tls\"}").statusCode()).isEqualTo(200);
 
-        assertThat(api.audit.acts()).isEmpty();
+        assertThat(api.audit.events()).isEmpty();
     }
 
     @Test
@@ -71,8 +71,8 @@ class TransportTest {
 
         assertThat(TestApi.problem(refused)).isEqualTo("setting-in-file");
         assertThat(TestApi.json(refused).path("fix").asText()).contains("etc/bowline.yaml");
-        assertThat(api.audit.acts()).extracting(AuditEvent::cause).containsExactly("setting-in-file");
-        assertThat(api.audit.acts().get(0).detail()).contains("tls");
+        assertThat(api.audit.events()).extracting(AuditEvent::cause).containsExactly("setting-in-file");
+        assertThat(api.audit.events().get(0).detail()).contains("tls");
     }
 
     @Test
@@ -81,7 +81,7 @@ class TransportTest {
             assertThat(TestApi.problem(prefer(body))).as(body).isEqualTo("request-invalid");
         }
         assertThat(api.transports.offered).containsExactly("tls", "ssh");
-        assertThat(api.audit.acts()).isEmpty();
+        assertThat(api.audit.events()).isEmpty();
     }
 
     @Test

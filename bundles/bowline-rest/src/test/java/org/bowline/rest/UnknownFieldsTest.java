@@ -42,7 +42,7 @@ class UnknownFieldsTest {
             }
         }
         assertThat(changes).isNotEmpty();
-        assertThat(api.clusters.orders).isEmpty();
+        assertThat(api.clusters.requests).isEmpty();
     }
 
     @Test

@@ -123,10 +123,10 @@ class UsersTest {
 
         assertThat(TestApi.problem(signIn("bob", NEW))).isEqualTo("sign-in-failed");
         assertThat(ann.isSignedIn()).isTrue();
-        assertThat(api.audit.acts())
+        assertThat(api.audit.events())
                 .extracting(AuditEvent::action)
                 .containsSubsequence("user.add", "user.role", "user.reset", "user.remove");
-        assertThat(api.audit.acts().toString()).doesNotContain(OLD, NEW);
+        assertThat(api.audit.events().toString()).doesNotContain(OLD, NEW);
     }
 
     private void endsSessionOfBob(String password, String method, String path, Map<String, String> fields)
@@ -155,7 +155,7 @@ class UsersTest {
         assertThat(renewed.isSignedIn()).isTrue();
         assertThat(elsewhere.isSignedIn()).isFalse();
         assertThat(signIn("bob", NEW).statusCode()).isEqualTo(200);
-        assertThat(api.audit.acts())
+        assertThat(api.audit.events())
                 .filteredOn(event -> event.action().equals("user.password"))
                 .extracting(AuditEvent::cause)
                 .containsExactly("password-weak", "");

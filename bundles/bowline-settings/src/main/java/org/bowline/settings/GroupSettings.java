@@ -17,7 +17,7 @@ import org.bowline.api.group.Attempt;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Scope;
@@ -117,7 +117,8 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     @Activate
     void start() {
-        watches = List.of(group.watch(this::changed), forms.watch(this::changed), presence.watch(listeners::wake));
+        watches = List.of(
+                group.watch(this::changed), forms.watch(this::changed), presence.watch(listeners::notifyListeners));
         loop.start();
     }
 
@@ -152,7 +153,7 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     private void changed() {
         loop.wake();
-        listeners.wake();
+        listeners.notifyListeners();
     }
 
     @Override
@@ -179,7 +180,7 @@ public final class GroupSettings implements Settings, HealthCheck {
     @Override
     public Setting change(String pid, Map<String, List<String>> values, long revision, Actor actor) throws IOException {
         return write("settings.change", pid, actor, (form, stored) -> {
-            if (revision != WHATEVER && revision != stored.revision()) {
+            if (revision != ANY_REVISION && revision != stored.revision()) {
                 throw stale(form, values, revision);
             }
             return draft(form, stored, values);
@@ -245,7 +246,7 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     private Setting write(String action, String pid, Actor actor, Edit edit) throws IOException {
         Written written =
-                audit.during(actor, action, pid, () -> write(forms.get(pid), actor, edit), done -> text(done.fields()));
+                audit.call(actor, action, pid, () -> write(forms.get(pid), actor, edit), done -> text(done.fields()));
         changed(); // the group's listeners are not called for host-local settings
         return views.setting(written.form());
     }
@@ -253,7 +254,7 @@ public final class GroupSettings implements Settings, HealthCheck {
     /** Returns the changed fields, which are empty if the setting already had the requested values. */
     private Written write(Form form, Actor actor, Edit edit) throws IOException {
         SettingStore store = views.store(form.scope());
-        return Attempt.untilFresh(
+        return Attempt.retryOnConflict(
                 () -> { // retry if another setting is changed concurrently
                     RefusedException.throwIf(store.cannotChange());
                     Stored stored = store.get(form.pid());
@@ -296,18 +297,18 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     /** Reports a setting that this host could not apply, or a form that is ignored. */
     @Override
-    public Optional<Complaint> complaint() {
+    public Optional<Problem> problem() {
         return views.hosts().faults().entrySet().stream()
                 .findFirst()
                 .map(fault -> {
                     String name = forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey());
-                    return new Complaint(
+                    return new Problem(
                             "The setting \"" + name + "\" could not be applied on this host: " + fault.getValue(),
                             "Fix the cause, or change the setting on the Configuration page.");
                 })
                 .or(() -> forms.problems().stream()
                         .findFirst()
-                        .map(problem -> new Complaint(
+                        .map(problem -> new Problem(
                                 "A settings form was ignored. " + problem,
                                 "Update or remove the plug-in that registers the form.")));
     }

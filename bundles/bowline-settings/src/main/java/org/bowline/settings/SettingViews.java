@@ -16,7 +16,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Setting;
-import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.SettingChange.FieldChange;
@@ -109,7 +109,7 @@ record SettingViews(
                 form.name(),
                 setting.revision(),
                 fields(form, differences),
-                setting.hosts().stream().map(OnHost::name).toList(),
+                setting.hosts().stream().map(HostStatus::name).toList(),
                 refused.or(setting::cannotChange),
                 changesSystem ? hosts().unableToApply(form.pid()) : List.of());
     }

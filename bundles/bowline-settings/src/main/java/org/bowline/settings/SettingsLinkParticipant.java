@@ -29,12 +29,12 @@ public final class SettingsLinkParticipant implements LinkParticipant {
     }
 
     @Override
-    public List<String> brings() {
+    public List<String> contributions() {
         return List.of();
     }
 
     @Override
-    public List<String> givesWay() {
+    public List<String> overridden() {
         return settings.all().stream()
                 .filter(setting -> setting.scope() == Scope.GROUP)
                 .filter(setting -> setting.fields().stream()

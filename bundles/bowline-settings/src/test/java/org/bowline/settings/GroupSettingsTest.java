@@ -77,14 +77,14 @@ class GroupSettingsTest {
         assertThat(refused.detail()).contains("edge-1");
         assertThat(follower.setting(NTP).cannotChange()).isPresent();
         assertThat(leader.setting(NTP).cannotChange()).isEmpty();
-        assertThat(follower.audit.acts())
+        assertThat(follower.audit.events())
                 .extracting(AuditEvent::action, AuditEvent::cause)
                 .containsExactly(tuple("settings.change", "use-the-leader"));
     }
 
     @Test
     void settingsAreReadOnlyWithoutAQuorum() throws IOException {
-        leader.group.wantVoters(Set.of(leader.identity.id(), follower.identity.id()));
+        leader.group.setDesiredVoters(Set.of(leader.identity.id(), follower.identity.id()));
         leader.group.loseLeader(Optional.of(Duration.ofSeconds(42)));
 
         assertThat(leader.setting(NTP).cannotChange().orElseThrow().refusal()).isEqualTo(Refusal.MAJORITY_LOST);
@@ -103,7 +103,7 @@ class GroupSettingsTest {
 
         assertThat(stale.refusal()).isEqualTo(Refusal.STALE_REVISION);
         assertThat(stale.current().values()).containsEntry("servers", List.of("192.0.2.1"));
-        assertThat(stale.wanted()).containsEntry("servers", List.of("192.0.2.9"));
+        assertThat(stale.requested()).containsEntry("servers", List.of("192.0.2.9"));
         assertThat(leader.value(NTP, "servers")).containsExactly("192.0.2.1");
     }
 
@@ -136,7 +136,7 @@ class GroupSettingsTest {
         leader.change("bowline.proxy", "password", Settings.MASK);
 
         assertThat(leader.settings.journal()).hasSize(2);
-        assertThat(leader.settings.all().toString() + leader.settings.journal() + leader.audit.acts())
+        assertThat(leader.settings.all().toString() + leader.settings.journal() + leader.audit.events())
                 .doesNotContain("hunter2");
         assertThat(leader.configurations.byPid.toString()).doesNotContain("hunter2");
         assertThat(leader.group.slice("settings", Object.class).all().toString())
@@ -150,7 +150,7 @@ class GroupSettingsTest {
         leader.settings.change(
                 PROXY,
                 Map.of("user", List.of("site"), "password", List.of("first")),
-                Settings.WHATEVER,
+                Settings.ANY_REVISION,
                 SettingsTestHost.ANN);
         leader.change(PROXY, "password", "second");
         leader.restart(true);
@@ -172,7 +172,7 @@ class GroupSettingsTest {
         leader.settings.change(
                 PROXY,
                 Map.of("http", List.of("http://proxy.example:3128"), "user", List.of("site")),
-                Settings.WHATEVER,
+                Settings.ANY_REVISION,
                 SettingsTestHost.ANN);
         String first = leader.settings.journal().get(0).id();
         leader.change(PROXY, "password", "hunter2");

@@ -120,7 +120,7 @@ class HostSettingsTest {
         leader.change(NTP, "servers", "192.0.2.1");
         other.change(NTP, "servers", "198.51.100.1");
         other.change("bowline.tags", "tags", "paris");
-        assertThat(new SettingsLinkParticipant(other.settings).givesWay())
+        assertThat(new SettingsLinkParticipant(other.settings).overridden())
                 .containsExactly("Time servers: 198.51.100.1", "Tags: paris");
 
         other.follow(leader);
@@ -201,7 +201,7 @@ class HostSettingsTest {
         leader.awaitState(other, NTP, Setting.State.KEPT);
         assertThat(leader.on(other, NTP).reason()).contains("needs root");
         assertThat(leader.on(other, NTP).fix()).contains("bowline manage-host");
-        assertThat(other.settings.complaint()).isEmpty();
+        assertThat(other.settings.problem()).isEmpty();
     }
 
     @Test
@@ -236,7 +236,7 @@ class HostSettingsTest {
         assertThat(leader.on(other, NTP).reason()).isNotBlank();
         assertThat(leader.on(other, NTP).fix()).isNotBlank();
         leader.awaitState(other, "bowline.tags", Setting.State.APPLIED);
-        assertThat(other.settings.complaint()).isPresent();
-        assertThat(leader.settings.complaint()).isEmpty();
+        assertThat(other.settings.problem()).isPresent();
+        assertThat(leader.settings.problem()).isEmpty();
     }
 }

@@ -88,7 +88,7 @@ class PluginFormsTest {
         leader.awaitState(follower, "bowline.tags", State.APPLIED);
 
         assertThat(leader.on(follower, HELLO).state()).isEqualTo(State.PENDING);
-        assertThat(follower.settings.complaint()).isEmpty();
+        assertThat(follower.settings.problem()).isEmpty();
         assertThat(follower.settings.journal()).hasSize(1);
         assertThat(follower.configurations.byPid).doesNotContainKey(HELLO);
         assertThat(refusal(() -> follower.settings.effective(HELLO))).isEqualTo(Refusal.SETTING_UNKNOWN);
@@ -112,7 +112,7 @@ class PluginFormsTest {
             leader.awaitState(leader, "bowline.tags", State.APPLIED);
         }
         assertThat(leader.configurations.byPid).containsKey(HELLO);
-        assertThat(leader.settings.complaint()).isEmpty();
+        assertThat(leader.settings.problem()).isEmpty();
         assertThat(refusal(() -> leader.settings.plan(HELLO, Map.of()))).isEqualTo(Refusal.BEING_UPDATED);
 
         leader.nanoTime.addAndGet(Duration.ofSeconds(61).toNanos());
@@ -146,11 +146,11 @@ class PluginFormsTest {
 
         leader.change(HELLO, "greeting", "moin");
         assertThat(pids(leader)).containsOnlyOnce(HELLO);
-        assertThat(leader.settings.complaint()).isPresent();
+        assertThat(leader.settings.problem()).isPresent();
 
         leader.forms.removeForm(hello);
 
-        assertThat(leader.settings.complaint()).isEmpty();
+        assertThat(leader.settings.problem()).isEmpty();
         assertThat(refusal(() -> leader.change(HELLO, "greeting", "hi"))).isEqualTo(Refusal.SETTING_INVALID);
         assertThat(leader.settings.journal()).hasSize(1);
     }
@@ -162,9 +162,9 @@ class PluginFormsTest {
 
         follower.forms.addForm(invalid);
         assertThat(pids(follower)).doesNotContain(pid);
-        assertThat(follower.settings.complaint()).isPresent();
+        assertThat(follower.settings.problem()).isPresent();
 
         follower.forms.removeForm(invalid);
-        assertThat(follower.settings.complaint()).isEmpty();
+        assertThat(follower.settings.problem()).isEmpty();
     }
 }

@@ -19,7 +19,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.settings.Setting;
-import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.settings.form.Forms;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
@@ -69,7 +69,7 @@ final class SettingsTestHost implements AutoCloseable {
     private GroupSettings start(boolean apply) throws IOException {
         GroupSettings next =
                 new GroupSettings(new Config(apply, system()), host, watched(), presence, audit, forms, configurations);
-        threads.during(next::start);
+        threads.track(next::start);
         return next;
     }
 
@@ -146,7 +146,7 @@ final class SettingsTestHost implements AutoCloseable {
     }
 
     /** Returns the state of a setting on another host, as seen from this host. */
-    OnHost on(SettingsTestHost other, String pid) {
+    HostStatus on(SettingsTestHost other, String pid) {
         return setting(pid).hosts().stream()
                 .filter(one -> one.host().equals(other.identity.id()))
                 .findFirst()

@@ -71,17 +71,17 @@ public final class FakeContent implements Catalog, Uploads {
     }
 
     @Override
-    public Map<HostId, Map<Digest, HostContentStatus>> holdings() {
+    public Map<HostId, Map<Digest, HostContentStatus>> statusByHost() {
         return holdings;
     }
 
     @Override
-    public void retire(Digest digest, Optional<String> name, Actor actor) {
+    public void remove(Digest digest, Optional<String> name, Actor actor) {
         acts.add("retire " + digest.hex().charAt(0) + " by " + actor.name());
     }
 
     @Override
-    public void retireFolder(String folder, Actor actor) {
+    public void removeFolder(String folder, Actor actor) {
         acts.add("retire " + folder + " by " + actor.name());
     }
 
@@ -131,13 +131,13 @@ public final class FakeContent implements Catalog, Uploads {
     }
 
     @Override
-    public Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException {
+    public UploadResult upload(FileMetadata file, long from, InputStream bytes, Actor actor) throws IOException {
         append(create(file.name(), file.length(), actor).id(), from, bytes);
-        return new Taken(finish("u-1", file.digest()), count);
+        return new UploadResult(finish("u-1", file.digest()), count);
     }
 
     @Override
-    public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
+    public UnpackResult unpack(InputStream archive, Actor actor) throws IOException {
         TarReader tar = new TarReader(archive, IOException::new, path -> true);
         List<CatalogItem> taken = new ArrayList<>();
         for (var member = tar.next(); member.isPresent(); member = tar.next()) {
@@ -145,11 +145,11 @@ public final class FakeContent implements Catalog, Uploads {
             acts.add("added " + text + " as " + member.get().path());
             taken.add(item(member.get().path(), 1, digest("c")));
         }
-        return new Unpacked(taken, 0);
+        return new UnpackResult(taken, 0);
     }
 
     @Override
-    public Optional<Upload> kept(String name, Actor actor) {
+    public Optional<Upload> findInterrupted(String name, Actor actor) {
         return Optional.empty();
     }
 

@@ -42,7 +42,7 @@ public final class FakePairing implements Pairing {
     public volatile Optional<Reason> cannotLink = Optional.empty();
     public volatile Optional<Reason> cannotTakeOver = Optional.empty();
     public volatile Optional<LeaderView.Challenge> challenge = Optional.empty();
-    public volatile List<ReachabilityCheck.Try> tries = List.of();
+    public volatile List<ReachabilityCheck.ConnectionAttempt> tries = List.of();
 
     /** Returns the row of a healthy host. */
     public static HostRow row(HostId id, String name, boolean leader, boolean self) {

@@ -34,7 +34,7 @@ public final class FakeUpdates implements Updates {
     public volatile Optional<RolloutView> rollout = Optional.empty();
     public volatile Optional<UpdatesView.Freeze> frozen = Optional.empty();
     public volatile Optional<Reason> refused = Optional.empty();
-    public volatile List<UpdatesView.Ordered> history = List.of();
+    public volatile List<UpdatesView.HistoryEntry> history = List.of();
 
     /** Runs each time a rollback is planned. */
     public volatile Runnable planned = () -> {};
@@ -76,9 +76,9 @@ public final class FakeUpdates implements Updates {
     }
 
     /** Returns an entry of the rollout history. */
-    public static UpdatesView.Ordered ordered(long number, String title, String outcome) {
+    public static UpdatesView.HistoryEntry ordered(long number, String title, String outcome) {
         Actor ann = new Actor("ann", "rest");
-        return new UpdatesView.Ordered(number, title, List.of(KEY), ann, THEN, outcome);
+        return new UpdatesView.HistoryEntry(number, title, List.of(KEY), ann, THEN, outcome);
     }
 
     /** Sets the state of the rollout with the given id. The host beta is the canary. */

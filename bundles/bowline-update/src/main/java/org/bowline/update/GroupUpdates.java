@@ -24,7 +24,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.Inventory;
@@ -34,7 +34,7 @@ import org.bowline.api.update.UpdatesView;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.base.time.Timers;
 import org.bowline.update.host.InstallMonitor;
-import org.bowline.update.host.InstallOrders;
+import org.bowline.update.host.InstallSubmitter;
 import org.bowline.update.host.InstallerFiles;
 import org.bowline.update.host.PeerProbe;
 import org.bowline.update.host.ReleasePreparation;
@@ -162,10 +162,10 @@ public final class GroupUpdates implements Updates, HealthCheck {
         ReleaseSlice slice = new ReleaseSlice(group);
         HostStatuses hosts = new HostStatuses(presence, group.view().self());
         RolloutChecks checks =
-                new RolloutChecks(slice, self.product(), catalog, hosts, verifier::known, self.running(), millis);
+                new RolloutChecks(slice, self.agent(), catalog, hosts, verifier::known, self.running(), millis);
         commands = new RolloutControl(group, slice, checks, hosts, millis);
-        views = new UpdateViews(slice, hosts, checks, self.product());
-        reporter = new ReleaseReporter(presence, audit, self.product(), staging);
+        views = new UpdateViews(slice, hosts, checks, self.agent());
+        reporter = new ReleaseReporter(presence, audit, self.agent(), staging);
         ReleaseStore releases = new ReleaseStore(services.content(), staging, self.folder(), self.releases());
         InstallerFiles files = new InstallerFiles(self.folder(), this::wakeInstaller);
         UpdateStateStore state = new UpdateStateStore(self.folder());
@@ -174,8 +174,8 @@ public final class GroupUpdates implements Updates, HealthCheck {
                 self,
                 slice,
                 verifier,
-                new ReleasePreparation(services.content(), releases, self.homes()),
-                new InstallOrders(releases, timing, files, probe, state),
+                new ReleasePreparation(services.content(), releases, self.installations()),
+                new InstallSubmitter(releases, timing, files, probe, state),
                 new InstallMonitor(files, probe, audit, nanos, state),
                 reporter,
                 state);
@@ -218,7 +218,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     private void onPresenceChanged() {
         leadRounds.wake();
-        listeners.wake();
+        listeners.notifyListeners();
     }
 
     /** Verifies newly added release files. Reads only the first 512 bytes of content that is not a release. */
@@ -244,7 +244,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
         verifier.keepOnly(all);
         if (foundChanges) {
             hostRounds.wake();
-            listeners.wake();
+            listeners.notifyListeners();
         }
         return RolloutTiming.IDLE_INTERVAL;
     }
@@ -319,8 +319,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     private String audited(Actor actor, String action, String subject, Audit.Action<Rollout> command)
             throws IOException {
-        return audit.during(actor, action, subject, command, GroupUpdates::detail)
-                .id();
+        return audit.call(actor, action, subject, command, GroupUpdates::detail).id();
     }
 
     private static String detail(Rollout run) {
@@ -361,17 +360,17 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     /** Reports a problem if this host failed to install the desired release or cannot read a publisher key. */
     @Override
-    public Optional<Complaint> complaint() {
-        Optional<Complaint> failed = reporter.last()
+    public Optional<Problem> problem() {
+        Optional<Problem> failed = reporter.last()
                 .filter(report ->
                         report.state() == HostRollout.State.RETURNED || report.state() == HostRollout.State.REFUSED)
-                .map(report -> new Complaint(
+                .map(report -> new Problem(
                         "The group's release is not installed on this host: " + report.reason(),
                         "Fix the cause shown on the Updates page, then resume the rollout, or start a new one if it"
                                 + " has ended. Alternatively, roll back."));
-        return failed.or(() -> verifier.publishers().faults().stream()
+        return failed.or(() -> verifier.publishers().problems().stream()
                 .findFirst()
-                .map(fault -> new Complaint(
+                .map(fault -> new Problem(
                         "Cannot read a publisher key: " + fault,
                         "Replace the file with an Ed25519 public key in PEM format, or delete it.")));
     }

@@ -65,7 +65,7 @@ public final class RolloutOperations implements Operations {
 
     /** Marks all unfinished operations as ended. Only one rollout is active at a time. */
     private void endOthers(String explanation) {
-        seen.replaceAll((id, old) -> old.over() ? old : ended(old, explanation));
+        seen.replaceAll((id, old) -> old.finished() ? old : ended(old, explanation));
     }
 
     /**
@@ -101,10 +101,10 @@ public final class RolloutOperations implements Operations {
                 "Rollout: " + rollout.title(),
                 status,
                 since,
-                status.over() ? Optional.of(lastStepTime(steps, since)) : Optional.empty(),
+                status.finished() ? Optional.of(lastStepTime(steps, since)) : Optional.empty(),
                 steps,
                 rollout.reason().map(explanation -> new Operation.Cause("", explanation, "")),
-                status.over()
+                status.finished()
                         ? Optional.empty()
                         : Optional.of(
                                 "Rolls all hosts back to the previous release, if this release supports rollback."));

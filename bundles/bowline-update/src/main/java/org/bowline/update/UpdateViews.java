@@ -28,27 +28,27 @@ import org.bowline.update.leader.HostStatuses;
 import org.bowline.update.leader.RolloutChecks;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
-import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.plan.RolloutSequence;
 import org.bowline.update.release.Publishers;
 import org.bowline.update.release.ReleaseContentsCheck;
 import org.bowline.update.release.VerifiedRelease;
+import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.RolloutHistoryEntry;
-import org.bowline.update.state.WantedReleases;
 
 /** Builds the views and plans that are shown to users. Thread-safe and non-blocking. */
-record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledProduct product) {
+record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledAgent agent) {
 
     UpdatesView all(List<VerifiedRelease> known, Publishers publishers) {
         ReleaseSlice.Snapshot now = slice.snapshot();
-        Map<String, String> wanted = new TreeMap<>();
-        now.want().agent().ifPresent(version -> wanted.put(FeatureSets.AGENT, version));
-        wantedParts(now).forEach(part -> wanted.put(part.feature(), part.version()));
+        Map<String, String> desired = new TreeMap<>();
+        now.desiredReleases().agent().ifPresent(version -> desired.put(FeatureSets.AGENT, version));
+        desiredParts(now).forEach(part -> desired.put(part.feature(), part.version()));
         return new UpdatesView(
-                wanted,
+                desired,
                 releases(known, now),
                 now.run().map(run -> rollout(run, now)),
                 publishers.all().stream()
@@ -59,8 +59,8 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                                 entry.actor(), entry.time(), entry.value().reason())),
                 rolloutRefusal(now, publishers),
                 now.view().members().stream().map(member -> host(member, now)).toList(),
-                slice.past().stream()
-                        .map(past -> new UpdatesView.Ordered(
+                slice.history().stream()
+                        .map(past -> new UpdatesView.HistoryEntry(
                                 past.number(),
                                 past.title(),
                                 past.signedBy(),
@@ -73,13 +73,15 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     /**
      * Returns the desired features. If this host runs the desired agent, omits those that the agent already includes.
      */
-    private List<ExtraFeature> wantedParts(ReleaseSlice.Snapshot now) {
-        List<ExtraFeature> parts = now.want().parts();
-        return now.want().agent().equals(Optional.of(product.version())) ? FeatureSets.beyond(product, parts) : parts;
+    private List<ExtraFeature> desiredParts(ReleaseSlice.Snapshot now) {
+        List<ExtraFeature> parts = now.desiredReleases().parts();
+        return now.desiredReleases().agent().equals(Optional.of(agent.version()))
+                ? FeatureSets.stillNeeded(agent, parts)
+                : parts;
     }
 
     private Optional<Reason> rolloutRefusal(ReleaseSlice.Snapshot now, Publishers publishers) {
-        return RolloutChecks.reason(() -> checks.requireFree(now))
+        return RolloutChecks.reason(() -> checks.requireCanStart(now))
                 .or(() -> publishers.all().isEmpty() ? Optional.of(noTrustedPublisher(publishers)) : Optional.empty());
     }
 
@@ -102,7 +104,8 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     }
 
     private ReleaseView release(VerifiedRelease release, ReleaseSlice.Snapshot now) {
-        Map<String, String> features = FeatureSets.full(product, now.want().parts());
+        Map<String, String> features =
+                FeatureSets.full(agent, now.desiredReleases().parts());
         Optional<ReleaseManifest> manifest = release.manifest();
         return new ReleaseView(
                 release.digest(),
@@ -112,11 +115,10 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 manifest.map(ReleaseManifest::wayBack).orElse(true),
                 release.signers().stream().map(Publishers.Publisher::name).findFirst(),
                 release.keys(),
-                manifest.map(known -> FeatureSets.parts(known, product, features))
-                        .orElse(List.of()),
+                manifest.map(known -> FeatureSets.parts(known, agent, features)).orElse(List.of()),
                 release.refused()
-                        .or(() ->
-                                manifest.flatMap(known -> RolloutChecks.reason(() -> checks.requireFit(now, known)))));
+                        .or(() -> manifest.flatMap(
+                                known -> RolloutChecks.reason(() -> checks.requireCompatible(now, known)))));
     }
 
     /**
@@ -133,7 +135,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
 
     /** Returns the outcome of the rollout that was requested at the given time, or empty if none is recorded. */
     Optional<RolloutHistoryEntry> ended(Instant orderedAt) {
-        return slice.past().stream()
+        return slice.history().stream()
                 .filter(past ->
                         past.at() == orderedAt.toEpochMilli() && !past.outcome().isEmpty())
                 .findFirst();
@@ -206,13 +208,13 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 release.manifest().isPresent() ? release.manifest().get() : release.required();
         ReleaseSlice.Snapshot now = slice.snapshot();
         RolloutChecks.requireMembers(now, first);
-        List<ExtraFeature> before = now.want().parts();
-        List<ReleaseView.Part> parts = FeatureSets.parts(manifest, product, FeatureSets.full(product, before));
+        List<ExtraFeature> before = now.desiredReleases().parts();
+        List<ReleaseView.Part> parts = FeatureSets.parts(manifest, agent, FeatureSets.full(agent, before));
         List<String> restarts = restarts(parts, before, FeatureSets.with(before, manifest, release.digest()));
         return new UpdatePlan(
                 manifest.title(),
                 parts,
-                restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
+                restarts.isEmpty() ? FeatureSets.highestImpact(parts) : UpdateImpact.WARM,
                 restarts,
                 steps(now, Optional.of(release), first),
                 notes(manifest.wayBack()),
@@ -223,8 +225,9 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     /** Returns the plan for removing a plug-in. */
     UpdatePlan planRemoval(String name) throws RefusedException {
         ReleaseSlice.Snapshot now = slice.snapshot();
-        WantedReleases rest = checks.without(now, name);
-        return planChange(now, Rollout.removalOf(name), now.want(), rest, () -> checks.requireRemoval(now, rest));
+        DesiredReleases rest = checks.without(now, name);
+        return planChange(
+                now, Rollout.removalOf(name), now.desiredReleases(), rest, () -> checks.requireRemoval(now, rest));
     }
 
     /** Returns the plan for a rollback. */
@@ -232,7 +235,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
         ReleaseSlice.Snapshot now = slice.snapshot();
         Rollout from = checks.rolloutToUndo(now);
         return planChange(now, Rollout.rollbackOf(from), from.set(), from.before(), () -> {
-            checks.wayBack(now);
+            checks.requireReversibleRollout(now);
             checks.requireRollbackAllowed(now);
         });
     }
@@ -241,21 +244,20 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     private UpdatePlan planChange(
             ReleaseSlice.Snapshot now,
             String title,
-            WantedReleases from,
-            WantedReleases to,
+            DesiredReleases from,
+            DesiredReleases to,
             RolloutChecks.Check check) {
         List<ReleaseView.Part> parts = new ArrayList<>();
         if (!from.sameAgent(to)) {
             parts.add(FeatureSets.agent(
-                    from.agent().orElse(product.version()), to.agent().orElse(product.version())));
+                    from.agent().orElse(agent.version()), to.agent().orElse(agent.version())));
         }
-        parts.addAll(
-                FeatureSets.between(FeatureSets.full(product, from.parts()), FeatureSets.full(product, to.parts())));
+        parts.addAll(FeatureSets.between(FeatureSets.full(agent, from.parts()), FeatureSets.full(agent, to.parts())));
         List<String> restarts = restarts(parts, from.parts(), to.parts());
         return new UpdatePlan(
                 title,
                 parts,
-                restarts.isEmpty() ? FeatureSets.greatest(parts) : UpdateImpact.WARM,
+                restarts.isEmpty() ? FeatureSets.highestImpact(parts) : UpdateImpact.WARM,
                 restarts,
                 steps(now, Optional.empty(), Set.of()),
                 notes(true),
@@ -264,7 +266,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
 
     /** Returns the unchanged features that must restart, or an empty list if the whole agent restarts. */
     private List<String> restarts(List<ReleaseView.Part> parts, List<ExtraFeature> before, List<ExtraFeature> after) {
-        return FeatureSets.greatest(parts) == UpdateImpact.COLD
+        return FeatureSets.highestImpact(parts) == UpdateImpact.COLD
                 ? List.of()
                 : checks.wiring(before, after).restarts();
     }

@@ -77,12 +77,12 @@ class CrashTest {
 
     @Test
     void aRequestLostInAManualUpgradeIsSubmittedAgain() throws Exception {
-        String product = canary.installer.features();
+        String agent = canary.installer.features();
         canary.installer.sleep(true);
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
 
-        canary.installer.upgrade(product);
+        canary.installer.upgrade(agent);
 
         assertDoneOnce();
     }
@@ -135,7 +135,7 @@ class CrashTest {
         canary.group.loseLeader(Optional.of(Duration.ofSeconds(31)));
         second.group.loseLeader(Optional.of(Duration.ofSeconds(31)));
         Takeover takeover = canary.group.takeOver(ADMIN);
-        second.group.consider(takeover, canary.identity.id());
+        second.group.onTakeover(takeover, canary.identity.id());
         second.installer.sleep(false);
 
         soon(() -> assertThat(canary.lane(second).state()).isEqualTo(HostRollout.State.DONE));

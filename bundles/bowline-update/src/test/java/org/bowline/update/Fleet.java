@@ -31,15 +31,15 @@ import org.bowline.testkit.ModuleThreads;
 import org.bowline.testkit.ScriptedChannel;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
-import org.bowline.update.host.ActiveHome;
+import org.bowline.update.host.ActiveInstallation;
 import org.bowline.update.host.ThisHost;
 import org.bowline.update.inventory.Inventories;
-import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseBuilder;
 import org.bowline.update.release.ReleaseBuilder.Publisher;
-import org.bowline.update.release.ReleaseHomes;
+import org.bowline.update.release.ReleaseInstallations;
 
 /** The hosts of one test. Each runs the update module with a fake installer and in-memory services. */
 final class Fleet implements AutoCloseable {
@@ -79,13 +79,13 @@ final class Fleet implements AutoCloseable {
                 atOnce);
     }
 
-    static InstalledProduct product() {
+    static InstalledAgent product() {
         Map<String, String> features = Map.of(
                 "bowline-audit", "0.1.0",
                 "bowline-content", "0.1.0",
                 "bowline-group", "0.1.0",
                 "bowline-local-ui", "0.1.0");
-        return new InstalledProduct(
+        return new InstalledAgent(
                 "0.1.0",
                 features,
                 Map.of(
@@ -182,8 +182,8 @@ final class Fleet implements AutoCloseable {
         volatile boolean restResponds = true;
         volatile BooleanSupplier uiResponds = () -> true;
         final AtomicLong restProbes = new AtomicLong();
-        private InstalledProduct product = product();
-        private String home = ActiveHome.OWN;
+        private InstalledAgent product = product();
+        private String home = ActiveInstallation.OWN;
         private final Member member;
         private GroupUpdates updates;
         private final ModuleThreads threads = new ModuleThreads("bowline-update");
@@ -201,7 +201,7 @@ final class Fleet implements AutoCloseable {
         }
 
         private GroupUpdates newUpdates() throws IOException {
-            ReleaseHomes homes = new ReleaseHomes(releases);
+            ReleaseInstallations installations = new ReleaseInstallations(releases);
             GroupUpdates newUpdates = new GroupUpdates(
                     new GroupUpdates.Services(
                             group,
@@ -212,9 +212,12 @@ final class Fleet implements AutoCloseable {
                             new Inventories(() -> new Inventory(List.of()), group, ScriptedChannel.peers(new byte[0]))),
                     new ThisHost(
                             product,
-                            new ActiveHome(
-                                    homes, home, product, base.resolve(name).resolve("own")),
-                            homes,
+                            new ActiveInstallation(
+                                    installations,
+                                    home,
+                                    product,
+                                    base.resolve(name).resolve("own")),
+                            installations,
                             () -> restProbes.incrementAndGet() > 0 && restResponds,
                             () -> uiResponds.getAsBoolean(),
                             folder,
@@ -229,7 +232,7 @@ final class Fleet implements AutoCloseable {
         }
 
         private void begin() {
-            threads.during(updates::start);
+            threads.track(updates::start);
         }
 
         GroupUpdates updates() {
@@ -244,7 +247,7 @@ final class Fleet implements AutoCloseable {
         }
 
         /** Simulates a restart from another installation directory that contains the given agent. */
-        void startFrom(String other, InstalledProduct agent) throws IOException {
+        void startFrom(String other, InstalledAgent agent) throws IOException {
             home = other;
             product = agent;
             restart();
@@ -310,7 +313,7 @@ final class Fleet implements AutoCloseable {
 
         /** Returns this host's audit events as {@code action outcome cause}. */
         List<String> recorded() {
-            return audit.acts().stream()
+            return audit.events().stream()
                     .map(event -> (event.action() + " " + event.outcome() + " " + event.cause())
                             .toLowerCase(java.util.Locale.ROOT)
                             .strip())

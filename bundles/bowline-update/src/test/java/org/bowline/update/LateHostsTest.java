@@ -272,9 +272,9 @@ class LateHostsTest {
         assertThat(leader.rollout().state())
                 .as("the rollout has already completed")
                 .isEqualTo(State.DONE);
-        assertThat(follower.updates().complaint()).hasValueSatisfying(complaint -> {
-            assertThat(complaint.reason()).contains("it stopped");
-            assertThat(complaint.fix()).contains("start a new one");
+        assertThat(follower.updates().problem()).hasValueSatisfying(problem -> {
+            assertThat(problem.reason()).contains("it stopped");
+            assertThat(problem.fix()).contains("start a new one");
         });
         follower.restart();
         soon(() -> assertThat(follower.state(follower).reason()).contains("it stopped"));

@@ -76,7 +76,7 @@ final class MemoryContent implements ContentStore, Catalog {
     }
 
     @Override
-    public Set<Digest> held() {
+    public Set<Digest> digests() {
         return Set.copyOf(held.keySet());
     }
 
@@ -116,17 +116,17 @@ final class MemoryContent implements ContentStore, Catalog {
     }
 
     @Override
-    public Map<HostId, Map<Digest, HostContentStatus>> holdings() {
+    public Map<HostId, Map<Digest, HostContentStatus>> statusByHost() {
         return Map.of();
     }
 
     @Override
-    public void retire(Digest digest, Optional<String> name, Actor actor) {
+    public void remove(Digest digest, Optional<String> name, Actor actor) {
         drop(digest);
     }
 
     @Override
-    public void retireFolder(String folder, Actor actor) {
+    public void removeFolder(String folder, Actor actor) {
         throw new IllegalArgumentException("no folder " + folder);
     }
 

@@ -341,7 +341,7 @@ class RollBackTest {
         awaitState(State.DONE);
         assertThat(leader.lane(all.get(1)).state()).isEqualTo(HostRollout.State.RETURNED);
         assertThat(leader.view().history().get(0).outcome()).isEqualTo("Done on 2 of 3; not on " + all.get(1).name);
-        assertThat(leader.audit.acts()).anyMatch(event -> event.detail().endsWith("failures allowed: 1"));
+        assertThat(leader.audit.events()).anyMatch(event -> event.detail().endsWith("failures allowed: 1"));
     }
 
     @Test
@@ -370,7 +370,7 @@ class RollBackTest {
         awaitState(State.DONE);
         assertThat(all).allMatch(node -> node.installer.orders().size() == 1);
         assertThat(leader.view().history())
-                .extracting(UpdatesView.Ordered::outcome)
+                .extracting(UpdatesView.HistoryEntry::outcome)
                 .containsExactly("Done on 3 of 3");
     }
 }

@@ -63,7 +63,7 @@ class RolloutOperationsTest {
         Operation stopped = toOperation(State.STOPPED, HostRollout.State.RETURNED, "It hung");
 
         assertThat(stopped.status()).isEqualTo(Status.PAUSED);
-        assertThat(stopped.over()).isFalse();
+        assertThat(stopped.finished()).isFalse();
         assertThat(stopped.reason()).map(Operation.Cause::detail).hasValue("It hung");
         assertThat(stopped.steps().get(0).status()).isEqualTo(Status.FAILED);
     }
@@ -114,13 +114,13 @@ class RolloutOperationsTest {
             leader.installer.sleep(true);
             leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
             awaitInstalling(leader);
-            assertThat(operations.operations()).extracting(Operation::over).containsExactly(false);
+            assertThat(operations.operations()).extracting(Operation::finished).containsExactly(false);
 
-            follower.group.starve(OptionalLong.of(0));
+            follower.group.simulateMissingState(OptionalLong.of(0));
             leader.installer.sleep(false);
             soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
             leader.updates().start(release(fleet, "0.1.2", 3), 0, ADMIN);
-            follower.group.starve(OptionalLong.empty());
+            follower.group.simulateMissingState(OptionalLong.empty());
 
             assertThat(operations.operations()).hasSize(2);
             Operation first = operations.operations().get(0);
@@ -138,9 +138,9 @@ class RolloutOperationsTest {
             RolloutOperations operations = startOperations(follower);
             follower.installer.sleep(true);
             all.get(0).updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
-            follower.group.starve(OptionalLong.of(0));
-            assertThat(operations.operations()).extracting(Operation::over).containsExactly(false);
-            follower.group.starve(OptionalLong.empty());
+            follower.group.simulateMissingState(OptionalLong.of(0));
+            assertThat(operations.operations()).extracting(Operation::finished).containsExactly(false);
+            follower.group.simulateMissingState(OptionalLong.empty());
 
             follower.group.leave();
 

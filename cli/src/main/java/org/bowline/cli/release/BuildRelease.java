@@ -24,10 +24,10 @@ final class BuildRelease implements OfflineCommand {
     Long sequence;
 
     private @Nullable Path file;
-    private @Nullable Path home;
+    private @Nullable Path installation;
     private @Nullable String replaces;
-    private boolean older;
-    private boolean noWayBack;
+    private boolean allowDowngrade;
+    private boolean irreversible;
 
     /** A feature as specified on the command line. An unspecified name or version is empty. */
     private static final class Part {
@@ -90,14 +90,14 @@ final class BuildRelease implements OfflineCommand {
         for (Part part : parts) {
             draft.feature(part.name, part.version, replaces == null ? "" : replaces, part.jars);
         }
-        if (home != null) {
-            draft.home(home);
+        if (installation != null) {
+            draft.addAgent(installation);
         }
-        if (older) {
-            draft.older();
+        if (allowDowngrade) {
+            draft.allowDowngrade();
         }
-        if (noWayBack) {
-            draft.noWayBack();
+        if (irreversible) {
+            draft.irreversible();
         }
         return draft;
     }
@@ -122,13 +122,13 @@ final class BuildRelease implements OfflineCommand {
             case "--name" -> name = line.value(argument);
             case "--version" -> version = line.value(argument);
             case "--sequence" -> sequence = number(line.value(argument), line);
-            case "--older" -> older = true;
-            case "--irreversible" -> noWayBack = true;
+            case "--older" -> allowDowngrade = true;
+            case "--irreversible" -> irreversible = true;
             case "-o", "--output" -> file = line.output(line.value(argument));
             case "--feature" -> parts.add(new Part(line.value(argument)));
             case "--feature-version" -> named(line).version = line.value(argument);
             case "--replaces" -> replaces = line.value(argument);
-            case "--agent-dir" -> home = line.path(line.value(argument));
+            case "--agent-dir" -> installation = line.path(line.value(argument));
             default -> jar(line.input(argument));
         }
     }

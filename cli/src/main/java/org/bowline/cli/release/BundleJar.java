@@ -39,21 +39,22 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
         try {
             headers = JarHeaders.read(file);
         } catch (IOException e) {
-            throw CliException.unfit(file + " is not a readable jar: " + e.getMessage(), FIX);
+            throw CliException.preconditionFailed(file + " is not a readable jar: " + e.getMessage(), FIX);
         }
-        return of(file, headers.orElseThrow(() -> CliException.unfit(file + " has no manifest", FIX)));
+        return of(file, headers.orElseThrow(() -> CliException.preconditionFailed(file + " has no manifest", FIX)));
     }
 
     private static BundleJar of(Path file, Attributes headers) throws CliException {
         String name = value(headers, "Bundle-SymbolicName", "");
         if (name.isEmpty()) {
-            throw CliException.unfit(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
+            throw CliException.preconditionFailed(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
         }
         if (!value(headers, "Bundle-ManifestVersion", "").equals("2")) {
-            throw CliException.unfit(file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
+            throw CliException.preconditionFailed(
+                    file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
         }
         if (headers.getValue("Fragment-Host") != null) {
-            throw CliException.unfit(
+            throw CliException.preconditionFailed(
                     file + " is a fragment. Fragments never become active, so hosts cannot check whether they work",
                     "Move its contents into its host bundle");
         }
@@ -66,7 +67,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
             bundle.path(); // throws if the name and version do not form a valid path
             return bundle;
         } catch (IllegalArgumentException e) {
-            throw CliException.unfit(file + ": " + e.getMessage(), FIX);
+            throw CliException.preconditionFailed(file + ": " + e.getMessage(), FIX);
         }
     }
 

@@ -64,6 +64,6 @@ final class Keygen implements OfflineCommand {
     }
 
     private static CliException alreadyExists(Path file) {
-        return CliException.unfit(file + " already exists", "Choose a different name, or move the file");
+        return CliException.preconditionFailed(file + " already exists", "Choose a different name, or move the file");
     }
 }

@@ -39,7 +39,7 @@ record PackedFile(ReleaseManifest.Entry entry, Source bytes) {
         out.write(TarHeader.of(entry.path(), entry.size()));
         try (InputStream in = bytes.open()) {
             if (!Sha256.copy(in, entry.size(), out).equals(entry.sha256())) {
-                throw CliException.unfit(
+                throw CliException.preconditionFailed(
                         entry.path() + " changed while it was being packed",
                         "Try again when the file is no longer being written");
             }

@@ -19,9 +19,9 @@ import org.bowline.cli.CliException;
 public final class ReleaseDraft {
     private final FeatureRepository repository;
     private final long sequence;
-    private boolean older;
-    private boolean wayBack = true;
-    private String product = "";
+    private boolean allowDowngrade;
+    private boolean reversible = true;
+    private String agentVersion = "";
     private final List<FeatureRepository.Part> parts = new ArrayList<>();
     private final Map<String, PackedFile> members = new TreeMap<>(); // by path
 
@@ -41,14 +41,14 @@ public final class ReleaseDraft {
     }
 
     /** Allows the release to be installed over a newer one. */
-    public ReleaseDraft older() {
-        older = true;
+    public ReleaseDraft allowDowngrade() {
+        allowDowngrade = true;
         return this;
     }
 
     /** Marks the release as irreversible, because the previous version cannot read the data that it writes. */
-    public ReleaseDraft noWayBack() {
-        wayBack = false;
+    public ReleaseDraft irreversible() {
+        reversible = false;
         return this;
     }
 
@@ -87,11 +87,11 @@ public final class ReleaseDraft {
      *
      * @param home a freshly unpacked installation directory
      */
-    public ReleaseDraft home(Path home) throws IOException {
-        for (PackedFile member : ProductHome.members(home)) {
+    public ReleaseDraft addAgent(Path home) throws IOException {
+        for (PackedFile member : InstallationDirectory.members(home)) {
             add(member);
         }
-        product = ProductHome.version(home);
+        agentVersion = InstallationDirectory.version(home);
         return this;
     }
 
@@ -99,7 +99,7 @@ public final class ReleaseDraft {
         try {
             return PackedFile.of(bundle.path(), bundle.file());
         } catch (IllegalArgumentException e) {
-            throw CliException.unfit(
+            throw CliException.preconditionFailed(
                     bundle.file() + " cannot be included in a release: " + e.getMessage(),
                     "Shorten its name and version, or reduce its size");
         }
@@ -109,7 +109,7 @@ public final class ReleaseDraft {
     private void add(PackedFile member) throws CliException {
         PackedFile existing = members.putIfAbsent(member.entry().path(), member);
         if (existing != null && !existing.entry().equals(member.entry())) {
-            throw CliException.unfit(
+            throw CliException.preconditionFailed(
                     "Two different files would have the path " + member.entry().path(),
                     "Give one of them another version");
         }
@@ -126,7 +126,7 @@ public final class ReleaseDraft {
     }
 
     private ReleaseManifest manifest() throws CliException {
-        if (parts.isEmpty() && product.isEmpty()) {
+        if (parts.isEmpty() && agentVersion.isEmpty()) {
             throw CliException.usage("The release would be empty", "Specify at least one jar, or --agent-dir");
         }
         try {
@@ -138,9 +138,9 @@ public final class ReleaseDraft {
                     repository.name(),
                     repository.version(),
                     sequence,
-                    older,
-                    wayBack,
-                    product,
+                    allowDowngrade,
+                    reversible,
+                    agentVersion,
                     parts.isEmpty() ? "" : repository.url(),
                     parts.stream().map(FeatureRepository.Part::signed).toList(),
                     members.values().stream().map(PackedFile::entry).toList());
@@ -162,9 +162,10 @@ public final class ReleaseDraft {
     /** Writes the first archive entry, which is the only one that changes when a release is signed. */
     static void writeEnvelope(Envelope envelope, OutputStream out) throws IOException {
         byte[] json = envelope.json();
-        if (json.length > Envelope.LARGEST) {
-            throw CliException.unfit(
-                    "The manifest is too large: %d bytes, but the limit is %d".formatted(json.length, Envelope.LARGEST),
+        if (json.length > Envelope.MAX_SIZE) {
+            throw CliException.preconditionFailed(
+                    "The manifest is too large: %d bytes, but the limit is %d"
+                            .formatted(json.length, Envelope.MAX_SIZE),
                     "Split the contents into several releases");
         }
         out.write(TarHeader.of(ReleaseReader.ENVELOPE, json.length));

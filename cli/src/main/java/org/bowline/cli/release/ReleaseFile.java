@@ -58,7 +58,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 64 << 10)) {
             return reading.from(new ReleaseReader(in), in);
         } catch (ReleaseFormatException e) {
-            throw CliException.unfit(
+            throw CliException.preconditionFailed(
                     file + " " + e.getMessage(),
                     "Copy the file again, or rebuild it with bowline release and bowline sign");
         }

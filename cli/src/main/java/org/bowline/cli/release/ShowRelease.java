@@ -52,7 +52,7 @@ final class ShowRelease implements OfflineCommand {
         file.verify();
         out.println("All digests are valid.");
         if (!trusted) {
-            throw CliException.unfit(
+            throw CliException.preconditionFailed(
                     "The release is not signed by any publisher in " + publishers,
                     "Sign it with bowline sign, or specify the directory that contains its publisher's key");
         }
@@ -65,7 +65,7 @@ final class ShowRelease implements OfflineCommand {
                 release.version(),
                 release.sequence(),
                 release.older() ? ", may be installed over a newer release" : "");
-        if (release.bringsAgent()) {
+        if (release.containsAgent()) {
             out.println("Agent       " + release.product());
         }
         if (!release.wayBack()) {

@@ -44,7 +44,7 @@ final class SignRelease implements OfflineCommand {
         try {
             ReleaseFile.open(release).sign(key, written);
         } catch (IllegalArgumentException e) {
-            throw CliException.unfit(
+            throw CliException.preconditionFailed(
                     release + " would have " + e.getMessage(), "Rebuild the release, and sign it again");
         }
         out.println(written + " is signed by " + key.publisher().id());

@@ -39,7 +39,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
             PrivateKey key = KeyFactory.getInstance("Ed25519").generatePrivate(der);
             return of(new Seed(((EdECPrivateKey) key).getBytes().orElseThrow()));
         } catch (IOException | GeneralSecurityException e) {
-            throw CliException.unfit(
+            throw CliException.preconditionFailed(
                     file + " is not an Ed25519 private key: " + e.getMessage(),
                     "Create one with bowline keygen PUBLISHER");
         }
@@ -56,9 +56,9 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
      * @throws IllegalArgumentException if the envelope already has too many signatures
      */
     public Envelope sign(Envelope envelope) {
-        List<Envelope.Signed> all = new ArrayList<>(envelope.signatures());
+        List<Envelope.Signature> all = new ArrayList<>(envelope.signatures());
         all.removeIf(signed -> signed.keyid().equals(publisher.id()));
-        all.add(new Envelope.Signed(publisher.id(), sign(envelope.toSign())));
+        all.add(new Envelope.Signature(publisher.id(), sign(envelope.toSign())));
         return new Envelope(envelope.payload(), all);
     }
 

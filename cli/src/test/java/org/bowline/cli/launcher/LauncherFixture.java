@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // the tests spend most of their time waiting
 abstract class LauncherFixture {
     private static final Path SCRIPTS = Path.of("src/main/sh");
-    static final Duration SOON = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
      * The fake JVM. It waits until the launcher has written its process id, writes the files of a filled Karaf cache,
@@ -153,12 +153,12 @@ abstract class LauncherFixture {
     }
 
     static int exitCode(Process launcher) throws InterruptedException {
-        assertThat(launcher.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(launcher.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         return launcher.exitValue();
     }
 
     final void awaitStarts(int count) {
-        await().atMost(SOON).until(() -> lines("starts").size() == count);
+        await().atMost(TIMEOUT).until(() -> lines("starts").size() == count);
     }
 
     final List<String> lines(String file) throws IOException {

@@ -233,6 +233,6 @@ class LauncherTest extends LauncherFixture {
 
         jvm.destroyForcibly();
         scriptJvm("0");
-        await().atMost(SOON).until(() -> exitCode(launch()) == 0);
+        await().atMost(TIMEOUT).until(() -> exitCode(launch()) == 0);
     }
 }

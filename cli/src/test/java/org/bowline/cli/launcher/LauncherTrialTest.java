@@ -140,7 +140,7 @@ class LauncherTrialTest extends LauncherFixture {
         awaitStarts(1);
 
         await().during(Duration.ofSeconds(12))
-                .atMost(SOON)
+                .atMost(TIMEOUT)
                 .until(() -> lines("starts").size() == 1 && jvm().isAlive());
         stop(launcher);
     }
@@ -168,7 +168,7 @@ class LauncherTrialTest extends LauncherFixture {
         request("7 2.0 10");
         Process launcher = launch();
         awaitStarts(1);
-        await().atMost(SOON).until(() -> launcher.children().count() == 2); // the JVM and its watchdog
+        await().atMost(TIMEOUT).until(() -> launcher.children().count() == 2); // the JVM and its watchdog
         launcher.destroyForcibly().waitFor();
 
         awaitFreeLock();
@@ -214,7 +214,7 @@ class LauncherTrialTest extends LauncherFixture {
         scriptJvm("slow", "kept 0");
         request("7 2.0 10");
         Process launcher = launch();
-        await().atMost(SOON).until(() -> Files.exists(folder.resolve("slow")));
+        await().atMost(TIMEOUT).until(() -> Files.exists(folder.resolve("slow")));
 
         stop(launcher);
 
@@ -272,7 +272,7 @@ class LauncherTrialTest extends LauncherFixture {
     }
 
     private void awaitKept(String request) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         Files.exists(releases.resolve("kept")) && file("kept").equals(request));
     }
@@ -310,7 +310,7 @@ class LauncherTrialTest extends LauncherFixture {
     /** The launcher and the JVM both hold the lock. */
     private void awaitFreeLock() {
         String lock = folder.resolve("base/run/agent.lock").toString();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         start(new ProcessBuilder("flock", "-n", lock, "true")).waitFor() == 0);
     }

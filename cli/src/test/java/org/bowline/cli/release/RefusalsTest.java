@@ -125,7 +125,7 @@ class RefusalsTest {
 
     @Test
     void aUsedOrIncompleteInstallationIsRefused() throws Exception {
-        Path home = Homes.agent(folder.resolve("home"), "1");
+        Path home = Installations.agent(folder.resolve("home"), "1");
         Path link = Files.createSymbolicLink(home.resolve("bin/link"), key);
 
         refused(build("--agent-dir", home), 5, "link is a link");
@@ -180,7 +180,7 @@ class RefusalsTest {
         refused(Cli.run("show", other), 5, "is not a release: it does not begin with");
         Files.write(other, new byte[4096]);
         refused(Cli.run("sign", "--key", key, other), 5, "it does not begin with");
-        Files.write(other, TarHeader.of(ReleaseReader.ENVELOPE, Envelope.LARGEST + 1L));
+        Files.write(other, TarHeader.of(ReleaseReader.ENVELOPE, Envelope.MAX_SIZE + 1L));
         refused(Cli.run("show", other), 5, "it does not begin with");
         Files.write(other, TarHeader.of(ReleaseReader.ENVELOPE, 100));
         refused(Cli.run("show", other), 5, "is truncated");

@@ -143,7 +143,7 @@ class ReleaseTest {
 
     @Test
     void aWholeAgentIsStoredUnderHome() throws Exception {
-        Path home = Homes.agent(folder.resolve("product"), "0.2.0");
+        Path home = Installations.agent(folder.resolve("product"), "0.2.0");
         Files.writeString(home.resolve("LICENSE"), "free");
 
         Path file = build("--agent-dir", home);

@@ -50,7 +50,7 @@ class SigningKeyTest {
 
         Envelope other = new Envelope("{\"a\":2}".getBytes(StandardCharsets.UTF_8), signed.signatures());
         Envelope cut = new Envelope(
-                PAYLOAD, List.of(new Envelope.Signed(key.publisher().id(), new byte[] {1, 2})));
+                PAYLOAD, List.of(new Envelope.Signature(key.publisher().id(), new byte[] {1, 2})));
 
         assertThat(other.signedBy(key.publisher())).isFalse();
         assertThat(cut.signedBy(key.publisher())).isFalse();
@@ -64,7 +64,7 @@ class SigningKeyTest {
         Envelope signed = one.sign(other.sign(one.sign(UNSIGNED)));
 
         assertThat(signed.signatures())
-                .extracting(Envelope.Signed::keyid)
+                .extracting(Envelope.Signature::keyid)
                 .containsExactly(other.publisher().id(), one.publisher().id());
     }
 

@@ -6,7 +6,7 @@ import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.osgi.service.component.annotations.Component;
 
 /** A driver for a cluster whose nodes run nothing and only report a greeting. */
@@ -23,13 +23,13 @@ public final class HelloRole implements RoleDriver {
     }
 
     @Override
-    public RoleState reconcile(Assignment wanted) {
+    public RoleState reconcile(Assignment desired) {
         return RoleState.running(
-                Map.of("greeting", "hello from " + wanted.self().name()));
+                Map.of("greeting", "hello from " + desired.self().name()));
     }
 
     @Override
-    public Optional<Complaint> health() {
+    public Optional<Problem> health() {
         return Optional.empty();
     }
 

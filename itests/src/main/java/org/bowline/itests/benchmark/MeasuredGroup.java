@@ -93,14 +93,14 @@ final class MeasuredGroup implements AutoCloseable {
         String name = node.agent().name();
         Site.await(
                 name + " is Unreachable",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> health(Site.row(leader().agent(), name)).equals("unreachable"));
     }
 
     /** Waits until every host holds the content, and checks the bytes on each. */
     void check(Payload payload) throws IOException {
         for (Node node : nodes) {
-            Site.await(node.agent().name() + " holds the content", Site.SOON, () -> node.holds(payload));
+            Site.await(node.agent().name() + " holds the content", Site.TIMEOUT, () -> node.holds(payload));
         }
         awaitSettled();
         for (Node node : nodes) {
@@ -118,7 +118,7 @@ final class MeasuredGroup implements AutoCloseable {
         for (Node node : nodes) {
             Site.await(
                     node.agent().name() + " has an empty store",
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> node.stored() <= emptyStore + LEFT_IN_STORE);
         }
         awaitSettled();
@@ -131,7 +131,7 @@ final class MeasuredGroup implements AutoCloseable {
                     nodes.size(),
                     row -> Site.synced(row) && !health(row).equals("unreachable"),
                     "all hosts are reachable and Synced",
-                    Site.SOON);
+                    Site.TIMEOUT);
         }
     }
 

@@ -54,7 +54,7 @@ final class PlainTools {
             String onward = i == nodes.size() - 1 ? " > copy-" + i : " | tee copy-" + i + " | " + to(nodes.get(i + 1));
             Process relay = shell(
                     nodes.get(i), SOCAT + "OPENSSL-LISTEN:" + PORT + ",reuseaddr" + KEYS + " -" + onward, payload);
-            Site.await("socat listens", Site.SOON, () -> listens(relay));
+            Site.await("socat listens", Site.TIMEOUT, () -> listens(relay));
             processes.add(relay);
         }
         long began = System.nanoTime();

@@ -12,7 +12,7 @@ import org.bowline.itests.scale.ProcessUsage;
 
 /** Measures concurrent pulls of a single-layer image, from a follower's registry and from nginx. */
 final class Pulls {
-    private static final int AT_ONCE = 20;
+    private static final int CONCURRENCY = 20;
     private static final Pattern HEAP_SIZE = Pattern.compile("generation +total (\\d+)K");
 
     private final MeasuredGroup group;
@@ -58,11 +58,11 @@ final class Pulls {
         long pid = node.agent().pid();
         Files.writeString(Path.of("/proc/" + pid + "/clear_refs"), "5"); // resets the peak RSS
         long idle = ProcessUsage.rss(pid);
-        long half = number(pid, "io", "wchar") + AT_ONCE * size / 2;
+        long half = number(pid, "io", "wchar") + CONCURRENCY * size / 2;
         double cpu = node.agent().cpuSeconds();
         long began = System.nanoTime();
         List<Process> pulls = start(url);
-        Site.await("half is sent", Site.SOON, () -> number(pid, "io", "wchar") >= half);
+        Site.await("half is sent", Site.TIMEOUT, () -> number(pid, "io", "wchar") >= half);
         long heapSize = HEAP_SIZE
                 .matcher(ProcessUsage.jcmd(pid, "GC.heap_info"))
                 .results()
@@ -93,7 +93,7 @@ final class Pulls {
                 """);
         Process nginx = node.start(List.of("nginx", "-e", "stderr", "-p", folder.toString(), "-c", config.toString()));
         try {
-            Site.await("nginx listens", Site.SOON, () -> Files.exists(folder.resolve("nginx.pid")));
+            Site.await("nginx listens", Site.TIMEOUT, () -> Files.exists(folder.resolve("nginx.pid")));
             long began = System.nanoTime();
             return secondsUntilEnd(start("http://127.0.0.1:7000/layer.tar"), began);
         } finally {
@@ -104,7 +104,7 @@ final class Pulls {
 
     private List<Process> start(String url) throws IOException {
         List<Process> pulls = new ArrayList<>();
-        while (pulls.size() < AT_ONCE) {
+        while (pulls.size() < CONCURRENCY) {
             pulls.add(curl(url, "-o", "/dev/null"));
         }
         return pulls;

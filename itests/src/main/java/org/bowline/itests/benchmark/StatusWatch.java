@@ -25,10 +25,10 @@ final class StatusWatch implements AutoCloseable {
     /** @param nodes the hosts that must appear healthy, the leader first */
     StatusWatch(List<Node> nodes) {
         agents = nodes.stream().map(Node::agent).toList();
-        thread.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);
     }
 
-    private void look() {
+    private void poll() {
         int followers = agents.size() - 1;
         Agent asked = agents.get(polls % 2 == 0 || followers == 0 ? 0 : 1 + polls / 2 % followers);
         try {

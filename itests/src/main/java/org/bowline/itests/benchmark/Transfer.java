@@ -90,15 +90,15 @@ final class Transfer implements AutoCloseable {
      * have the content.
      */
     double awaitSynced() throws IOException {
-        Site.awaitHosts(measured.get(0).agent(), measured.size(), Site::synced, "all are Synced", Site.SOON);
+        Site.awaitHosts(measured.get(0).agent(), measured.size(), Site::synced, "all are Synced", Site.TIMEOUT);
         return (System.nanoTime() - began) / 1e9;
     }
 
     private void await(String what, Site.Condition condition) throws IOException {
         while (!condition.holds()) {
             if (!upload.isAlive() && upload.exitValue() != 0) {
-                byte[] answer = upload.getInputStream().readAllBytes();
-                throw new IOException("the upload failed: " + new String(answer, StandardCharsets.UTF_8));
+                byte[] response = upload.getInputStream().readAllBytes();
+                throw new IOException("the upload failed: " + new String(response, StandardCharsets.UTF_8));
             }
             if (System.nanoTime() - began > LIMIT.toNanos()) {
                 throw new IOException("not within " + LIMIT.toMinutes() + " minutes: " + what + "; " + watch);

@@ -108,19 +108,19 @@ public final class VirtualNetwork implements AutoCloseable {
         }
 
         /** Drops the address announcements of other hosts from now on. */
-        void hearNoAnnouncements() throws IOException {
+        void dropAnnouncements() throws IOException {
             in("iptables -A INPUT -p udp --dport 5083 -j DROP");
         }
 
         /** Drops all incoming packets from these hosts from now on. */
-        void hearNothingOf(Collection<Host> others) throws IOException {
+        void dropPacketsFrom(Collection<Host> others) throws IOException {
             for (Host other : others) {
                 in("iptables -A INPUT -s " + other.ip + " -j DROP");
             }
         }
 
         /** Drops the given share of packets from all other hosts except {@link #SELF}. */
-        void lose(double share) throws IOException {
+        void setPacketLoss(double share) throws IOException {
             in("iptables -A INPUT ! -s "
                     + SELF
                     + " -i eth0 -m statistic --mode random --probability "
@@ -207,10 +207,10 @@ public final class VirtualNetwork implements AutoCloseable {
     /** Partitions the network: blocks all traffic between the two sides. */
     static void split(Collection<Host> one, Collection<Host> other) throws IOException {
         for (Host host : one) {
-            host.hearNothingOf(other);
+            host.dropPacketsFrom(other);
         }
         for (Host host : other) {
-            host.hearNothingOf(one);
+            host.dropPacketsFrom(one);
         }
     }
 

@@ -60,9 +60,9 @@ final class GroupWatch implements AutoCloseable {
             ids.put(row.path("name").asText(), row.path("id").asText());
         }
         for (Agent agent : agents) {
-            poll(agent, "/hosts", answer -> hosts(agent, answer));
-            poll(agent, "/link", answer -> link(agent, answer));
-            poll(agent, "", answer -> {});
+            poll(agent, "/hosts", response -> hosts(agent, response));
+            poll(agent, "/link", response -> link(agent, response));
+            poll(agent, "", response -> {});
         }
         Agent leader = agents.get(0);
         for (Agent follower : agents.subList(1, agents.size())) {
@@ -110,14 +110,14 @@ final class GroupWatch implements AutoCloseable {
 
     private static Optional<JsonNode> get(Rest client, String path, LongestGap gap) {
         try {
-            Rest.Answer answer = client.send("GET", path, BodyPublishers.noBody());
-            if (answer.status() / 100 == 2) {
-                gap.good();
-                return Optional.of(answer.body());
+            Rest.Response response = client.send("GET", path, BodyPublishers.noBody());
+            if (response.status() / 100 == 2) {
+                gap.recordSuccess();
+                return Optional.of(response.body());
             }
-            gap.bad();
+            gap.recordFailure();
         } catch (IOException e) {
-            gap.bad(); // no response
+            gap.recordFailure(); // no response
         }
         return Optional.empty();
     }
@@ -147,9 +147,9 @@ final class GroupWatch implements AutoCloseable {
         for (JsonNode row : rows) {
             LongestGap gap = shown.computeIfAbsent(on.name() + " " + row.path("name"), name -> new LongestGap());
             if (row.path("health").path("state").asText().equals("unreachable")) {
-                gap.bad();
+                gap.recordFailure();
             } else {
-                gap.good();
+                gap.recordSuccess();
             }
         }
     }
@@ -175,10 +175,10 @@ final class GroupWatch implements AutoCloseable {
 
         void probe() {
             try {
-                Rest.Answer answer =
+                Rest.Response response =
                         client.send("POST", "/hosts/" + ids.get(to.name()) + "/check", Rest.json(Map.of()));
-                if (answer.status() == 200) {
-                    note(answer.body());
+                if (response.status() == 200) {
+                    note(response.body());
                 }
             } catch (IOException e) {
                 // this is a REST outage of the probing host, which the other pollers record
@@ -189,11 +189,11 @@ final class GroupWatch implements AutoCloseable {
         private void note(JsonNode check) {
             for (JsonNode each : check.path("tries")) {
                 if (each.path("failed").isMissingNode() || each.path("failed").isNull()) {
-                    gap.good();
+                    gap.recordSuccess();
                     return;
                 }
             }
-            gap.bad();
+            gap.recordFailure();
         }
     }
 

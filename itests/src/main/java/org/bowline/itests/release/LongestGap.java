@@ -7,7 +7,7 @@ final class LongestGap {
     private long longest;
 
     /** Records a successful response. */
-    synchronized void good() {
+    synchronized void recordSuccess() {
         long now = System.nanoTime();
         if (failedSince) {
             longest = Math.max(longest, now - lastGood);
@@ -17,7 +17,7 @@ final class LongestGap {
     }
 
     /** Records a failed request. */
-    synchronized void bad() {
+    synchronized void recordFailure() {
         failedSince = true;
     }
 

@@ -113,9 +113,9 @@ public final class ModuleOutages {
     private static void limitTransfers(Agent leader) throws IOException {
         List<String> rate = List.of(String.valueOf(RATE));
         Map<String, ?> limit = Map.of("values", Map.of("mibPerSecond", rate));
-        Rest.Answer answer = leader.rest().change("/config/bowline.transfer", "*", limit);
-        if (answer.status() != 200) {
-            throw new IOException("could not set the transfer limit: " + answer.body());
+        Rest.Response response = leader.rest().change("/config/bowline.transfer", "*", limit);
+        if (response.status() != 200) {
+            throw new IOException("could not set the transfer limit: " + response.body());
         }
     }
 
@@ -138,7 +138,7 @@ public final class ModuleOutages {
         JsonNode plan = plan(digest);
         watch.begin(PATHS.getOrDefault(feature, "/hosts"));
         long began = System.nanoTime();
-        JsonNode rollout = rollouts.ended(rollouts.order(digest));
+        JsonNode rollout = rollouts.ended(rollouts.start(digest));
         double taken = (System.nanoTime() - began) / 1e9;
         for (Agent agent : site.group()) {
             Site.awaitHosts(agent, HOSTS, ModuleOutages::reached, "all hosts reachable", ROLLOUT);
@@ -154,7 +154,7 @@ public final class ModuleOutages {
             return site.releases().next(feature, version, number);
         }
         Path copy = folder.resolve("homes").resolve(AGENT + "-" + version);
-        return site.releases().agent(ProductCopy.of(site.leader().home(), copy, version), version, number);
+        return site.releases().agent(AgentCopy.of(site.leader().home(), copy, version), version, number);
     }
 
     private static boolean reached(JsonNode row) {
@@ -162,7 +162,7 @@ public final class ModuleOutages {
     }
 
     private JsonNode plan(String digest) throws IOException {
-        Rest.Answer plan =
+        Rest.Response plan =
                 site.leader().rest().send("POST", "/updates?dryRun=true", Rest.json(Map.of("release", digest)));
         return plan.body();
     }
@@ -185,7 +185,7 @@ public final class ModuleOutages {
             faults.add(feature + ": " + rollout);
         }
         String bundle = feature.equals(AGENT) ? "org.bowline.api" : "org." + feature.replace('-', '.');
-        String missing = site.notEverywhere(bundle, version);
+        String missing = site.versionMismatch(bundle, version);
         if (!missing.isEmpty()) {
             faults.add(missing);
         }

@@ -79,8 +79,8 @@ public final class ReleaseSite extends Site {
                                 : "/hosts/"
                                         + row(by, follower.name()).path("id").asText());
         group.remove(follower);
-        awaitHosts(leader(), group.size(), row -> true, "host removed", SOON);
-        awaitHosts(follower, 1, row -> true, "alone", SOON);
+        awaitHosts(leader(), group.size(), row -> true, "host removed", TIMEOUT);
+        awaitHosts(follower, 1, row -> true, "alone", TIMEOUT);
     }
 
     /** Uploads a megabyte on the leader and waits until the given host has it in its catalog and store. */
@@ -99,7 +99,7 @@ public final class ReleaseSite extends Site {
     }
 
     private static void awaitHeld(Agent agent, String name) throws IOException {
-        await(name + " on " + agent.name(), SOON, () -> {
+        await(name + " on " + agent.name(), TIMEOUT, () -> {
             JsonNode items = agent.rest().get("/content").path("items");
             return items.findValuesAsText("name").contains(name) && synced(row(agent, agent.name()));
         });
@@ -107,7 +107,7 @@ public final class ReleaseSite extends Site {
 
     /** Waits until an agent shows the whole group Synced. */
     public void awaitSynced(Agent agent) throws IOException {
-        awaitHosts(agent, group.size(), Site::synced, "Synced hosts", SOON);
+        awaitHosts(agent, group.size(), Site::synced, "Synced hosts", TIMEOUT);
     }
 
     /**
@@ -116,7 +116,7 @@ public final class ReleaseSite extends Site {
      * @param version the version that all hosts must run; empty if none may run the OSGi bundle
      * @return the mismatches; empty if there are none
      */
-    public String notEverywhere(String bundle, String version) throws IOException {
+    public String versionMismatch(String bundle, String version) throws IOException {
         StringBuilder wrong = new StringBuilder();
         for (Agent agent : group) {
             List<String> found = Rollouts.versions(agent, bundle);

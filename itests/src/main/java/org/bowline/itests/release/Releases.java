@@ -128,8 +128,8 @@ public final class Releases {
     }
 
     /** Builds a release of the whole agent, which runs from its own installation directory. */
-    public Path agent(ProductCopy product, String version, long sequence) throws IOException {
-        return write(draft(version, sequence).home(product.home()), version, sequence);
+    public Path agent(AgentCopy product, String version, long sequence) throws IOException {
+        return write(draft(version, sequence).addAgent(product.home()), version, sequence);
     }
 
     private interface Change {
@@ -138,7 +138,7 @@ public final class Releases {
 
     /** Modifies the module's own jar, and leaves its libraries unchanged. */
     private List<Path> jars(String feature, Change change) throws IOException {
-        List<Path> jars = new ArrayList<>(new ProductFeatures(home).jars(feature));
+        List<Path> jars = new ArrayList<>(new AgentFeatures(home).jars(feature));
         JarCopy copy = new JarCopy(jars.get(0));
         change.of(copy);
         Path changed = Files.createTempFile(Files.createDirectories(folder), feature, ".jar");

@@ -37,7 +37,7 @@ public final class Rollouts {
     }
 
     /** Starts the rollout of an uploaded release and returns the rollout ID. */
-    public String order(String digest) throws IOException {
+    public String start(String digest) throws IOException {
         return leader.rest()
                 .post("/updates", Map.of("release", digest))
                 .path("id")
@@ -46,22 +46,22 @@ public final class Rollouts {
 
     /** Requests a rollout that is expected to be refused, and returns the refusal code. */
     public String refusal(String digest) throws IOException {
-        Rest.Answer answer = leader.rest().send("POST", "/updates", Rest.json(Map.of("release", digest)));
-        if (answer.status() < 400) {
-            throw new IOException("the release was not refused: " + answer.body());
+        Rest.Response response = leader.rest().send("POST", "/updates", Rest.json(Map.of("release", digest)));
+        if (response.status() < 400) {
+            throw new IOException("the release was not refused: " + response.body());
         }
-        return answer.refusal();
+        return response.refusal();
     }
 
     /** Pauses a rollout. Retries if the leader refuses because the rollout changed concurrently. */
     public void pause(String id) throws IOException {
         String path = "/updates/" + id + "/pause";
         Site.await("rollout " + id + " is paused", limit, () -> {
-            Rest.Answer answer = leader.rest().send("POST", path, Rest.json(Map.of()));
-            if (answer.status() >= 300 && !answer.refusal().equals("stale-revision")) {
-                throw new IOException(path + " returned " + answer.body());
+            Rest.Response response = leader.rest().send("POST", path, Rest.json(Map.of()));
+            if (response.status() >= 300 && !response.refusal().equals("stale-revision")) {
+                throw new IOException(path + " returned " + response.body());
             }
-            return answer.status() < 300;
+            return response.status() < 300;
         });
     }
 
@@ -77,7 +77,7 @@ public final class Rollouts {
     public JsonNode ended(String id) throws IOException {
         JsonNode[] rollout = new JsonNode[1];
         Site.await("rollout " + id + " ends", limit, () -> {
-            rollout[0] = getOrNothing(leader, "/updates/rollout");
+            rollout[0] = getOrMissing(leader, "/updates/rollout");
             return rollout[0].path("id").asText().equals(id)
                     && ENDED.contains(rollout[0].path("state").asText());
         });
@@ -85,10 +85,10 @@ public final class Rollouts {
     }
 
     /** Returns the rollout's JSON, or a missing node while the whole agent restarts. */
-    private static JsonNode getOrNothing(Agent agent, String path) throws IOException {
+    private static JsonNode getOrMissing(Agent agent, String path) throws IOException {
         try {
             return get(agent, path);
-        } catch (Rest.RefusedAnswer e) {
+        } catch (Rest.RefusedResponse e) {
             if (!e.refusal().equals("not-found")) {
                 throw e;
             }
@@ -102,8 +102,8 @@ public final class Rollouts {
     private static JsonNode get(Agent agent, String path) throws IOException {
         try {
             return agent.rest().get(path);
-        } catch (Rest.RefusedAnswer e) {
-            if (!e.refusal().isEmpty() && !e.isPassing()) {
+        } catch (Rest.RefusedResponse e) {
+            if (!e.refusal().isEmpty() && !e.isTransient()) {
                 throw e;
             }
             return MissingNode.getInstance();
@@ -117,7 +117,7 @@ public final class Rollouts {
 
     /** Uploads and rolls out a release, and waits until every host has it. Fails if the rollout does not succeed. */
     public JsonNode all(Path release) throws IOException {
-        return done(ended(order(upload(release))));
+        return done(ended(start(upload(release))));
     }
 
     /** Returns the given rollout; fails if it is not done. */

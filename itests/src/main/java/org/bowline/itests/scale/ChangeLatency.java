@@ -68,9 +68,9 @@ final class ChangeLatency {
             taken.add(untilAll(
                     watching,
                     (host, changed) -> host.presence().watch(changed),
-                    host -> host.presence().heard().get(speaker.id()).text(KEY).stream()
+                    host -> host.presence().reports().get(speaker.id()).text(KEY).stream()
                             .anyMatch(said::equals),
-                    () -> speaker.presence().say(KEY, said.getBytes(StandardCharsets.UTF_8))));
+                    () -> speaker.presence().publish(KEY, said.getBytes(StandardCharsets.UTF_8))));
         }
         return taken;
     }

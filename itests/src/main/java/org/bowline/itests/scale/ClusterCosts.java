@@ -74,13 +74,13 @@ public final class ClusterCosts {
     private static double changeAfterKill(Site site, List<Agent> controlPlane, int index) throws IOException {
         site.awaitSynced();
         for (Agent node : controlPlane) {
-            Site.await(node.name() + " leads", Site.SOON, () -> ClusterCalls.hasToken(node));
+            Site.await(node.name() + " leads", Site.TIMEOUT, () -> ClusterCalls.hasToken(node));
         }
         Agent killed = controlPlane.get(index);
         Agent other = controlPlane.get((index + 1) % controlPlane.size());
         long began = System.nanoTime(); // kill() waits until the process has ended
         killed.kill();
-        Site.await("a change after the kill of " + killed.name(), Site.SOON, () -> {
+        Site.await("a change after the kill of " + killed.name(), Site.TIMEOUT, () -> {
             var upload = BodyPublishers.ofString("" + began);
             return other.rest().send("PUT", "/uploads/after-kill.txt", upload).status() < 300;
         });

@@ -11,14 +11,14 @@ final class ConfigProxy {
     private ConfigProxy() {}
 
     static Object as(Class<?> type, Map<String, Object> settings) {
-        InvocationHandler answer = (proxy, method, arguments) -> switch (method.getName()) {
+        InvocationHandler response = (proxy, method, arguments) -> switch (method.getName()) {
             case "annotationType" -> type;
             case "toString" -> type.getSimpleName() + settings;
             case "hashCode" -> System.identityHashCode(proxy);
             case "equals" -> proxy == Objects.requireNonNull(arguments)[0];
             default -> value(method, settings);
         };
-        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answer);
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, response);
     }
 
     /** An underscore in a method name maps to a dot in the setting name. */

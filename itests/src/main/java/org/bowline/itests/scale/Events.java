@@ -39,11 +39,11 @@ final class Events {
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         try {
-            HttpResponse<Stream<String>> answer = client.send(request, HttpResponse.BodyHandlers.ofLines());
-            if (answer.statusCode() != 200) {
-                throw new IOException(agent.name() + " refused the event stream: " + answer.statusCode());
+            HttpResponse<Stream<String>> response = client.send(request, HttpResponse.BodyHandlers.ofLines());
+            if (response.statusCode() != 200) {
+                throw new IOException(agent.name() + " refused the event stream: " + response.statusCode());
             }
-            Iterator<String> lines = answer.body().iterator();
+            Iterator<String> lines = response.body().iterator();
             lines.next();
             Events events = new Events();
             NamedThreads.start("events-" + agent.name(), () -> events.read(lines));

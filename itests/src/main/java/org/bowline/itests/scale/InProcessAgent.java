@@ -128,7 +128,7 @@ final class InProcessAgent implements AutoCloseable {
 
     /** Waits for the last link attempt to finish, and returns its result. */
     Operation linked(Duration limit) throws IOException {
-        Site.await(name + " finishes linking", limit, () -> last().status().over());
+        Site.await(name + " finishes linking", limit, () -> last().status().finished());
         return last();
     }
 

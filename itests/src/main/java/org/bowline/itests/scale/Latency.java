@@ -23,9 +23,9 @@ import org.bowline.itests.Site;
  */
 public final class Latency {
     private static final int CHANGES = Integer.getInteger("changes", 40);
-    private static final int AT_ONCE = 3; // agents started in parallel
+    private static final int CONCURRENCY = 3; // agents started in parallel
     private static final int MAX_PAUSE = 700; // ms
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Random random = new Random(1); // so that changes do not coincide with a timer
     private final Site site;
@@ -54,10 +54,10 @@ public final class Latency {
         for (Agent follower : followers) {
             follower.rest().delete("/link");
         }
-        Site.awaitHosts(leader, 1, row -> true, "alone", SOON);
+        Site.awaitHosts(leader, 1, row -> true, "alone", TIMEOUT);
         links("again, after an unlink", leader, followers);
         for (Agent agent : site.agents()) {
-            Site.awaitHosts(agent, count + 1, Site::synced, "all", SOON);
+            Site.awaitHosts(agent, count + 1, Site::synced, "all", TIMEOUT);
         }
         List<Events> pages = new ArrayList<>();
         for (Agent follower : followers) {
@@ -67,13 +67,13 @@ public final class Latency {
         pages(leader, pages, CHANGES);
         System.out.println("by polling GET /content on one follower, from the response to the"
                 + " leader: "
-                + asked(leader, followers.get(0)));
+                + measureRequests(leader, followers.get(0)));
     }
 
     private void start(int count) throws IOException {
-        for (int i = 0; i < count; i += AT_ONCE) {
+        for (int i = 0; i < count; i += CONCURRENCY) {
             List<Agent> starting = new ArrayList<>();
-            for (int j = i; j < Math.min(count, i + AT_ONCE); j++) {
+            for (int j = i; j < Math.min(count, i + CONCURRENCY); j++) {
                 starting.add(site.start(AgentFiles.on("edge-" + j, "127.0.0." + (40 + j), "")));
             }
             for (Agent agent : starting) {
@@ -109,14 +109,14 @@ public final class Latency {
             leader.rest().upload(file, name);
             upload.add((System.nanoTime() - began) / 1e6);
             for (Events page : pages) {
-                each.add((page.seen(name, SOON) - began) / 1e6);
+                each.add((page.seen(name, TIMEOUT) - began) / 1e6);
             }
         }
         System.out.println("upload on the leader, until the response: " + upload);
         System.out.println("from the start of the upload until a page shows it: " + each);
     }
 
-    private Timings asked(Agent leader, Agent follower) throws Exception {
+    private Timings measureRequests(Agent leader, Agent follower) throws Exception {
         Timings times = new Timings();
         for (int i = 0; i < CHANGES; i++) {
             pause();
@@ -124,7 +124,7 @@ public final class Latency {
             leader.rest().upload(file(), name);
             long answered = System.nanoTime();
             while (!follower.rest().get("/content").findValuesAsText("name").contains(name)) {
-                if (System.nanoTime() - answered > SOON.toNanos()) {
+                if (System.nanoTime() - answered > TIMEOUT.toNanos()) {
                     throw new IOException(follower.name() + " does not list " + name);
                 }
             }

@@ -28,10 +28,10 @@ import org.bowline.itests.Site;
  * so the per-address limits are raised. Timeouts are longer too, because all hosts share the CPU.
  */
 final class ManyHosts implements AutoCloseable {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int STARTERS = 3;
-    private static final int TRIES = 5;
-    private static final int AT_ONCE = 20;
+    private static final int MAX_ATTEMPTS = 5;
+    private static final int CONCURRENCY = 20;
     private static final Map<String, Map<String, Object>> SETTINGS = Map.of(
             "bowline.transport.tls",
             Map.of("connections.per.source", 1 << 16, "half.open", 128),
@@ -111,21 +111,21 @@ final class ManyHosts implements AutoCloseable {
      */
     void growTo(int count) throws IOException {
         while (followers.size() < count) {
-            for (InProcessAgent host : started(Math.min(AT_ONCE, count - followers.size()))) {
+            for (InProcessAgent host : started(Math.min(CONCURRENCY, count - followers.size()))) {
                 link(host);
                 followers.add(host);
-                Site.await("all know all", SOON, this::allKnowAll);
+                Site.await("all know all", TIMEOUT, this::allKnowAll);
             }
         }
-        Site.await("all see all", SOON, this::allSeeAll);
+        Site.await("all see all", TIMEOUT, this::allSeeAll);
     }
 
     /** Links a host, retrying a few times if the machine was too busy. */
     private void link(InProcessAgent host) throws IOException {
         Operation ended = null;
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             host.link(leader.token());
-            ended = host.linked(SOON);
+            ended = host.linked(TIMEOUT);
             if (ended.status() == Status.COMPLETED) {
                 return;
             }
@@ -149,7 +149,7 @@ final class ManyHosts implements AutoCloseable {
         });
         Site.await(
                 "a cluster of " + nodes,
-                SOON,
+                TIMEOUT,
                 () -> leader.group().view().voters().equals(roles.keySet())
                         && clusters.view()
                                 .cluster()
@@ -164,7 +164,7 @@ final class ManyHosts implements AutoCloseable {
     private boolean allSeeAll() {
         return allKnowAll()
                 && followers.stream()
-                        .allMatch(host -> host.presence().heard().values().stream()
+                        .allMatch(host -> host.presence().reports().values().stream()
                                         .filter(said -> said.reachable())
                                         .count()
                                 == followers.size() + 1);

@@ -47,7 +47,7 @@ public final class PresenceTraffic {
                 Traffic rest = measure(hosts);
                 CatalogItem item = upload(hosts.leader(), followers);
                 Traffic busy = measure(hosts);
-                long moving = catalog.holdings().values().stream()
+                long moving = catalog.statusByHost().values().stream()
                         .map(items -> items.get(item.digest()))
                         .filter(status -> status.state() == HostContentStatus.State.SYNCING && status.percent() > 0)
                         .count();
@@ -58,7 +58,7 @@ public final class PresenceTraffic {
                         rest,
                         busy,
                         moving);
-                catalog.retire(item.digest(), Optional.empty(), InProcessAgent.OPERATOR);
+                catalog.remove(item.digest(), Optional.empty(), InProcessAgent.OPERATOR);
             }
         }
     }

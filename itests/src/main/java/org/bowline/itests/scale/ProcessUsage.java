@@ -65,7 +65,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
     }
 
     /** The threads whose count has grown, by name. */
-    public Map<String, Integer> moreThan(ProcessUsage before) {
+    public Map<String, Integer> extraThreads(ProcessUsage before) {
         Map<String, Integer> more = new TreeMap<>();
         threads.forEach((name, count) -> {
             int grown = count - before.threads.getOrDefault(name, 0);
@@ -81,7 +81,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
         List<String> grown = new ArrayList<>();
         int more = threadCount() - before.threadCount();
         if (more > THREAD_TOLERANCE) {
-            grown.add(more + " threads: " + moreThan(before));
+            grown.add(more + " threads: " + extraThreads(before));
         }
         if (files - before.files > FILE_TOLERANCE) {
             grown.add("files " + before.files + " -> " + files);

@@ -59,7 +59,7 @@ class AccessIT {
         ui.type("Confirm new password", password);
     }
 
-    private static Rest.Answer signIn(String name, String password) throws IOException {
+    private static Rest.Response signIn(String name, String password) throws IOException {
         return new Rest(alpha.url(), "")
                 .send("POST", "/session", Rest.json(Map.of("name", name, "password", password)));
     }
@@ -222,7 +222,8 @@ class AccessIT {
         ui.press("Confirm");
 
         ui.see("The agent is restarting as alpha");
-        Site.await("the agent restarts", Site.SOON, () -> ProcessHandle.of(pid).isEmpty());
+        Site.await(
+                "the agent restarts", Site.TIMEOUT, () -> ProcessHandle.of(pid).isEmpty());
         alpha.awaitReady();
         assertThat(signIn("later", PASSWORD).status()).isEqualTo(401);
         ui.go("/hosts").signInAgain(PASSWORD);

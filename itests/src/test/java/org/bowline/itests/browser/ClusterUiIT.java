@@ -47,8 +47,8 @@ class ClusterUiIT {
         Agent beta = site.start(TestAgents.agent("beta", AgentFiles.hash(PASSWORD)));
         alpha.awaitReady();
         beta.awaitReady();
-        Site.link(beta, Site.token(alpha), Site.SOON);
-        Site.awaitHosts(alpha, 2, Site::synced, "two Synced hosts", Site.SOON);
+        Site.link(beta, Site.token(alpha), Site.TIMEOUT);
+        Site.awaitHosts(alpha, 2, Site::synced, "two Synced hosts", Site.TIMEOUT);
         chromium = new Chromium();
         a = chromium.signedIn(alpha, "/cluster", PASSWORD);
         b = chromium.signedIn(beta, "/cluster", PASSWORD);

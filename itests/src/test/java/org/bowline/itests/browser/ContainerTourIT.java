@@ -23,7 +23,7 @@ class ContainerTourIT {
                 Chromium chromium = new Chromium()) {
             Agent alpha = site.agents().get(0);
             for (Agent follower : site.agents().subList(1, 3)) {
-                Site.link(follower, Site.token(alpha), Site.SOON);
+                Site.link(follower, Site.token(alpha), Site.TIMEOUT);
             }
             LocalUi ui = chromium.signedIn(alpha, "/content", PASSWORD);
 

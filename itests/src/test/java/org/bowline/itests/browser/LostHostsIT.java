@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostHostsIT {
     private static final String PASSWORD = "correct horse battery";
-    private static final Duration LINK = Site.SOON;
-    private static final Duration LOST = Site.SOON.plusSeconds(30); // the 30 s timeout, plus time to display it
+    private static final Duration LINK = Site.TIMEOUT;
+    private static final Duration LOST = Site.TIMEOUT.plusSeconds(30); // the 30 s timeout, plus time to display it
 
     @AutoClose
     private static Site site;

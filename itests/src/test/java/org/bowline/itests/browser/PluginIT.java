@@ -98,7 +98,7 @@ class PluginIT {
 
         laptop.on(0, "alpha", "site:config-set", NAME, "greeting=ahoy", "-y");
 
-        await().atMost(Site.SOON)
+        await().atMost(Site.TIMEOUT)
                 .until(() -> greet(alpha, "gamma").body().path("text").asText().equals("ahoy from gamma"));
         follower.menu("Configuration");
         follower.see("ahoy");
@@ -115,10 +115,10 @@ class PluginIT {
 
         leader.press("Confirm");
 
-        await().atMost(Site.SOON).until(() -> site.notEverywhere(NAME, "").isEmpty());
+        await().atMost(Site.TIMEOUT).until(() -> site.versionMismatch(NAME, "").isEmpty());
         follower.seeNo("Hello");
         for (Agent agent : site.agents()) {
-            await().atMost(Site.SOON).until(() -> greet(agent, "beta").status() == 404);
+            await().atMost(Site.TIMEOUT).until(() -> greet(agent, "beta").status() == 404);
             assertThat(greet(agent, "beta").refusal()).isEqualTo("not-found");
             for (String path : List.of("/openapi.json", "/metrics", "/config", "/health/checks", "/cluster")) {
                 assertThat(agent.rest().get(path).toString()).as(path).doesNotContainIgnoringCase("hello");
@@ -128,7 +128,7 @@ class PluginIT {
         assertThat(laptop.on(0, "alpha", "help").output()).doesNotContain("hello");
     }
 
-    private static Rest.Answer greet(Agent from, String host) throws IOException {
+    private static Rest.Response greet(Agent from, String host) throws IOException {
         return from.rest().send("POST", "/hello/" + host, BodyPublishers.noBody());
     }
 }

@@ -17,9 +17,9 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
+import org.bowline.itests.release.AgentFeatures;
 import org.bowline.itests.release.Fault;
 import org.bowline.itests.release.JarCopy;
-import org.bowline.itests.release.ProductFeatures;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Releases;
 import org.junit.jupiter.api.AutoClose;
@@ -36,7 +36,7 @@ class UpdatesIT {
     private static final String PASSWORD = "correct horse battery";
     private static final Path HOME = TestAgents.home();
     private static final String IP = "127.0.0.1";
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final Duration ROLLOUT = Duration.ofMinutes(5);
 
     @TempDir
@@ -74,7 +74,7 @@ class UpdatesIT {
         a.see("No releases yet", "2 of 2 hosts are up to date");
         a.look("updates-empty");
         Path jar = folder.resolve("next-ui.jar");
-        new JarCopy(new ProductFeatures(HOME).jars("bowline-local-ui").get(0))
+        new JarCopy(new AgentFeatures(HOME).jars("bowline-local-ui").get(0))
                 .version("0.1.1")
                 .append("ui/index.js", "// the next version")
                 .write(jar);
@@ -112,7 +112,7 @@ class UpdatesIT {
         assertThat(a.button("Roll out bowline 0.1.1")).isFocused();
 
         a.key("Enter");
-        a.awaitOpen("Confirm", SOON);
+        a.awaitOpen("Confirm", TIMEOUT);
         a.keys().press(a.button("Confirm"));
 
         a.see("Started by admin", "Canary", "Updating:");

@@ -28,10 +28,10 @@ record ForgedHello(SSLContext context, Agent leader, StolenToken token, String f
             if (line.read() != RawTlsConnection.SERVED) {
                 throw new IOException("the leader does not accept pairing connections");
             }
-            JsonNode answer =
+            JsonNode response =
                     line.ask(Map.of("kind", "hello", "body", Json.MAPPER.writeValueAsString(hello), "mac", mac));
             return Json.MAPPER
-                    .readTree(answer.path("body").asText())
+                    .readTree(response.path("body").asText())
                     .path("refusal")
                     .asText();
         }

@@ -26,7 +26,7 @@ class HostileMemberLongIT {
     private static final long SEED = Long.getLong("hostile.seed", 1);
     private static final long MAX_HEAP_GROWTH = 24 << 10; // KB
     private static final int MAX_THREAD_GROWTH = 10;
-    private static final Duration SOON = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path files;
@@ -56,7 +56,7 @@ class HostileMemberLongIT {
                     for (Agent agent : List.of(leader, other)) {
                         Site.await(
                                 agent.name() + " shows the other hosts as healthy, seed " + SEED,
-                                SOON,
+                                TIMEOUT,
                                 () -> isHealthyAndSynced(agent, leader) && isHealthyAndSynced(agent, other));
                         assertThat(names(agent)).isEqualTo(before);
                     }
@@ -65,13 +65,13 @@ class HostileMemberLongIT {
                 assertThat(member.sent().values()).allMatch(sent -> sent.get() > 0);
             }
 
-            Site.await("the leader's resource usage is back to normal, seed " + SEED, Site.SOON, () -> {
+            Site.await("the leader's resource usage is back to normal, seed " + SEED, Site.TIMEOUT, () -> {
                 ProcessUsage now = ProcessUsage.of(leader);
                 return now.heap() < usage.heap() + MAX_HEAP_GROWTH
                         && now.threadCount() < usage.threadCount() + MAX_THREAD_GROWTH;
             });
             stolen.start().awaitReady();
-            Site.awaitHosts(other, 3, Site::synced, "all Synced", Site.SOON);
+            Site.awaitHosts(other, 3, Site::synced, "all Synced", Site.TIMEOUT);
         }
     }
 
@@ -80,7 +80,7 @@ class HostileMemberLongIT {
         Path file = RandomFile.write(files.resolve("round-" + round), 300_000, random);
         String digest =
                 leader.rest().upload(file, "round-" + round).path("digest").asText();
-        Site.await(other.name() + " has round " + round + ", seed " + SEED, SOON, () -> {
+        Site.await(other.name() + " has round " + round + ", seed " + SEED, TIMEOUT, () -> {
             try {
                 return Site.digestOf(other, digest).equals(digest);
             } catch (IOException e) {

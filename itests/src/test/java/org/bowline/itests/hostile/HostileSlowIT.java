@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostileSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     /**
      * The documented limit is two seconds; a busy machine gets ten. An idle feed would time out soon afterwards anyway,
@@ -193,7 +193,7 @@ class HostileSlowIT {
     void anUnlinkedHostIsDisconnectedFromAllHostsAtOnce() throws Exception {
         trio.link(b, trio.shown());
         trio.link(c, trio.shown());
-        Site.awaitHosts(c, 3, Site::synced, "three Synced hosts", SOON);
+        Site.awaitHosts(c, 3, Site::synced, "three Synced hosts", TIMEOUT);
         SSLContext thief = HostKey.stolenFrom(b).context();
         Map<String, RawTlsConnection> lines = new LinkedHashMap<>();
         for (Agent agent : List.of(a, c)) {
@@ -212,7 +212,7 @@ class HostileSlowIT {
             long at = end.getValue().get(1, TimeUnit.MINUTES);
             assertThat((at - out) / 1_000_000).as(end.getKey()).isLessThan(OUT_MS);
         }
-        Site.await("two seconds have passed", SOON, () -> millisSince(out) > 2000);
+        Site.await("two seconds have passed", TIMEOUT, () -> millisSince(out) > 2000);
         SSLContext fresh = HostKey.stolenFrom(b).context();
         for (Agent agent : List.of(a, c)) {
             for (String protocol : MEMBERS_ONLY) {
@@ -226,7 +226,7 @@ class HostileSlowIT {
             }
         }
         lines.values().forEach(RawTlsConnection::close);
-        Site.awaitHosts(b, 1, row -> true, "alone", SOON);
+        Site.awaitHosts(b, 1, row -> true, "alone", TIMEOUT);
         trio.unlink(c);
     }
 

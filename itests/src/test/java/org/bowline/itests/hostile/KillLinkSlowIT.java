@@ -34,10 +34,10 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KillLinkSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     /** A leader removes a host that has not confirmed within 60 s. */
-    private static final Duration UNCONFIRMED_REMOVED = SOON.plusSeconds(60);
+    private static final Duration UNCONFIRMED_REMOVED = TIMEOUT.plusSeconds(60);
 
     @AutoClose
     private static Site site;
@@ -72,13 +72,13 @@ class KillLinkSlowIT {
         Position prove = everyWord().get("prove");
         try (PowerCut knife = PowerCut.at(prove, follower)) {
             knife.cut();
-            Site.awaitHosts(leader, 2, row -> true, "admitted", SOON);
+            Site.awaitHosts(leader, 2, row -> true, "admitted", TIMEOUT);
             Site.awaitHosts(leader, 1, row -> true, "the unconfirmed host is removed", UNCONFIRMED_REMOVED);
         }
 
         follower.start().awaitReady();
         assertThat(follows()).isFalse();
-        Site.link(follower, Site.token(leader), SOON);
+        Site.link(follower, Site.token(leader), TIMEOUT);
         requireLinked();
         unlink();
     }
@@ -90,9 +90,9 @@ class KillLinkSlowIT {
         int admitted = everyWord().get("admitted").index();
         JsonNode before = Site.state(follower);
         Relay.Attack attack = sight -> {
-            boolean answer =
+            boolean response =
                     sight.spot().way() == Direction.TO_FOLLOWER && sight.spot().index() == admitted;
-            return answer ? sight.flipped() : sight.bytes();
+            return response ? sight.flipped() : sight.bytes();
         };
         try (RelayedLink detour = detour(attack)) {
             assertThat(detour.outcome()).isEqualTo("pairing-interrupted");
@@ -100,7 +100,7 @@ class KillLinkSlowIT {
 
         assertThat(Site.state(follower)).isEqualTo(before);
         Site.awaitHosts(leader, 1, row -> true, "the unconfirmed host is removed", UNCONFIRMED_REMOVED);
-        Site.link(follower, Site.token(leader), SOON);
+        Site.link(follower, Site.token(leader), TIMEOUT);
         requireLinked();
         unlink();
     }
@@ -113,7 +113,7 @@ class KillLinkSlowIT {
         }
         if (!follows()) {
             assertThat(Site.row(follower, "beta").path("leader").asBoolean()).isFalse();
-            Site.link(follower, Site.token(leader), SOON);
+            Site.link(follower, Site.token(leader), TIMEOUT);
         }
         requireLinked();
         unlink();
@@ -131,10 +131,10 @@ class KillLinkSlowIT {
 
     private static void requireLinked() throws IOException {
         for (Agent agent : site.agents()) {
-            Site.awaitHosts(agent, 2, Site::synced, "two Synced hosts", SOON);
+            Site.awaitHosts(agent, 2, Site::synced, "two Synced hosts", TIMEOUT);
         }
         assertThat(Site.row(follower, "alpha").path("leader").asBoolean()).isTrue();
-        Site.await("confirmed, and the same on both hosts", SOON, () -> {
+        Site.await("confirmed, and the same on both hosts", TIMEOUT, () -> {
             JsonNode led = Site.state(leader);
             return !led.path("slices").path("pairing").toString().contains("joining/")
                     && led.path("group").path("members").size() == 2
@@ -145,7 +145,7 @@ class KillLinkSlowIT {
     private static void unlink() throws IOException {
         follower.rest().delete("/link");
         for (Agent agent : site.agents()) {
-            Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", SOON);
+            Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
         }
     }
 
@@ -206,7 +206,7 @@ class KillLinkSlowIT {
         /** Retries the link until the victim has been killed. */
         void cut() throws IOException {
             ask(detour::begin);
-            Site.await("reached " + spot, SOON, () -> {
+            Site.await("reached " + spot, TIMEOUT, () -> {
                 ask(this::retryIfMissed);
                 return cut.getCount() == 0;
             });
@@ -223,7 +223,7 @@ class KillLinkSlowIT {
         private void ask(Question question) throws IOException {
             try {
                 question.ask();
-            } catch (Rest.RefusedAnswer e) {
+            } catch (Rest.RefusedResponse e) {
                 throw e;
             } catch (IOException e) {
                 if (victim != follower) {

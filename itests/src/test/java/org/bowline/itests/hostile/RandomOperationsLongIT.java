@@ -203,9 +203,9 @@ class RandomOperationsLongIT {
 
     private boolean set() throws IOException {
         String server = "192.0.2." + (1 + random.nextInt(250));
-        Rest.Answer answer = leader.rest().change(NTP, "*", Map.of("values", Map.of("servers", server)));
-        timeServer = answer.status() == 200 ? server : ""; // otherwise the outcome is unknown
-        return answer.status() == 200;
+        Rest.Response response = leader.rest().change(NTP, "*", Map.of("values", Map.of("servers", server)));
+        timeServer = response.status() == 200 ? server : ""; // otherwise the outcome is unknown
+        return response.status() == 200;
     }
 
     /** Unlinks a follower and links it again. After an interrupted operation it may already be standalone. */

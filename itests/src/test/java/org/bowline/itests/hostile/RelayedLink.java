@@ -55,7 +55,7 @@ final class RelayedLink implements AutoCloseable {
     String outcome() throws IOException {
         begin();
         JsonNode[] last = new JsonNode[1];
-        Site.await("the link attempt finishes", Site.SOON, () -> {
+        Site.await("the link attempt finishes", Site.TIMEOUT, () -> {
             last[0] = last();
             if (isMissed(last[0])) {
                 beginAnew();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SshScanSlowIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final String OFFERS_SSH = "transports: [tls, ssh]\ntransport: ssh\n";
     private static final String MEMBERS = "presence.bowline:1";
     private static final byte[] NOT_SERVED = {1};
@@ -55,7 +55,7 @@ class SshScanSlowIT {
         linked = site.start(TestAgents.agent("beta").with(OFFERS_SSH));
         agent.awaitReady();
         linked.awaitReady();
-        Site.link(linked, Site.token(agent), SOON);
+        Site.link(linked, Site.token(agent), TIMEOUT);
         good = HostKey.stolenFrom(linked);
     }
 
@@ -182,7 +182,7 @@ class SshScanSlowIT {
         } finally {
             stream.destroyForcibly();
         }
-        await().atMost(SOON).until(() -> ssh.stream(MEMBERS), this::isRejected);
+        await().atMost(TIMEOUT).until(() -> ssh.stream(MEMBERS), this::isRejected);
         assertThat(ssh.stream(PAIRING)).as("pairing with an unknown key").matches(OpenSsh.Outcome::isServed);
     }
 
@@ -200,7 +200,8 @@ class SshScanSlowIT {
         String forward = "127.0.0.1:" + port + ":" + target;
         Process forwarding = ssh.start(Optional.empty(), "-N", "-L", forward);
         try {
-            Site.await("ssh listens", SOON, () -> OpenPorts.of(forwarding.pid()).contains(port));
+            Site.await(
+                    "ssh listens", TIMEOUT, () -> OpenPorts.of(forwarding.pid()).contains(port));
             try (Socket socket = new Socket()) {
                 socket.connect(new InetSocketAddress("127.0.0.1", port), 5000);
                 socket.setSoTimeout(60_000);

@@ -13,7 +13,7 @@ import org.bowline.itests.TestAgents;
 
 /** A leader and two joining hosts. Records every token that was shown or derived from one. */
 final class ThreeHosts implements AutoCloseable {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     private final Site site;
     private final List<StolenToken> tokens = new ArrayList<>();
@@ -65,12 +65,12 @@ final class ThreeHosts implements AutoCloseable {
 
     String failure(Agent agent, StolenToken token) throws IOException {
         tokens.add(token);
-        return Site.failure(agent, token.text(), SOON);
+        return Site.failure(agent, token.text(), TIMEOUT);
     }
 
     void link(Agent agent, StolenToken token) throws IOException {
         tokens.add(token);
-        Site.link(agent, token.text(), SOON);
+        Site.link(agent, token.text(), TIMEOUT);
         awaitLinked(agent);
     }
 
@@ -94,7 +94,7 @@ final class ThreeHosts implements AutoCloseable {
     }
 
     private void awaitLinked(Agent agent) throws IOException {
-        Site.awaitHosts(agent, members(), Site::synced, "all Synced", SOON);
+        Site.awaitHosts(agent, members(), Site::synced, "all Synced", TIMEOUT);
         Site.awaitSame(leader(), agent);
     }
 
@@ -107,9 +107,9 @@ final class ThreeHosts implements AutoCloseable {
         String name = follower.name();
         Site.await(
                 name + " is out",
-                SOON,
+                TIMEOUT,
                 () -> !leader().rest().get("/hosts").toString().contains(name));
-        Site.awaitHosts(follower, 1, row -> true, "alone", SOON);
+        Site.awaitHosts(follower, 1, row -> true, "alone", TIMEOUT);
     }
 
     List<JsonNode> states() throws IOException {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests packaged agents that are killed or hang during an installation, or lose Karaf's cache. */
 class InstallerLongIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final StagedModule NEXT = new StagedModule("bowline-content", "0.1.99");
     private static final String OPTIONS = "BOWLINE_JVM_OPTS";
 
@@ -36,7 +36,7 @@ class InstallerLongIT {
     private Site site;
 
     private Agent agent;
-    private Orders orders;
+    private InstallRequests orders;
     private Map<String, String> product;
 
     /** Removes bowline-update from the agent, because it would write its own install requests. */
@@ -54,7 +54,7 @@ class InstallerLongIT {
     void make() throws Exception {
         site = new Site(home, TestAgents.fresh("installer"));
         agent = site.add(TestAgents.agent("alpha")).without("/updates");
-        orders = new Orders(agent.base().resolve("data"));
+        orders = new InstallRequests(agent.base().resolve("data"));
     }
 
     @ParameterizedTest
@@ -119,7 +119,7 @@ class InstallerLongIT {
         Properties state = orders.await(id, "returned", "watched");
         assertThat(state).containsEntry("phase", "returned");
         assertThat(state.getProperty("reason")).contains("within 5 s");
-        Site.await("another JVM", SOON, () -> hasAnotherPid(before));
+        Site.await("another JVM", TIMEOUT, () -> hasAnotherPid(before));
         agent.awaitReady();
         assertOld(orders.await(id, "returned"), "within 5 s");
         assertThat(agent.base().resolve("data/update/clean-cache")).doesNotExist();
@@ -143,7 +143,7 @@ class InstallerLongIT {
         agent.awaitReady();
         Site.await(
                 "the updated modules are restored",
-                SOON,
+                TIMEOUT,
                 () -> !Files.getLastModifiedTime(state).equals(old)
                         && orders.state().getProperty("features").contains("bowline-content/0.1.99"));
         assertThat(orders.state()).containsEntry("phase", "watched").containsEntry("reason", "");
@@ -156,7 +156,7 @@ class InstallerLongIT {
 
         jvm.parent().orElseThrow().destroyForcibly();
 
-        Site.await("the JVM exits", SOON, () -> !jvm.isAlive());
+        Site.await("the JVM exits", TIMEOUT, () -> !jvm.isAlive());
         agent.start().awaitReady();
     }
 
@@ -165,7 +165,7 @@ class InstallerLongIT {
         agent.with(OPTIONS, option).start().awaitReady();
         Site.await(
                 "the installer records the initial modules",
-                SOON,
+                TIMEOUT,
                 () -> !orders.state().isEmpty());
         product = new TreeMap<>();
         for (String part : orders.state().getProperty("kept").split(" ")) {
@@ -181,11 +181,11 @@ class InstallerLongIT {
     private Properties order() {
         Map<String, String> features = new TreeMap<>(product);
         features.put(NEXT.feature(), NEXT.version());
-        return Orders.of(features, NEXT);
+        return InstallRequests.of(features, NEXT);
     }
 
     private void awaitEnd() throws IOException {
-        Site.await("the agent exits", SOON, () -> !agent.alive());
+        Site.await("the agent exits", TIMEOUT, () -> !agent.alive());
     }
 
     private boolean hasAnotherPid(long before) {
@@ -199,7 +199,7 @@ class InstallerLongIT {
     private void assertOld(Properties state, String reason) throws IOException {
         assertThat(state).containsEntry("phase", "returned");
         assertThat(state.getProperty("reason")).contains(reason);
-        Site.await("the updated modules are restored", SOON, () -> {
+        Site.await("the updated modules are restored", TIMEOUT, () -> {
             Properties now = orders.state();
             return now.getProperty("features").equals(now.getProperty("kept"));
         });

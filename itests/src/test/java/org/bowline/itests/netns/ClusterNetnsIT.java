@@ -36,8 +36,8 @@ class ClusterNetnsIT {
         b = lan.start("beta", 32);
         c = lan.start("gamma", 33);
         lan.awaitReady();
-        Site.link(b, Site.token(a), Site.SOON);
-        Site.link(c, Site.token(a), Site.SOON);
+        Site.link(b, Site.token(a), Site.TIMEOUT);
+        Site.link(c, Site.token(a), Site.TIMEOUT);
         awaitGreen();
         ClusterCalls.create(a, "", List.of(a, b, c), List.of());
         awaitThreeLeaders();
@@ -50,15 +50,15 @@ class ClusterNetnsIT {
 
         Site.await(
                 "gamma reports that it has no quorum",
-                Site.SOON,
+                Site.TIMEOUT,
                 // a change requested just before the partition was detected may still be committed
                 () -> upload(c, "perhaps.txt").refusal().equals("majority-lost"));
-        Rest.Answer never = upload(c, "never.txt");
+        Rest.Response never = upload(c, "never.txt");
         assertThat(never.refusal()).isEqualTo("majority-lost");
         assertThat(never.body().path("detail").asText()).contains("alpha and beta have been unreachable since ");
         Site.await(
                 "the majority side accepts changes",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> upload(a, "kept.txt").status() < 300);
 
         lan.heal();
@@ -68,7 +68,7 @@ class ClusterNetnsIT {
         }
         Site.await(
                 "gamma accepts uploads again",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> upload(c, "again.txt").status() == 201);
     }
 
@@ -79,7 +79,7 @@ class ClusterNetnsIT {
         b.kill();
         Site.await(
                 "gamma may take over",
-                Site.SOON.plusSeconds(60),
+                Site.TIMEOUT.plusSeconds(60),
                 () -> c.rest().get("/leader").path("cannotTakeOver").isNull());
 
         c.rest().post("/leader/takeover", Map.of());
@@ -89,7 +89,7 @@ class ClusterNetnsIT {
         b.start().awaitReady();
         Site.await(
                 "alpha is challenged",
-                Site.SOON.plusSeconds(60),
+                Site.TIMEOUT.plusSeconds(60),
                 () -> !a.rest().get("/leader").path("challenge").isNull());
         a.rest().post("/leader/yield", Map.of());
         awaitThreeLeaders();
@@ -107,10 +107,10 @@ class ClusterNetnsIT {
 
         assertThat(deleted.exitCode()).as(deleted.errors()).isZero();
         for (Agent agent : lan.agents()) {
-            ClusterCalls.awaitGone(agent);
+            ClusterCalls.awaitDeleted(agent);
             Site.await(
                     "beta is the only leader, seen by " + agent.name(),
-                    Site.SOON,
+                    Site.TIMEOUT,
                     () -> ClusterCalls.leaders(agent).equals(List.of("beta"))
                             && ClusterCalls.hasToken(agent) == (agent == b));
         }
@@ -125,7 +125,7 @@ class ClusterNetnsIT {
         for (Agent agent : lan.agents()) {
             Site.await(
                     agent.name() + " is one of three leaders",
-                    Site.SOON.plusSeconds(60),
+                    Site.TIMEOUT.plusSeconds(60),
                     () -> ClusterCalls.hasToken(agent)
                             && ClusterCalls.leaders(agent).size() == 3);
         }
@@ -138,11 +138,11 @@ class ClusterNetnsIT {
                     3,
                     row -> row.path("health").path("state").asText().equals("healthy") && Site.synced(row),
                     "three green hosts",
-                    Site.SOON.plusSeconds(60));
+                    Site.TIMEOUT.plusSeconds(60));
         }
     }
 
-    private static Rest.Answer upload(Agent agent, String name) throws IOException {
+    private static Rest.Response upload(Agent agent, String name) throws IOException {
         return agent.rest().send("PUT", "/uploads/" + name, BodyPublishers.ofString(name));
     }
 

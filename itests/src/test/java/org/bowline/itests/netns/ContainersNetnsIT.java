@@ -93,8 +93,8 @@ class ContainersNetnsIT {
         alpha = site.agents().get(0);
         beta = site.agents().get(1);
         gamma = site.agents().get(2);
-        Site.link(beta, Site.token(alpha), Site.SOON);
-        Site.link(gamma, Site.token(alpha), Site.SOON);
+        Site.link(beta, Site.token(alpha), Site.TIMEOUT);
+        Site.link(gamma, Site.token(alpha), Site.TIMEOUT);
         run(0, "content:add " + site.example(1, "tar"));
         run(0, "content:add " + site.example(2, "tar"));
     }
@@ -112,7 +112,7 @@ class ContainersNetnsIT {
     /** Uploads a file, and waits until all running hosts have it. */
     private static void add(String name, byte[] bytes) throws Exception {
         alpha.rest().upload(Files.write(files.resolve(name), bytes), name);
-        Site.await("all hosts Synced", Site.SOON, () -> {
+        Site.await("all hosts Synced", Site.TIMEOUT, () -> {
             int held = alpha.rest().get("/content").path("items").size();
             for (Agent agent : site.agents().stream().filter(Agent::alive).toList()) {
                 if (agent.rest().get("/content").path("items").size() < held
@@ -138,7 +138,7 @@ class ContainersNetnsIT {
     }
 
     private static JsonNode node(Agent agent) throws IOException {
-        return ClusterCalls.now(alpha).path("nodes").get(site.agents().indexOf(agent));
+        return ClusterCalls.current(alpha).path("nodes").get(site.agents().indexOf(agent));
     }
 
     private static void awaitNode(Agent agent, String field, String text) throws IOException {
@@ -172,7 +172,7 @@ class ContainersNetnsIT {
                 .contains("Missing: An image is missing: Line 15: No uploaded archive contains example.org/hello:7")
                 .containsPattern("gamma: An image is missing: Line \\d+: example.org/other:1 is built for linux/s390x")
                 .containsPattern("beta: A port is already in use: Line \\d+: 5080/tcp cannot be opened");
-        assertThat(ClusterCalls.now(alpha).isNull()).isTrue();
+        assertThat(ClusterCalls.current(alpha).isNull()).isTrue();
     }
 
     @Test
@@ -183,7 +183,7 @@ class ContainersNetnsIT {
         assertThat(run(0, "cluster:create site -y --provider one.yaml" + HOSTS)).contains("Pods: hello, db");
         Site.await(
                 "beta has started the workload",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> !site.podman(beta, "pod", "ps", "-q").isEmpty());
         beta.kill();
         beta.start().awaitReady();
@@ -266,7 +266,7 @@ class ContainersNetnsIT {
 
         Site.await(
                 "no node is outdated",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> node(gamma).path("outdated").isNull());
         run(0, "cluster:status --wait 240");
         for (Agent agent : site.agents()) {

@@ -53,14 +53,14 @@ class EnginesNetnsIT {
         podman(leader, "save", "-o", files + "/kept.tar", "--format", "oci-archive", KEPT);
         ExternalProgram.run("gzip", files + "/saved.tar");
         site.awaitReady();
-        Site.link(follower, Site.token(leader), Site.SOON);
+        Site.link(follower, Site.token(leader), Site.TIMEOUT);
         for (String name : List.of("saved.tar.gz", "kept.tar")) {
             JsonNode image = leader.rest().upload(files.resolve(name), name).at("/images/0");
             DIGESTS.put(image.at("/names/0").asText(), image.path("digest").asText());
         }
         Site.await(
                 "both images are in the catalog",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> follower.rest().get("/content").path("items").size() == 2);
         assertThat(DIGESTS).containsOnlyKeys(SAVED, KEPT);
     }

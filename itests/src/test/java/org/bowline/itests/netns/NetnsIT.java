@@ -25,8 +25,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Tests four packaged agents on a LAN with packet loss, partitions and address changes. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NetnsIT {
-    private static final Duration SOON = Site.SOON;
-    private static final Duration HEALED = SOON.plusSeconds(60);
+    private static final Duration TIMEOUT = Site.TIMEOUT;
+    private static final Duration HEALED = TIMEOUT.plusSeconds(60);
     private static final Set<String> ENDED = Set.of("completed", "failed");
 
     private static final Map<String, Rest> RESTS = new HashMap<>();
@@ -48,9 +48,9 @@ class NetnsIT {
         d = lan.start("delta", 14);
         lan.awaitReady();
         for (Agent follower : List.of(b, c, d)) {
-            Site.link(follower, Site.token(a), SOON);
+            Site.link(follower, Site.token(a), TIMEOUT);
         }
-        awaitGreen(SOON);
+        awaitGreen(TIMEOUT);
     }
 
     @Test
@@ -81,11 +81,11 @@ class NetnsIT {
     @Test
     @Order(3)
     void oneWayPacketLossIsShownAndRecoversAutomatically() throws Exception {
-        lan.host(b).hearNothingOf(lan.hosts(a));
+        lan.host(b).dropPacketsFrom(lan.hosts(a));
 
-        awaitRow(a, "beta", row -> health(row).equals("unreachable"), SOON);
-        awaitRow(b, "alpha", row -> health(row).equals("unreachable"), SOON);
-        awaitRow(b, "gamma", NetnsIT::isHealthy, SOON); // the followers can still reach each other
+        awaitRow(a, "beta", row -> health(row).equals("unreachable"), TIMEOUT);
+        awaitRow(b, "alpha", row -> health(row).equals("unreachable"), TIMEOUT);
+        awaitRow(b, "gamma", NetnsIT::isHealthy, TIMEOUT); // the followers can still reach each other
         lan.heal();
         awaitGreen(HEALED);
     }
@@ -96,10 +96,10 @@ class NetnsIT {
         rest(c).delete("/link");
         Site.await(
                 "gamma is standalone",
-                SOON,
+                TIMEOUT,
                 () -> rest(c).get("/hosts").path("items").size() == 1);
         for (VirtualNetwork.Host host : lan.hosts(a, b, c, d)) {
-            host.lose(0.2);
+            host.setPacketLoss(0.2);
         }
 
         Site.await("gamma linked through the loss", HEALED, NetnsIT::linksGamma);
@@ -161,7 +161,7 @@ class NetnsIT {
 
             rest(b).post("/leader/takeover", Map.of());
             upload(a, "only-left.bin");
-            awaitRow(c, "beta", row -> row.path("leader").asBoolean(), SOON);
+            awaitRow(c, "beta", row -> row.path("leader").asBoolean(), TIMEOUT);
             upload(b, "only-right.bin");
             assertThat(generation(a)).isEqualTo(1);
             assertThat(generation(d)).isEqualTo(1);
@@ -196,18 +196,18 @@ class NetnsIT {
     void aGroupThatMovedToAnotherSubnetIsFoundAgain() throws Exception {
         int number = 11;
         for (VirtualNetwork.Host host : lan.hosts(a, b, c, d)) {
-            host.hearNoAnnouncements();
+            host.dropAnnouncements();
             host.moveTo(addressElsewhere(number++));
         }
         Agent leader = rest(a).get("/leader").path("leading").asBoolean() ? a : b;
         Site.await(
                 "delta has lost its leader",
-                SOON,
+                TIMEOUT,
                 () -> rest(d).get("/link").path("leaderLostSeconds").isNumber());
 
         String token = rest(leader).get("/leader/token").path("text").asText();
         rest(d).post("/link", Map.of("token", token));
-        awaitRow(leader, "delta", row -> isAt(row, addressElsewhere(14)), SOON);
+        awaitRow(leader, "delta", row -> isAt(row, addressElsewhere(14)), TIMEOUT);
 
         lan.heal();
         awaitGreen(HEALED);
@@ -274,8 +274,9 @@ class NetnsIT {
     }
 
     private static void upload(Agent leader, String name) throws IOException {
-        Rest.Answer answer = rest(leader).send("PUT", "/uploads/" + name, BodyPublishers.ofString(name.repeat(20_000)));
-        assertThat(answer.status()).as(answer.body().toString()).isLessThan(300);
+        Rest.Response response =
+                rest(leader).send("PUT", "/uploads/" + name, BodyPublishers.ofString(name.repeat(20_000)));
+        assertThat(response.status()).as(response.body().toString()).isLessThan(300);
     }
 
     private static void assertUploadReaches(String name, List<Agent> agents) throws IOException {

@@ -61,12 +61,12 @@ class SystemNetnsIT {
     }
 
     private static void set(Agent agent, String pid, String field, String to) throws IOException {
-        Rest.Answer answer = agent.rest().change("/config/" + pid, "*", Map.of("values", Map.of(field, to)));
-        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
+        Rest.Response response = agent.rest().change("/config/" + pid, "*", Map.of("values", Map.of(field, to)));
+        assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
     }
 
     private static void awaitApplied(Agent agent, String pid) throws IOException {
-        Site.await(pid + " is applied", Site.SOON, () -> {
+        Site.await(pid + " is applied", Site.TIMEOUT, () -> {
             var host = agent.rest().get("/config/" + pid).at("/hosts/0");
             if (host.path("state").asText().equals("failed")) {
                 throw new IOException(host.toString());

@@ -31,9 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SideBySideIT {
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final Duration ROLLOUT = Duration.ofSeconds(150);
-    private static final Duration LOST = SOON.plusSeconds(30); // the 30 s timeout, plus time to display it
+    private static final Duration LOST = TIMEOUT.plusSeconds(30); // the 30 s timeout, plus time to display it
     private static final Path PREVIOUS = Path.of(System.getProperty("bowline.previous"));
     private static final String MODULE = "bowline-content";
     private static final String BUNDLE = "org.bowline.content";
@@ -84,12 +84,12 @@ class SideBySideIT {
     void aLeaderOfThisReleaseLinksAFollowerOfThePreviousOne() throws Exception {
         String brought = upload(beta, "of-beta.bin", MIB);
 
-        Site.link(beta, Site.token(gamma), SOON);
+        Site.link(beta, Site.token(gamma), TIMEOUT);
         String given = upload(gamma, "of-gamma.bin", 20 * MIB);
         gamma.rest().post("/updates/freeze", Map.of("reason", "Audit week"));
 
         assertAllHave(List.of(beta, gamma), brought, given);
-        Site.await("beta shows the freeze", SOON, () -> frozen(beta).equals("Audit week"));
+        Site.await("beta shows the freeze", TIMEOUT, () -> frozen(beta).equals("Audit week"));
         assertThat(slice(beta)).isEqualTo(slice(gamma));
     }
 
@@ -98,15 +98,17 @@ class SideBySideIT {
     void thisLeaderUnlinksTheFollowerAndStopsLeading() throws Exception {
         gamma.rest().delete("/updates/freeze");
         Site.await(
-                "beta shows that the freeze is lifted", SOON, () -> frozen(beta).isEmpty());
+                "beta shows that the freeze is lifted",
+                TIMEOUT,
+                () -> frozen(beta).isEmpty());
 
         gamma.rest().delete("/hosts/" + Site.row(gamma, "beta").path("id").asText());
 
         for (Agent agent : List.of(beta, gamma)) {
-            Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", SOON);
+            Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
             Site.await(
                     "its content is in the catalog again",
-                    SOON,
+                    TIMEOUT,
                     () -> names(agent).stream().sorted().toList().equals(List.of("of-beta.bin", "of-gamma.bin")));
         }
         gamma.rest().delete("/leader");
@@ -115,8 +117,8 @@ class SideBySideIT {
     @Test
     @Order(3)
     void aLeaderOfThePreviousReleaseLinksAFollowerOfThisRelease() throws Exception {
-        Site.link(gamma, Site.token(alpha), SOON);
-        Site.link(beta, Site.token(alpha), SOON);
+        Site.link(gamma, Site.token(alpha), TIMEOUT);
+        Site.link(beta, Site.token(alpha), TIMEOUT);
         String given = upload(alpha, "of-alpha.bin", 20 * MIB);
 
         assertAllHave(all(), given);
@@ -130,9 +132,11 @@ class SideBySideIT {
     @Order(4)
     void aModuleOfBothReleasesRunsInOneGroupDuringARollout() throws Exception {
         Rollouts rollouts = new Rollouts(alpha, ROLLOUT);
-        String id = rollouts.order(rollouts.upload(releases.next(MODULE, NEXT, 1)));
+        String id = rollouts.start(rollouts.upload(releases.next(MODULE, NEXT, 1)));
         Site.await(
-                "the canary is done", SOON, () -> lane(0).path("state").asText().equals("done"));
+                "the canary is done",
+                TIMEOUT,
+                () -> lane(0).path("state").asText().equals("done"));
 
         rollouts.pause(id);
 
@@ -168,7 +172,7 @@ class SideBySideIT {
     void bothReleasesFormOneControlPlane() throws Exception {
         ClusterCalls.create(beta, "", all(), List.of());
         for (Agent agent : all()) {
-            Site.await(agent.name() + " leads", SOON, () -> ClusterCalls.hasToken(agent));
+            Site.await(agent.name() + " leads", TIMEOUT, () -> ClusterCalls.hasToken(agent));
             assertAllHave(all(), upload(agent, "brought-to-" + agent.name() + ".bin", MIB));
         }
 
@@ -179,7 +183,7 @@ class SideBySideIT {
         assertAllHave(all(), digestWithoutAlpha);
         beta.rest().delete("/cluster");
         for (Agent agent : all()) {
-            ClusterCalls.awaitGone(agent);
+            ClusterCalls.awaitDeleted(agent);
             ClusterCalls.awaitReady(beta, agent);
             ClusterCalls.awaitReady(agent, agent);
         }
@@ -190,8 +194,8 @@ class SideBySideIT {
     void aFollowerOfThisReleaseUnlinksItself() throws Exception {
         gamma.rest().delete("/link");
 
-        Site.awaitHosts(gamma, 1, row -> row.path("self").asBoolean(), "alone", SOON);
-        Site.awaitHosts(beta, 2, Site::synced, "two Synced hosts", SOON);
+        Site.awaitHosts(gamma, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
+        Site.awaitHosts(beta, 2, Site::synced, "two Synced hosts", TIMEOUT);
         assertThat(Rollouts.versions(gamma, BUNDLE)).containsExactly(NEXT);
     }
 
@@ -261,13 +265,13 @@ class SideBySideIT {
             for (String digest : digests) {
                 Site.await(
                         digest + " on " + agent.name(),
-                        SOON,
+                        TIMEOUT,
                         () -> agent.rest()
                                 .get("/content")
                                 .findValuesAsText("digest")
                                 .contains(digest));
             }
-            Site.awaitHosts(agent, agents.size(), Site::synced, "Synced hosts", SOON);
+            Site.awaitHosts(agent, agents.size(), Site::synced, "Synced hosts", TIMEOUT);
             for (String digest : digests) {
                 assertThat(Site.digestOf(agent, digest)).isEqualTo(digest);
             }

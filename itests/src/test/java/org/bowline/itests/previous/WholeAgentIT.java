@@ -10,7 +10,7 @@ import java.util.Map;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.TestAgents;
-import org.bowline.itests.release.ProductCopy;
+import org.bowline.itests.release.AgentCopy;
 import org.bowline.itests.release.ReleaseSite;
 import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.AutoClose;
@@ -60,7 +60,7 @@ class WholeAgentIT {
     @Test
     @Order(1)
     void allHostsAreUpdatedAndKeepTheirData() throws Exception {
-        ProductCopy next = ProductCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + NEXT), NEXT);
+        AgentCopy next = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + NEXT), NEXT);
 
         new Rollouts(alpha, ROLLOUT).all(site.releases().agent(next, NEXT, 1));
 

@@ -26,7 +26,7 @@ record Etcd(String address) {
     void awaitHealthy() throws IOException {
         Site.await(
                 "etcd at " + address + " is healthy",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> command("endpoint", "health")
                                 .inheritIO()
                                 .start()
@@ -48,7 +48,7 @@ record Etcd(String address) {
     void write(String key, String value) throws IOException {
         Site.await(
                 "etcd at " + address + " accepts " + key,
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> ctl("put", key, value).equals("OK"));
     }
 
@@ -58,7 +58,7 @@ record Etcd(String address) {
 
     /** Waits until this member sees the given number of started, voting members. */
     void awaitMembers(int count) {
-        await().atMost(Site.SOON)
+        await().atMost(Site.TIMEOUT)
                 .untilAsserted(() -> assertThat(ctl("member", "list").lines())
                         .hasSize(count)
                         .allMatch(member -> member.contains(", started, "))
@@ -69,7 +69,7 @@ record Etcd(String address) {
     void awaitFree() throws IOException {
         for (int port : PORTS) {
             InetSocketAddress socket = new InetSocketAddress(address, port);
-            Site.await("port " + socket + " is free", Site.SOON, () -> isFree(socket));
+            Site.await("port " + socket + " is free", Site.TIMEOUT, () -> isFree(socket));
         }
     }
 

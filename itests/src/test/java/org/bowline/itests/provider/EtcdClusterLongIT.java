@@ -52,14 +52,14 @@ class EtcdClusterLongIT {
         List<Agent> all = site.agents();
         Agent first = all.get(0);
         for (Agent follower : all.subList(1, all.size())) {
-            Site.link(follower, Site.token(first), Site.SOON);
+            Site.link(follower, Site.token(first), Site.TIMEOUT);
         }
         control = new ArrayList<>(all.subList(0, 3));
         workers = all.subList(3, 5);
         free = all.subList(5, 7);
         Path provider = ProviderFile.write(files.resolve("etcd"), Path.of("../examples/providers/etcd"));
         String digest = first.rest().upload(provider, "etcd").path("digest").asText();
-        Site.awaitHosts(first, all.size(), Site::synced, "Synced hosts", Site.SOON);
+        Site.awaitHosts(first, all.size(), Site::synced, "Synced hosts", Site.TIMEOUT);
 
         ClusterCalls.create(first, digest, control, workers);
     }
@@ -127,7 +127,7 @@ class EtcdClusterLongIT {
         assertThat(ProcessHandle.of(process).orElseThrow().destroyForcibly()).isTrue();
         Site.await(
                 lost.name() + " is unreachable",
-                Site.SOON,
+                Site.TIMEOUT,
                 () -> Site.row(leader, lost.name()).at("/health/state").asText().equals("unreachable"));
         etcd(workers.get(1)).write("colour", "green");
 
@@ -137,8 +137,8 @@ class EtcdClusterLongIT {
                         Map.of("by", ClusterCalls.id(leader, free.get(0))));
 
         control.add(free.get(0));
-        Site.await(free.get(0).name() + " has replaced the lost member", Site.SOON, () -> {
-            List<String> names = ClusterCalls.now(leader).findValuesAsText("name");
+        Site.await(free.get(0).name() + " has replaced the lost member", Site.TIMEOUT, () -> {
+            List<String> names = ClusterCalls.current(leader).findValuesAsText("name");
             return names.contains(free.get(0).name()) && !names.contains(lost.name());
         });
         ClusterCalls.awaitRunning(leader, 5);
@@ -152,7 +152,7 @@ class EtcdClusterLongIT {
 
         for (Agent agent : site.agents()) {
             if (agent.alive()) {
-                ClusterCalls.awaitGone(agent);
+                ClusterCalls.awaitDeleted(agent);
                 ClusterCalls.awaitReady(agent, agent);
                 assertNothingRuns(agent);
             }

@@ -27,7 +27,7 @@ import org.bowline.testkit.TestHost;
 
 /** Simulated hosts on separate loopback addresses that are assigned roles one at a time, as the cluster module does. */
 final class RoleHosts implements AutoCloseable {
-    private static final Duration LIMIT = Site.SOON;
+    private static final Duration LIMIT = Site.TIMEOUT;
     private static final String SECRET = "0123456789abcdef".repeat(4);
     private static final String IDS = "abcdefghijklmnopqrstuvwxyz";
 

@@ -33,7 +33,7 @@ class WebProviderTest {
 
             assertThat(page(hosts, worker)).contains("A worker node of the cluster site");
             String listed = "worker edge-2 http://" + worker.peer().address();
-            await().atMost(Site.SOON)
+            await().atMost(Site.TIMEOUT)
                     .untilAsserted(() -> assertThat(page(hosts, control)).contains(listed));
         }
     }

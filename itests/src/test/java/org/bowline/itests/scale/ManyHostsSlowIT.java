@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A hundred hosts link with the same token, over real TLS. */
 class ManyHostsSlowIT {
     private static final int HOSTS = 100;
-    private static final Duration SOON = Site.SOON;
+    private static final Duration TIMEOUT = Site.TIMEOUT;
 
     /** The leader and a follower hold a channel for the feed and one for presence. */
     private static final int SOCKETS_PER_LINK = 4;
@@ -46,8 +46,8 @@ class ManyHostsSlowIT {
 
             InProcessAgent in = theLinkedHost(hosts);
             assertThat(leader.pairing().hosts()).extracting(HostRow::name).containsExactly(leader.name(), in.name());
-            await().atMost(SOON).untilAsserted(() -> assertThat(sockets()).isEqualTo(sockets + SOCKETS_PER_LINK));
-            await().atMost(SOON)
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(sockets()).isEqualTo(sockets + SOCKETS_PER_LINK));
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(leader.threadCount()).isLessThanOrEqualTo(threads + THREADS_PER_LINK));
         }
@@ -57,7 +57,7 @@ class ManyHostsSlowIT {
     private static InProcessAgent theLinkedHost(List<InProcessAgent> hosts) throws IOException {
         List<InProcessAgent> in = new ArrayList<>();
         for (InProcessAgent host : hosts) {
-            Operation ended = host.linked(SOON);
+            Operation ended = host.linked(TIMEOUT);
             if (ended.status() == Status.COMPLETED) {
                 in.add(host);
             } else {
@@ -70,7 +70,9 @@ class ManyHostsSlowIT {
                                 Refusal.FOLLOWER_UNREACHABLE,
                                 Refusal.LEADER_UNREACHABLE,
                                 Refusal.PAIRING_THROTTLED);
-                assertThat(host.group().view().alone()).as(host.name()).isTrue();
+                assertThat(host.group().view().hasSingleMember())
+                        .as(host.name())
+                        .isTrue();
                 assertThat(host.pairing().link().cannotLink()).as(host.name()).isEmpty();
             }
         }

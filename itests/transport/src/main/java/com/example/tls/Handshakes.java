@@ -75,7 +75,7 @@ final class Handshakes implements Closeable {
         Future<?> deadline = closeAfter(timeout, raw);
         try {
             raw.connect(address);
-            SSLSocket tls = over(raw, peer -> requireSame(expected, peer));
+            SSLSocket tls = wrap(raw, peer -> requireSame(expected, peer));
             SSLParameters parameters = tls.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {protocol});
             tls.setSSLParameters(parameters);
@@ -109,7 +109,7 @@ final class Handshakes implements Closeable {
     SSLSocket accept(Socket raw) throws IOException {
         Future<?> deadline = closeAfter(HANDSHAKE_TIMEOUT, raw);
         try {
-            SSLSocket tls = over(raw, peer -> {});
+            SSLSocket tls = wrap(raw, peer -> {});
             tls.setUseClientMode(false);
             tls.setNeedClientAuth(true);
             tls.setHandshakeApplicationProtocolSelector(
@@ -124,7 +124,7 @@ final class Handshakes implements Closeable {
         }
     }
 
-    private SSLSocket over(Socket raw, PeerCheck check) throws IOException {
+    private SSLSocket wrap(Socket raw, PeerCheck check) throws IOException {
         raw.setTcpNoDelay(true);
         raw.setKeepAlive(true);
         try {

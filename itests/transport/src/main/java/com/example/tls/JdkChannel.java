@@ -71,7 +71,7 @@ final class JdkChannel implements Channel {
 
     @Override
     public void close() {
-        JdkListener.shut(raw);
+        JdkListener.closeSocket(raw);
         whenClosed.run();
     }
 }

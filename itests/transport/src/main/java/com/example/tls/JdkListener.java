@@ -32,7 +32,7 @@ final class JdkListener implements Closeable {
     private final Handshakes handshakes;
     private final Trust trust;
     private final Acceptor acceptor;
-    private final Set<Socket> inside = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = new ThreadPoolExecutor(
             0,
             MAX_HANDSHAKES,
@@ -63,7 +63,7 @@ final class JdkListener implements Closeable {
     }
 
     private void admit(Socket raw) {
-        inside.add(raw);
+        openSockets.add(raw);
         try {
             threads.execute(() -> receive(raw));
         } catch (RejectedExecutionException | OutOfMemoryError e) { // thrown if no thread can be created
@@ -74,7 +74,7 @@ final class JdkListener implements Closeable {
 
     private void receive(Socket raw) {
         try {
-            JdkChannel channel = new JdkChannel(raw, handshakes.accept(raw), () -> inside.remove(raw));
+            JdkChannel channel = new JdkChannel(raw, handshakes.accept(raw), () -> openSockets.remove(raw));
             if (trust.mayOpen(channel.peer(), channel.protocol())) {
                 acceptor.accepted(channel);
             } else {
@@ -88,18 +88,18 @@ final class JdkListener implements Closeable {
 
     @Override
     public void close() {
-        shut(port);
+        closeSocket(port);
         threads.shutdown();
-        inside.forEach(this::leave);
+        openSockets.forEach(this::leave);
     }
 
     private void leave(Socket raw) {
-        shut(raw);
-        inside.remove(raw);
+        closeSocket(raw);
+        openSockets.remove(raw);
     }
 
     /** Closes a socket, which aborts any blocked reads and writes. */
-    static void shut(Closeable socket) {
+    static void closeSocket(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {

@@ -55,7 +55,7 @@ public final class JdkTransport implements Transport {
     @Deactivate
     void stop() {
         handshakes.close();
-        open.forEach(JdkListener::shut);
+        open.forEach(JdkListener::closeSocket);
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class JdkTransport implements Transport {
             return new JdkChannel(raw, tls, () -> open.remove(raw));
         } catch (IOException e) {
             open.remove(raw);
-            JdkListener.shut(raw);
+            JdkListener.closeSocket(raw);
             throw e;
         }
     }

@@ -36,7 +36,7 @@ public abstract class HostileDiallerContract {
     }
 
     /** Returns the first bytes of an incomplete handshake. */
-    protected abstract byte[] beginOfHandshake();
+    protected abstract byte[] partialHandshake();
 
     /** Whether a server may send these bytes to a client that never completed the handshake. */
     protected abstract boolean isGreeting(byte[] received);
@@ -50,7 +50,7 @@ public abstract class HostileDiallerContract {
 
     @AfterEach
     protected void honestHostsAreStillAccepted() throws Exception {
-        assertThat(target.acceptedNoMore()).isTrue();
+        assertThat(target.hasNoPendingChannels()).isTrue();
         try {
             assertHonestIsAccepted();
         } finally {
@@ -108,7 +108,7 @@ public abstract class HostileDiallerContract {
     protected void aSlowHandshakeIsCutOff() throws Exception {
         try (TransportHost hasty = new TransportHost(factory, Map.of("handshake_timeout_ms", 400));
                 Socket socket = new Socket("127.0.0.1", hasty.transport.port())) {
-            socket.getOutputStream().write(beginOfHandshake());
+            socket.getOutputStream().write(partialHandshake());
             socket.setSoTimeout((int) TransportHost.LIMIT.toMillis());
 
             assertThat(isGreeting(socket.getInputStream().readAllBytes())).isTrue();

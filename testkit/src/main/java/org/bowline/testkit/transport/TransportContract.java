@@ -43,10 +43,10 @@ public abstract class TransportContract {
     }
 
     /** Part of a stack trace in which a thread of this transport waits for the peer. */
-    protected abstract String waitsIn();
+    protected abstract String blockingStackFrame();
 
     /** For transports that implement the optional {@link Channel#connectTime}. */
-    protected final void assertTellsConnectTime() throws Exception {
+    protected final void assertReportsConnectTime() throws Exception {
         long began = System.nanoTime();
         try (Channel dialled = left.dial(right, "raft/1");
                 Channel accepted = right.accepted()) {
@@ -133,7 +133,7 @@ public abstract class TransportContract {
                 .isInstanceOf(WrongKeyException.class)
                 .hasMessageContaining(left.id().value())
                 .hasMessageContaining(right.id().value());
-        assertThat(right.acceptedNoMore()).isTrue();
+        assertThat(right.hasNoPendingChannels()).isTrue();
     }
 
     @Test
@@ -149,7 +149,7 @@ public abstract class TransportContract {
             assertThatThrownBy(() -> stranger.dial(right, "feed/1").input().read())
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("does not allow this host to open feed/1");
-            assertThat(right.acceptedNoMore()).isTrue();
+            assertThat(right.hasNoPendingChannels()).isTrue();
         }
     }
 
@@ -163,7 +163,7 @@ public abstract class TransportContract {
         assertThatThrownBy(() -> left.dial(right, "feed/1").input().read())
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("does not allow this host to open feed/1");
-        assertThat(right.acceptedNoMore()).isTrue();
+        assertThat(right.hasNoPendingChannels()).isTrue();
     }
 
     @Test
@@ -223,7 +223,7 @@ public abstract class TransportContract {
             boolean same = !now.isEmpty() && now.equals(last);
             last.clear();
             last.addAll(now);
-            return same && now.toString().contains(waitsIn());
+            return same && now.toString().contains(blockingStackFrame());
         });
     }
 
@@ -249,7 +249,7 @@ public abstract class TransportContract {
     }
 
     @Test
-    protected void thePeersCloseIsTheEndOfTheInput() throws Exception {
+    protected void inputEndsWhenThePeerCloses() throws Exception {
         try (Channel dialled = left.dial(right, "feed/1")) {
             Channel accepted = right.accepted();
             accepted.output().write(1);

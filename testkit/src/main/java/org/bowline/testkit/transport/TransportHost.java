@@ -93,7 +93,7 @@ public final class TransportHost implements AutoCloseable {
     }
 
     /** Whether the test has taken all accepted channels. */
-    public boolean acceptedNoMore() {
+    public boolean hasNoPendingChannels() {
         return accepted.isEmpty();
     }
 

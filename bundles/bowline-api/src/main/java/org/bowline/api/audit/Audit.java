@@ -36,7 +36,7 @@ public interface Audit {
      * @param subject the target, such as a host id, a digest or a name; empty for this host
      * @param detail builds a one-sentence description from the result
      */
-    default <T> T during(Actor actor, String action, String subject, Action<T> work, Function<? super T, String> detail)
+    default <T> T call(Actor actor, String action, String subject, Action<T> work, Function<? super T, String> detail)
             throws IOException {
         T result;
         try {
@@ -55,10 +55,10 @@ public interface Audit {
      * @param limit the maximum number of lines, from 1 to 1000
      * @param before return only lines older than this time; empty to start with the newest line
      */
-    AuditPage own(int limit, Optional<Instant> before) throws IOException;
+    AuditPage localPage(int limit, Optional<Instant> before) throws IOException;
 
     /** Returns the most recent lines from all reachable hosts in the group, sorted by time. */
-    AuditPage merged(int limit, Optional<Instant> before) throws IOException;
+    AuditPage mergedPage(int limit, Optional<Instant> before) throws IOException;
 
     /**
      * Reads a host's entire log and verifies its hash chain.
@@ -67,13 +67,13 @@ public interface Audit {
      */
     AuditVerdict verify(HostId host) throws IOException;
 
-    /** Like {@link #during}, but for an action that returns no result. */
+    /** Like {@link #call}, but for an action that returns no result. */
     default void run(Actor actor, String action, String subject, String detail, Work work) throws IOException {
         Action<String> withResult = () -> {
             work.run();
             return detail;
         };
-        during(actor, action, subject, withResult, Function.identity());
+        call(actor, action, subject, withResult, Function.identity());
     }
 
     /** An audited action that returns no result. */

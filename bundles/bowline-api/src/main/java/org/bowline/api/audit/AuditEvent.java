@@ -18,13 +18,13 @@ import org.bowline.api.RefusedException;
  */
 public record AuditEvent(Actor actor, String action, String subject, Outcome outcome, String cause, String detail) {
     /** The maximum length of the detail in characters. A longer detail is truncated. */
-    public static final int MOST_DETAIL = 500;
+    public static final int MAX_DETAIL = 500;
 
     public AuditEvent {
         if (!action.matches("[a-z]+(\\.[a-z-]+)+")) {
             throw new IllegalArgumentException("invalid audit action " + action + ", expected module.verb");
         }
-        detail = detail.length() > MOST_DETAIL ? detail.substring(0, MOST_DETAIL) : detail;
+        detail = detail.length() > MAX_DETAIL ? detail.substring(0, MAX_DETAIL) : detail;
     }
 
     /** The outcome of an action. */

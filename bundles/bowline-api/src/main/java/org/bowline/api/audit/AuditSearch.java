@@ -26,10 +26,10 @@ public record AuditSearch(
         Optional<String> actor,
         Optional<AuditEvent.Outcome> outcome) {
     /** The maximum number of lines that {@link Audit} returns in one call. */
-    public static final int PAGE = 1000;
+    public static final int MAX_PAGE_SIZE = 1000;
 
-    private static final int OWN_PAGES = 20;
-    private static final int MERGED_PAGES = 4; // fewer, because each page queries every host
+    private static final int MAX_LOCAL_PAGES = 20;
+    private static final int MAX_MERGED_PAGES = 4; // fewer, because each page queries every host
 
     /**
      * The result of a search.
@@ -41,7 +41,7 @@ public record AuditSearch(
     public record Result(List<AuditLine> items, Optional<Instant> next, Map<HostId, String> missing) {}
 
     /** Returns whether the line matches this filter. */
-    public boolean fits(AuditLine line) {
+    public boolean matches(AuditLine line) {
         AuditEvent event = line.event();
         return action.stream().allMatch(word -> (event.action() + ".").startsWith(word + "."))
                 && host.stream().allMatch(line.host()::equals)
@@ -51,7 +51,7 @@ public record AuditSearch(
 
     /** Reads one page without filtering its lines. Only the list of missing hosts is filtered by {@link #host}. */
     public AuditPage read(Audit audit, int count, Optional<Instant> before) throws IOException {
-        AuditPage page = all ? audit.merged(count, before) : audit.own(count, before);
+        AuditPage page = all ? audit.mergedPage(count, before) : audit.localPage(count, before);
         Map<HostId, String> missing = new TreeMap<>(page.missing());
         host.ifPresent(id -> missing.keySet().retainAll(Set.of(id)));
         return new AuditPage(page.lines(), page.before(), missing);
@@ -66,10 +66,10 @@ public record AuditSearch(
         List<AuditLine> found = new ArrayList<>();
         Map<HostId, String> missing = new TreeMap<>();
         Optional<Instant> next = before;
-        for (int left = all ? MERGED_PAGES : OWN_PAGES; left > 0; left--) {
-            AuditPage page = read(audit, unfiltered ? limit : PAGE, next);
+        for (int left = all ? MAX_MERGED_PAGES : MAX_LOCAL_PAGES; left > 0; left--) {
+            AuditPage page = read(audit, unfiltered ? limit : MAX_PAGE_SIZE, next);
             missing.putAll(page.missing());
-            page.lines().stream().filter(this::fits).forEach(found::add);
+            page.lines().stream().filter(this::matches).forEach(found::add);
             if (found.size() > limit) {
                 int pageEnd = pageEnd(found, limit);
                 return new Result(

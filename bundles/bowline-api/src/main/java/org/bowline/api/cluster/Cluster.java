@@ -111,7 +111,7 @@ public record Cluster(
      */
     public record Node(HostId host, long link, NodeRole role, boolean first, Stage stage, String why, int restarts) {
         /** Returns a copy with the given stage and failure reason. */
-        public Node to(Stage next, String reason) {
+        public Node withStage(Stage next, String reason) {
             return new Node(host, link, role, first, next, reason, restarts);
         }
 

@@ -21,9 +21,9 @@ import org.bowline.api.identity.HostId;
  * @param cannotDelete why Delete is disabled on this host; empty if it is allowed
  */
 public record ClusterView(
-        Optional<Running> cluster,
+        Optional<Details> cluster,
         List<Candidate> hosts,
-        List<Choice> providers,
+        List<ProviderOption> providers,
         Optional<Reason> cannotCreate,
         Optional<Reason> cannotChange,
         Optional<Reason> cannotDelete) {
@@ -36,8 +36,8 @@ public record ClusterView(
      * Returns whether the cluster has settled, meaning that no node is joining, leaving, starting or being upgraded. An
      * unreachable node is ignored unless it is the one being upgraded.
      */
-    public boolean rests() {
-        return cluster.stream().allMatch(Running::rests) && hosts.stream().noneMatch(Candidate::isLeaving);
+    public boolean settled() {
+        return cluster.stream().allMatch(Details::settled) && hosts.stream().noneMatch(Candidate::isLeaving);
     }
 
     /**
@@ -51,7 +51,7 @@ public record ClusterView(
      * @param by the host that created the cluster or is deleting it
      * @param warning a warning about an even number of control-plane nodes; empty if the number is odd
      */
-    public record Running(
+    public record Details(
             String id,
             String name,
             State state,
@@ -63,11 +63,11 @@ public record ClusterView(
             Instant since,
             String warning,
             List<Node> nodes) {
-        public Running {
+        public Details {
             nodes = List.copyOf(nodes);
         }
 
-        private boolean rests() {
+        private boolean settled() {
             return state == State.UPGRADE_STOPPED
                     || state == State.RUNNING && nodes.stream().noneMatch(node -> node.state() == NodeState.STARTING);
         }
@@ -182,5 +182,5 @@ public record ClusterView(
      * @param title a human-readable title
      * @param unfit why the provider cannot be run; empty if it can
      */
-    public record Choice(String driver, Optional<Digest> content, String title, Optional<Reason> unfit) {}
+    public record ProviderOption(String driver, Optional<Digest> content, String title, Optional<Reason> unfit) {}
 }

@@ -11,14 +11,14 @@ public enum NodeRole {
     @JsonProperty("worker")
     WORKER("worker");
 
-    private final String word;
+    private final String label;
 
-    NodeRole(String word) {
-        this.word = word;
+    NodeRole(String label) {
+        this.label = label;
     }
 
     /** Returns the role name as used in JSON and in the shell. */
-    public String word() {
-        return word;
+    public String label() {
+        return label;
     }
 }

@@ -87,7 +87,7 @@ public interface RoleDriver {
     RoleState reconcile(Assignment desired) throws IOException;
 
     /** Returns the role's current health problem, or empty if it is healthy. Must not block. */
-    Optional<HealthCheck.Complaint> health();
+    Optional<HealthCheck.Problem> health();
 
     /**
      * Returns the log output of the role's programs on this host, without waiting for new output.

@@ -24,13 +24,13 @@ public interface Catalog {
 
     /**
      * Returns the item with the given digest. This also finds an item that is not in {@link #items} because it was
-     * {@linkplain org.bowline.api.group.Group#aside set aside} after a takeover. The data of such an item is kept until
-     * the set-aside changes are deleted.
+     * {@linkplain org.bowline.api.group.Group#setAsideChanges set aside} after a takeover. The data of such an item is
+     * kept until the set-aside changes are deleted.
      */
     Optional<CatalogItem> item(Digest digest);
 
     /** Returns the sync status of every item on every host. Hosts that have never reported a status are omitted. */
-    Map<HostId, Map<Digest, HostContentStatus>> holdings();
+    Map<HostId, Map<Digest, HostContentStatus>> statusByHost();
 
     /**
      * Removes one name of an item from the catalog. Removing the last name removes the item and frees its storage on
@@ -41,7 +41,7 @@ public interface Catalog {
      *     required, {@code CONTENT_IN_USE}, {@code USE_THE_LEADER} or {@code SUPERSEDED}, or if the group refuses the
      *     commit
      */
-    void retire(Digest digest, Optional<String> name, Actor actor) throws IOException;
+    void remove(Digest digest, Optional<String> name, Actor actor) throws IOException;
 
     /**
      * Removes a folder from the catalog in a single operation. This removes all revisions of every name that starts
@@ -49,9 +49,9 @@ public interface Catalog {
      *
      * @param folder the folder name, such as {@code maps/north}; a trailing slash is ignored
      * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN} if the folder is empty, or for the same reasons
-     *     as {@link #retire}
+     *     as {@link #remove}
      */
-    void retireFolder(String folder, Actor actor) throws IOException;
+    void removeFolder(String folder, Actor actor) throws IOException;
 
     /** Returns the hosts that report less free space than the given number of bytes, sorted by name. */
     List<Shortage> shortages(long bytes);

@@ -59,14 +59,14 @@ public record CatalogItem(
     public record OtherName(String name, int revision, Actor addedBy, HostId addedOn, Instant addedAt) {}
 
     /** Returns one copy of this item for each of its names, as shown in listings. */
-    public List<CatalogItem> named() {
+    public List<CatalogItem> splitByName() {
         return Stream.concat(Stream.of(firstName()), otherNames.stream())
                 .map(one -> with(one, manifest, List.of()))
                 .toList();
     }
 
-    /** Merges items that have the same digest into one item. This is the inverse of {@link #named}. */
-    public static CatalogItem joined(List<CatalogItem> named) {
+    /** Merges items that have the same digest into one item. This is the inverse of {@link #splitByName}. */
+    public static CatalogItem merge(List<CatalogItem> named) {
         CatalogItem first = named.get(0);
         List<OtherName> others =
                 named.stream().skip(1).map(CatalogItem::firstName).toList();

@@ -40,7 +40,7 @@ public record ContentItem(
     /** Returns all content, sorted by name and revision. An item with several names appears once for each name. */
     public static List<ContentItem> all(Catalog catalog) {
         return catalog.items().stream()
-                .flatMap(item -> item.named().stream())
+                .flatMap(item -> item.splitByName().stream())
                 .map(ContentItem::of)
                 .sorted(Comparator.comparing(ContentItem::name).thenComparing(ContentItem::revision))
                 .toList();

@@ -58,7 +58,7 @@ public record ContentReport(
         if (named != null) {
             return named;
         }
-        return holds(item.digest(), listed) ? HostContentStatus.SYNCED : HostContentStatus.notStarted(item.size());
+        return contains(item.digest(), listed) ? HostContentStatus.SYNCED : HostContentStatus.notStarted(item.size());
     }
 
     /**
@@ -66,7 +66,7 @@ public record ContentReport(
      *
      * @param listed the revision of the item's entry in the catalog
      */
-    public boolean holds(Digest digest, long listed) {
+    public boolean contains(Digest digest, long listed) {
         return !missing.containsKey(digest.value())
                 && (listed <= revision || listed <= upTo && !others.contains(prefix(digest)));
     }

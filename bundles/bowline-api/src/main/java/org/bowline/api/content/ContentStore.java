@@ -14,7 +14,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface ContentStore {
     /** Returns the digests of all content that is complete and verified on this host. */
-    Set<Digest> held();
+    Set<Digest> digests();
 
     /** Returns the size of the content in bytes, or empty if it is not completely stored on this host. */
     Optional<Long> size(Digest content);

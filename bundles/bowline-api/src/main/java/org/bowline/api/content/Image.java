@@ -35,12 +35,12 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
         Objects.requireNonNull(digest);
         for (String name : names) {
             if (name.length() > MAX_NAME || !NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException("invalid image name: " + DisplayName.shown(name, MAX_NAME));
+                throw new IllegalArgumentException("invalid image name: " + DisplayName.sanitise(name, MAX_NAME));
             }
         }
         if (!platforms.stream().allMatch(PLATFORM.asMatchPredicate())) {
             throw new IllegalArgumentException(
-                    "invalid image platform: " + DisplayName.shown(platforms.toString(), MAX_NAME));
+                    "invalid image platform: " + DisplayName.sanitise(platforms.toString(), MAX_NAME));
         }
     }
 

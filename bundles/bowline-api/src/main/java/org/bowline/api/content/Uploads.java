@@ -60,14 +60,14 @@ public interface Uploads {
     /**
      * Uploads a file in a single request, or resumes such an upload. If the length is known and the request is
      * interrupted, the partial data is kept for the same user, name and length. The user can then resume at the offset
-     * that {@link #kept} returns, or start again.
+     * that {@link #findInterrupted} returns, or start again.
      *
      * @param from 0, or the offset at which to resume
      * @param bytes read to the end; the caller closes it
      * @throws org.bowline.api.RefusedException for the same reasons as {@link #create}, {@link #append} and
      *     {@link #finish}
      */
-    Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException;
+    UploadResult upload(FileMetadata file, long from, InputStream bytes, Actor actor) throws IOException;
 
     /**
      * Adds each file in a tar archive as a separate item, named after its path. Nothing is added to the catalog until
@@ -75,13 +75,13 @@ public interface Uploads {
      *
      * @param archive read to the end; the caller closes it
      * @throws org.bowline.api.RefusedException {@code ARCHIVE_INVALID}, {@code FILES_TOO_MANY}, or for the same reasons
-     *     as {@link #take}. If the group refuses one of several commits, the files from earlier commits remain in the
+     *     as {@link #upload}. If the group refuses one of several commits, the files from earlier commits remain in the
      *     catalog
      */
-    Unpacked unpack(InputStream archive, Actor actor) throws IOException;
+    UnpackResult unpack(InputStream archive, Actor actor) throws IOException;
 
     /** Returns this user's interrupted single-request upload with the given name, if it can be resumed. */
-    Optional<Upload> kept(String name, Actor actor);
+    Optional<Upload> findInterrupted(String name, Actor actor);
 
     /** Cancels an upload and deletes its data, even while data is still arriving. */
     void cancel(String id) throws IOException;
@@ -99,7 +99,7 @@ public interface Uploads {
      * @param length the total size in bytes, if known
      * @param digest the expected digest, if known
      */
-    record Announced(String name, OptionalLong length, Optional<Digest> digest) {}
+    record FileMetadata(String name, OptionalLong length, Optional<Digest> digest) {}
 
     /**
      * The result of uploading a file.
@@ -107,7 +107,7 @@ public interface Uploads {
      * @param item the item, as returned by {@link #finish}
      * @param added the number of bytes that were new to this host; an estimate of what other hosts must fetch
      */
-    record Taken(CatalogItem item, long added) {}
+    record UploadResult(CatalogItem item, long added) {}
 
     /**
      * The result of unpacking an archive.
@@ -115,8 +115,8 @@ public interface Uploads {
      * @param items one item for each file, in archive order
      * @param added the number of bytes that were new to this host; an estimate of what other hosts must fetch
      */
-    record Unpacked(List<CatalogItem> items, long added) {
-        public Unpacked {
+    record UnpackResult(List<CatalogItem> items, long added) {
+        public UnpackResult {
             items = List.copyOf(items);
         }
     }

@@ -8,7 +8,7 @@ import org.bowline.api.RefusedException;
 @FunctionalInterface
 public interface Attempt<T> {
     /** The maximum number of attempts. */
-    int MOST = 10;
+    int MAX_ATTEMPTS = 10;
 
     T run() throws IOException;
 
@@ -18,12 +18,12 @@ public interface Attempt<T> {
      * @throws RefusedException if an attempt is refused for another reason, or {@code STALE_REVISION} if every attempt
      *     had a conflict
      */
-    static <T> T untilFresh(Attempt<T> attempt) throws IOException {
+    static <T> T retryOnConflict(Attempt<T> attempt) throws IOException {
         for (int attempts = 1; ; attempts++) {
             try {
                 return attempt.run();
             } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_REVISION || attempts == MOST) {
+                if (e.refusal() != Refusal.STALE_REVISION || attempts == MAX_ATTEMPTS) {
                     throw e;
                 }
             }

@@ -8,6 +8,6 @@ public enum FeedState {
     SEARCHING,
     /** The follower is connected and has applied every entry that the leader has sent. */
     CONNECTED,
-    /** A leader reported that this host is not a member. See {@link Group#standing} for details. */
+    /** A leader reported that this host is not a member. See {@link Group#membershipStatus} for details. */
     REFUSED
 }

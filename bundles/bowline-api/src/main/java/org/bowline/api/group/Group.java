@@ -21,7 +21,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Group {
     /** How long the leader must be unreachable before a follower can take over or follow a takeover. */
-    Duration LOST = Timers.of("leader-lost", Duration.ofSeconds(30));
+    Duration LEADER_LOST_TIMEOUT = Timers.of("leader-lost", Duration.ofSeconds(30));
 
     /** Returns this host's current view of the group. */
     GroupView view();
@@ -60,7 +60,7 @@ public interface Group {
      * Returns a host's membership status in the given group. Any authenticated peer may request this, even a
      * non-member.
      */
-    MembershipStatus standing(HostId host, String groupId);
+    MembershipStatus membershipStatus(HostId host, String groupId);
 
     /**
      * Leaves this host's single-host group and becomes a follower. When this returns, the new membership is persisted,
@@ -86,8 +86,8 @@ public interface Group {
      *
      * @return the takeover, which is the new group's {@link GroupView#origin}
      * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} unless this host has been without a leader (or,
-     *     as one of several voters, without a quorum) for {@link #LOST}; {@code NOT_FOLLOWER} if it is the only voter
-     *     and is not challenged; {@code IN_CLUSTER} if there are several voters and they have a quorum
+     *     as one of several voters, without a quorum) for {@link #LEADER_LOST_TIMEOUT}; {@code NOT_FOLLOWER} if it is
+     *     the only voter and is not challenged; {@code IN_CLUSTER} if there are several voters and they have a quorum
      */
     Takeover takeOver(Actor actor) throws IOException;
 
@@ -100,14 +100,14 @@ public interface Group {
      * ({@link GroupView#claim}).
      *
      * @param from the authenticated sender. A follower follows immediately if the sender is one of its voters, and
-     *     otherwise only after its leader has been unreachable for {@link #LOST}
+     *     otherwise only after its leader has been unreachable for {@link #LEADER_LOST_TIMEOUT}
      * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} if this follower can still reach its leader, or
-     *     if this voter has sent the feed to the host that took over within the last {@link #LOST};
+     *     if this voter has sent the feed to the host that took over within the last {@link #LEADER_LOST_TIMEOUT};
      *     {@code TAKEOVER_REFUSED} if the takeover does not concern this group or an ancestor, does not outrank this
      *     group, is more than 1000 generations ahead, or is not signed by a known member; {@code HOST_UNKNOWN} if this
      *     host was admitted after the revision that was taken over
      */
-    void consider(Takeover takeover, HostId from) throws IOException;
+    void onTakeover(Takeover takeover, HostId from) throws IOException;
 
     /**
      * Follows the takeover that challenges this voter's group. Changes that only this host accepted are set aside.
@@ -118,9 +118,9 @@ public interface Group {
 
     /**
      * Returns whether the given member lost contact with this voter because this host was down. That is the case if the
-     * agent was stopped or frozen for at least {@link #LOST}, the member was in contact until then, and it has not
-     * returned to this group since. A member cannot cause this by disconnecting itself. Always false on a follower.
-     * Does not block.
+     * agent was stopped or frozen for at least {@link #LEADER_LOST_TIMEOUT}, the member was in contact until then, and
+     * it has not returned to this group since. A member cannot cause this by disconnecting itself. Always false on a
+     * follower. Does not block.
      *
      * @since 1.4
      */
@@ -132,24 +132,26 @@ public interface Group {
      *
      * @throws java.io.UncheckedIOException if the records cannot be listed
      */
-    List<SetAsideChanges> aside();
+    List<SetAsideChanges> setAsideChanges();
 
     /**
      * Deletes set-aside changes. Has no effect if they were already deleted.
      *
      * @param id the id of the {@link SetAsideChanges}
      */
-    void dropAside(String id) throws IOException;
+    void deleteSetAsideChanges(String id) throws IOException;
 
     /**
      * Sets the desired voters. The Raft leader adds and removes voters one at a time until they match.
      *
      * @throws IOException for the same reasons as {@link #commit}
      */
-    void wantVoters(Set<HostId> voters) throws IOException;
+    void setDesiredVoters(Set<HostId> voters) throws IOException;
 
-    /** Returns the voters last passed to {@link #wantVoters} on any host, or an empty set if it was never called. */
-    Set<HostId> wantedVoters();
+    /**
+     * Returns the voters last passed to {@link #setDesiredVoters} on any host, or an empty set if it was never called.
+     */
+    Set<HostId> desiredVoters();
 
     /**
      * Returns the files for a backup of this host, keyed by their paths in {@code data/group}. They contain the

@@ -89,22 +89,23 @@ public record GroupView(
      * Returns how long this voter has been without a quorum, and thus unable to commit. Returns empty if it has a
      * quorum or an election may still be in progress.
      */
-    public Optional<Duration> majorityLost() {
+    public Optional<Duration> quorumLost() {
         return leaderLost.filter(since -> voter && since.compareTo(ELECTION_GRACE) > 0);
     }
 
     /**
-     * Describes why this voter {@linkplain #majorityLost has no quorum}, for example "h2 and h3 have been unreachable
+     * Describes why this voter {@linkplain #quorumLost has no quorum}, for example "h2 and h3 have been unreachable
      * since 17:35 UTC". Returns empty if the quorum is not lost.
      *
      * @param now the current time on this host
      */
-    public Optional<String> withoutMajority(Instant now) {
-        return majorityLost()
+    public Optional<String> describeQuorumLoss(Instant now) {
+        return quorumLost()
                 .map(lost -> " since " + TIME_OF_DAY.format(now.minus(lost)))
                 .map(since -> silent.isEmpty()
                         ? "The control-plane nodes have been unable to elect a leader" + since
-                        : silentNames() + (silent.size() == 1 ? " has" : " have") + " been unreachable" + since);
+                        : unreachableVoterNames() + (silent.size() == 1 ? " has" : " have") + " been unreachable"
+                                + since);
     }
 
     /**
@@ -125,7 +126,7 @@ public record GroupView(
         }
         return challenge // checked first, because the fix for a lost quorum would suggest another takeover
                 .map(takeover -> new Reason(Refusal.SUPERSEDED, name(takeover.by()) + " has taken over this group"))
-                .or(() -> withoutMajority(now).map(lost -> new Reason(Refusal.MAJORITY_LOST, lost)));
+                .or(() -> describeQuorumLoss(now).map(lost -> new Reason(Refusal.MAJORITY_LOST, lost)));
     }
 
     /** Returns the name of the given host, or its id if it is not a member. */
@@ -134,7 +135,7 @@ public record GroupView(
     }
 
     /** Returns the names of the unreachable voters, for example "h2, h3 and h4". */
-    public String silentNames() {
+    public String unreachableVoterNames() {
         List<String> names = silent.stream().map(this::name).sorted().toList();
         int last = names.size() - 1;
         return last < 1
@@ -146,7 +147,7 @@ public record GroupView(
      * Returns whether this host has received the group's state. A host that has just linked or followed a takeover has
      * no state until the feed arrives, so the absence of a value means nothing until this returns true.
      */
-    public boolean known() {
+    public boolean hasState() {
         long inherited = origin.map(takeover -> takeover.parent().revision()).orElse(0L);
         boolean caughtUp = member(self).map(member -> revision >= member.link()).orElse(false);
         return revision > 0 && revision >= inherited && caughtUp;
@@ -176,7 +177,7 @@ public record GroupView(
     }
 
     /** Returns whether this host is the only member of the group. */
-    public boolean alone() {
+    public boolean hasSingleMember() {
         return members.size() == 1;
     }
 

@@ -25,7 +25,7 @@ public record SetAsideChanges(
     }
 
     /** The type of a set-aside change. */
-    public enum What {
+    public enum Type {
         /** A value was written. */
         @JsonProperty("put")
         PUT,
@@ -49,7 +49,7 @@ public record SetAsideChanges(
      * @param time the commit time according to that host's clock, or null if unknown
      */
     public record Item(
-            What what,
+            Type what,
             String slice,
             String key,
             byte @Nullable [] value,

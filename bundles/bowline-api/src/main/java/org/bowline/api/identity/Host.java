@@ -71,11 +71,11 @@ public interface Host {
      * @throws IOException if the new order cannot be saved; the previous one remains in effect
      * @since 1.3
      */
-    default void talksWith(Collection<String> others) throws IOException {}
+    default void reportPeerAddresses(Collection<String> others) throws IOException {}
 
     /**
      * Returns the join token configuration from {@code bowline.yaml}. Returns empty if there is none, or after
-     * {@link #joined} has been called.
+     * {@link #markJoined} has been called.
      *
      * @since 1.6
      */
@@ -89,7 +89,7 @@ public interface Host {
      * @throws IOException if writing fails; the join then remains pending
      * @since 1.6
      */
-    default void joined() throws IOException {}
+    default void markJoined() throws IOException {}
 
     /**
      * Returns the current {@code bowline.yaml} as lines of the form {@code dotted.key: value}. Values that may be

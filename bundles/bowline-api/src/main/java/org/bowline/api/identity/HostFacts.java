@@ -43,7 +43,7 @@ public record HostFacts(
 
     /** Sanitises the name, because it may come from another host. */
     private static String sanitise(String name) {
-        String shown = DisplayName.shown(name, MAX_NAME_LENGTH);
+        String shown = DisplayName.sanitise(name, MAX_NAME_LENGTH);
         return HostId.isId(shown) ? "?" + shown : shown;
     }
 

@@ -48,7 +48,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
      *
      * @since 1.4
      */
-    public static Optional<HostId> ofShownKey(PublicKey key) {
+    public static Optional<HostId> ofPeerKey(PublicKey key) {
         boolean p256 = key instanceof ECPublicKey ec
                 && ec.getParams().getCurve().getField().getFieldSize() == P256_BITS;
         return p256 ? Optional.of(of(key)) : Optional.empty();

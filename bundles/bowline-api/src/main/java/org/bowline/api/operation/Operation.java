@@ -53,7 +53,7 @@ public record Operation(
         FAILED;
 
         /** Returns whether this status is final. */
-        public boolean over() {
+        public boolean finished() {
             return this == COMPLETED || this == FAILED;
         }
     }
@@ -79,7 +79,7 @@ public record Operation(
     public record Cause(String code, String detail, String fix) {}
 
     /** Returns whether the operation has completed or failed. */
-    public boolean over() {
-        return status.over();
+    public boolean finished() {
+        return status.finished();
     }
 }

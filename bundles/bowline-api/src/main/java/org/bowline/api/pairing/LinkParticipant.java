@@ -36,12 +36,12 @@ public interface LinkParticipant {
     }
 
     /** Called on the joining host. Returns one human-readable line for each thing that it would add to the group. */
-    List<String> brings();
+    List<String> contributions();
 
     /**
      * Called on the joining host. Returns one human-readable line for each thing that the group's data would override.
      */
-    default List<String> givesWay() {
+    default List<String> overridden() {
         return List.of();
     }
 

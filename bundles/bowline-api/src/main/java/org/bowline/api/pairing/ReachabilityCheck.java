@@ -12,7 +12,7 @@ import org.bowline.api.identity.HostId;
  * @param tries one connection attempt for each of its addresses
  * @param standing a human-readable description of the group that the host reported; empty if it did not respond
  */
-public record ReachabilityCheck(HostId host, List<Try> tries, String standing) {
+public record ReachabilityCheck(HostId host, List<ConnectionAttempt> tries, String standing) {
     public ReachabilityCheck {
         tries = List.copyOf(tries);
     }
@@ -24,5 +24,5 @@ public record ReachabilityCheck(HostId host, List<Try> tries, String standing) {
      * @param millis the time until the host responded or the attempt failed
      * @param failed why the attempt failed; empty if it succeeded
      */
-    public record Try(String endpoint, long millis, Optional<Reason> failed) {}
+    public record ConnectionAttempt(String endpoint, long millis, Optional<Reason> failed) {}
 }

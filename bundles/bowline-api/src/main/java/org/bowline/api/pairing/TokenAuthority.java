@@ -31,8 +31,8 @@ public interface TokenAuthority {
     /**
      * One use of a token.
      *
-     * @param left the time until the token expires
+     * @param remaining the time until the token expires
      * @param commit records the use; its changes and preconditions become part of the commit that admits the host
      */
-    record Use(Duration left, Commit commit) {}
+    record Use(Duration remaining, Commit commit) {}
 }

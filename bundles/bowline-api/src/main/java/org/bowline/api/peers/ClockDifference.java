@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The offset of a host's clock from the leader's. The host measures the offset and publishes it in presence under
- * {@link #KEY}, in seconds. Offsets smaller than {@link #TOLD} are not published.
+ * {@link #KEY}, in seconds. Offsets smaller than {@link #MIN_REPORTED_SECONDS} are not published.
  *
  * @param seconds positive if the host's clock is ahead, negative if it is behind
  */
@@ -14,7 +14,7 @@ public record ClockDifference(long seconds) {
     public static final String KEY = "clock";
 
     /** The smallest offset that is reported, in seconds. */
-    public static final long TOLD = 5;
+    public static final long MIN_REPORTED_SECONDS = 5;
 
     private static final String[] UNITS = {"year", "day", "hour", "minute", "second"};
     private static final long[] SECONDS = {365 * 86_400L, 86_400, 3600, 60, 1};

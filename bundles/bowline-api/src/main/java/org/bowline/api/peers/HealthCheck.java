@@ -26,7 +26,7 @@ public interface HealthCheck {
      * Returns the current problem, or empty if the check passes. May be called from any thread, and must not wait for
      * another host.
      */
-    Optional<Complaint> complaint();
+    Optional<Problem> problem();
 
     /**
      * A health problem.
@@ -34,5 +34,5 @@ public interface HealthCheck {
      * @param reason a human-readable description of the problem
      * @param fix the suggested fix
      */
-    record Complaint(String reason, String fix) {}
+    record Problem(String reason, String fix) {}
 }

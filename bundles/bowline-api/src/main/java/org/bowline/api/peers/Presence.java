@@ -33,20 +33,20 @@ public interface Presence {
      * @param key the key, such as {@code content}
      * @param value at most {@link #MAX_VALUE} bytes; an empty array removes the key
      */
-    void say(String key, byte[] value);
+    void publish(String key, byte[] value);
 
     /**
-     * Like {@link #say}, but for a value that changes frequently, such as a percentage. The value is batched with the
-     * progress of other hosts, and arrives up to a second later.
+     * Like {@link #publish}, but for a value that changes frequently, such as a percentage. The value is batched with
+     * the progress of other hosts, and arrives up to a second later.
      *
      * @since 1.4
      */
-    default void sayProgress(String key, byte[] value) {
-        say(key, value);
+    default void publishProgress(String key, byte[] value) {
+        publish(key, value);
     }
 
     /** Returns the latest report from every host, including this one. */
-    Map<HostId, PresenceReport> heard();
+    Map<HostId, PresenceReport> reports();
 
     /**
      * Returns whether other hosts report that another machine with this host's key has taken its place in the group.
@@ -76,7 +76,7 @@ public interface Presence {
      *     report only on itself
      * @param detector whether this host detects unreachable hosts and forwards merged changes, as a leader does
      */
-    void arrange(Set<HostId> dial, Set<HostId> leaders, boolean detector);
+    void configurePeers(Set<HostId> dial, Set<HostId> leaders, boolean detector);
 
     /** Registers a change listener, which must not block. It is called at most once every 100 ms. */
     Subscription watch(Runnable changed);

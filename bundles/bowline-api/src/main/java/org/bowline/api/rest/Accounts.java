@@ -126,7 +126,7 @@ public interface Accounts {
      * @param days the lifetime in days, from 1 to 3660; empty for a token that never expires
      * @throws org.bowline.api.RefusedException {@code ROLE_UNKNOWN} or {@code REQUEST_INVALID}
      */
-    NewToken makeToken(String name, String role, OptionalInt days, Actor actor) throws IOException;
+    NewToken createToken(String name, String role, OptionalInt days, Actor actor) throws IOException;
 
     /**
      * Revokes an API token.

@@ -21,7 +21,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface SiteCertificate {
     /** The maximum combined length of the certificates and the key, in characters. */
-    int MOST_PEM = 48 << 10;
+    int MAX_PEM_LENGTH = 48 << 10;
 
     /**
      * The certificate that is currently in use.

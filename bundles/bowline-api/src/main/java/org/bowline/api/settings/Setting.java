@@ -31,7 +31,7 @@ public record Setting(
         Map<String, List<String>> values,
         long revision,
         Optional<Reason> cannotChange,
-        List<OnHost> hosts) {
+        List<HostStatus> hosts) {
     public Setting {
         fields = List.copyOf(fields);
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values)); // in the fields' order
@@ -107,7 +107,7 @@ public record Setting(
      * @param reason why the setting is not applied; empty if it is
      * @param fix the suggested fix; empty if no action is needed
      */
-    public record OnHost(HostId host, String name, State state, String reason, String fix) {}
+    public record HostStatus(HostId host, String name, State state, String reason, String fix) {}
 
     /** Whether a host has applied a setting. */
     public enum State {

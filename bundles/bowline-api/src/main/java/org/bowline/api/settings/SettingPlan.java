@@ -23,7 +23,7 @@ public record SettingPlan(
         List<SettingChange.FieldChange> fields,
         List<String> hosts,
         Optional<Reason> refused,
-        List<Setting.OnHost> notApplied) {
+        List<Setting.HostStatus> notApplied) {
     public SettingPlan {
         fields = List.copyOf(fields);
         hosts = List.copyOf(hosts);

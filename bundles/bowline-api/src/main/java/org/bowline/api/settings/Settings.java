@@ -24,7 +24,7 @@ public interface Settings {
     String MASK = "********";
 
     /** A special revision that skips the conflict check and overwrites any value. */
-    long WHATEVER = -1;
+    long ANY_REVISION = -1;
 
     /** The name of the slice that stores secrets. Tools that display slices must never show its values. */
     String SECRETS = "settings-secrets";
@@ -56,7 +56,7 @@ public interface Settings {
      *
      * @param pid the PID of the setting
      * @param values the new values of the fields to change; an empty list resets a field to its default
-     * @param revision the revision of the setting that the caller last read, or {@link #WHATEVER}
+     * @param revision the revision of the setting that the caller last read, or {@link #ANY_REVISION}
      * @return the updated setting
      * @throws StaleSettingException if the setting has changed since that revision; the exception has both versions
      * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN}, {@code SETTING_INVALID},

@@ -10,19 +10,19 @@ public class StaleSettingException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
     private final transient Setting current;
-    private final transient Map<String, List<String>> wanted;
+    private final transient Map<String, List<String>> requested;
 
     /**
      * Creates an exception with both versions of the setting.
      *
      * @param detail a human-readable description of the conflict
      * @param current the current setting
-     * @param wanted the requested values, with secrets masked
+     * @param requested the requested values, with secrets masked
      */
-    public StaleSettingException(String detail, Setting current, Map<String, List<String>> wanted) {
+    public StaleSettingException(String detail, Setting current, Map<String, List<String>> requested) {
         super(Refusal.STALE_REVISION, detail);
         this.current = current;
-        this.wanted = Map.copyOf(wanted);
+        this.requested = Map.copyOf(requested);
     }
 
     /** Returns the current setting. */
@@ -31,7 +31,7 @@ public class StaleSettingException extends RefusedException {
     }
 
     /** Returns the requested values, with secrets masked. */
-    public Map<String, List<String>> wanted() {
-        return wanted;
+    public Map<String, List<String>> requested() {
+        return requested;
     }
 }

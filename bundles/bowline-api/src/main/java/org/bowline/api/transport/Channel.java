@@ -72,7 +72,7 @@ public interface Channel extends Closeable {
      * @throws IOException if this channel is evicted or already closed
      * @since 1.1
      */
-    default void holds(int bytes) throws IOException {
+    default void reportBufferedBytes(int bytes) throws IOException {
         // Transports do no accounting; the peers module does it for all of them.
     }
 

@@ -69,8 +69,8 @@ public class ForwardingChannel implements Channel {
     }
 
     @Override
-    public void holds(int bytes) throws IOException {
-        channel.holds(bytes);
+    public void reportBufferedBytes(int bytes) throws IOException {
+        channel.reportBufferedBytes(bytes);
     }
 
     @Override

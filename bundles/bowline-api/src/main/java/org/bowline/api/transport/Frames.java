@@ -50,8 +50,8 @@ public final class Frames {
 
     /**
      * Reads the next frame, which is a four-byte big-endian length followed by the payload. Memory is allocated as data
-     * arrives, regardless of the declared length. It is {@linkplain Channel#holds charged to the channel} until the
-     * next frame is read.
+     * arrives, regardless of the declared length. It is {@linkplain Channel#reportBufferedBytes charged to the channel}
+     * until the next frame is read.
      *
      * @param in the channel's input stream, or a stream that wraps it
      * @param maxLength the maximum payload size in bytes
@@ -59,7 +59,7 @@ public final class Frames {
      * @throws IOException if the frame is empty, too long or truncated
      */
     public static Optional<byte[]> read(Channel channel, InputStream in, int maxLength) throws IOException {
-        channel.holds(0);
+        channel.reportBufferedBytes(0);
         byte[] header = in.readNBytes(Integer.BYTES);
         if (header.length < Integer.BYTES) {
             return Optional.empty();
@@ -72,7 +72,7 @@ public final class Frames {
         byte[] frame = new byte[0];
         for (int filled = 0; filled < length; filled = frame.length) {
             int size = Math.min(length, Math.max(INITIAL_CAPACITY, 2 * filled));
-            channel.holds(size);
+            channel.reportBufferedBytes(size);
             frame = Arrays.copyOf(frame, size);
             if (in.readNBytes(frame, filled, size - filled) < size - filled) {
                 throw new EOFException("the frame is truncated");

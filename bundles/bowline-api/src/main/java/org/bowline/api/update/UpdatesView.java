@@ -28,7 +28,7 @@ public record UpdatesView(
         Optional<Freeze> frozen,
         Optional<Reason> cannotOrder,
         List<HostState> hosts,
-        List<Ordered> history) {
+        List<HistoryEntry> history) {
     public UpdatesView {
         wanted = Map.copyOf(wanted);
         releases = List.copyOf(releases);
@@ -86,9 +86,9 @@ public record UpdatesView(
      * @param at when the rollout was started
      * @param outcome a human-readable outcome; empty while the rollout is in progress
      */
-    public record Ordered(
+    public record HistoryEntry(
             long number, String title, List<String> signedBy, Actor orderedBy, Instant at, String outcome) {
-        public Ordered {
+        public HistoryEntry {
             signedBy = List.copyOf(signedBy);
         }
     }

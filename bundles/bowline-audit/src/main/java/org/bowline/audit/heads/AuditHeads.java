@@ -141,7 +141,7 @@ public final class AuditHeads {
     /** Loads the saved heads. If the file is corrupt, heads are collected again from presence. */
     public synchronized void load() {
         try {
-            heads = file.readOrDrop(
+            heads = file.readOrDelete(
                             bytes -> Json.MAPPER.readValue(bytes, Stored.class).heads())
                     .orElse(heads);
         } catch (IOException e) {

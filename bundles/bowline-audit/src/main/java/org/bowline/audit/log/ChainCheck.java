@@ -14,13 +14,13 @@ import org.bowline.base.hash.Sha256;
 
 /** Verifies an audit log line by line, oldest first, in constant memory. Not thread-safe. */
 public final class ChainCheck {
-    private static final int MAX_FAULTS = 20;
+    private static final int MAX_PROBLEMS = 20;
 
     private final HostId host;
     private final List<AuditHead> heads;
     private final Set<AuditHead> seen = new HashSet<>();
-    private final List<String> faults = new ArrayList<>();
-    private int omittedFaults; // the number of faults beyond the limit
+    private final List<String> problems = new ArrayList<>();
+    private int omittedProblems; // the number of faults beyond the limit
     private long first;
     private long last;
     private long oldestRequired = 1; // the number of the oldest line that must exist
@@ -45,7 +45,7 @@ public final class ChainCheck {
         try {
             check(LineCodec.read(raw));
         } catch (IOException e) {
-            fault("The line after line " + last + " cannot be parsed");
+            addProblem("The line after line " + last + " cannot be parsed");
             last++;
             first = first == 0 ? last : first;
         }
@@ -55,16 +55,16 @@ public final class ChainCheck {
     private void check(StoredLine line) {
         AuditLine parsed = line.parsed();
         if (!parsed.host().equals(host)) {
-            fault("Line " + parsed.number() + " belongs to another host: " + parsed.host());
+            addProblem("Line " + parsed.number() + " belongs to another host: " + parsed.host());
         }
         if (first == 0) {
             begin(line);
         } else {
             if (parsed.number() != last + 1) {
-                fault("Line " + last + " is followed by line " + parsed.number());
+                addProblem("Line " + last + " is followed by line " + parsed.number());
             }
             if (!line.prev().equals(hash)) {
-                fault("Line %d does not match the hash of the previous line; one of the two was modified"
+                addProblem("Line %d does not match the hash of the previous line; one of the two was modified"
                         .formatted(parsed.number()));
             }
         }
@@ -82,7 +82,7 @@ public final class ChainCheck {
     private void begin(StoredLine line) {
         first = line.parsed().number();
         if (first == 1 && !line.prev().equals(LineCodec.NO_LINE)) {
-            fault("Line 1 refers to a previous line");
+            addProblem("Line 1 refers to a previous line");
         }
     }
 
@@ -92,21 +92,21 @@ public final class ChainCheck {
         }
     }
 
-    private void fault(String fault) {
-        if (faults.size() < MAX_FAULTS) {
-            faults.add(fault);
+    private void addProblem(String fault) {
+        if (problems.size() < MAX_PROBLEMS) {
+            problems.add(fault);
         } else {
-            omittedFaults++;
+            omittedProblems++;
         }
     }
 
     /** Returns the result. Call this once, after the last line. */
     public AuditVerdict verdict() {
         if (first > oldestRequired) {
-            fault("The lines before line " + first + " are missing, and no deletion was logged");
+            addProblem("The lines before line " + first + " are missing, and no deletion was logged");
         }
         List<String> headFaults = new ArrayList<>(); // always reported, since their number is bounded
-        for (AuditHead head : broken()) {
+        for (AuditHead head : missingHeads()) {
             String missing = "is missing: either the log was truncated or the host reported a line that it never"
                     + " wrote (%d of %d reported lines were found)";
             headFaults.add("Line %d, which was reported to this host at %s, %s"
@@ -117,16 +117,16 @@ public final class ChainCheck {
                                     ? missing.formatted(seen.size(), heads.size())
                                     : "has changed: the log was rewritten"));
         }
-        List<String> all = new ArrayList<>(faults);
-        if (omittedFaults > 0) {
-            all.add(omittedFaults + " more faults");
+        List<String> all = new ArrayList<>(problems);
+        if (omittedProblems > 0) {
+            all.add(omittedProblems + " more faults");
         }
         all.addAll(headFaults);
         return new AuditVerdict(host, first, last, last == 0 ? "" : hash, all);
     }
 
     /** Returns the heads that are missing from the log, ignoring those in files that rotation has deleted. */
-    public List<AuditHead> broken() {
+    public List<AuditHead> missingHeads() {
         return heads.stream()
                 .filter(head -> !seen.contains(head))
                 .filter(head -> head.number() >= first)

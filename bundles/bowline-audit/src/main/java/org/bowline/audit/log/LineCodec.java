@@ -89,7 +89,7 @@ public final class LineCodec {
                     && action.length() <= MAX_CODE_LENGTH
                     && subject.length() <= MAX_SUBJECT_LENGTH
                     && cause.length() <= MAX_CODE_LENGTH
-                    && detail.length() <= AuditEvent.MOST_DETAIL
+                    && detail.length() <= AuditEvent.MAX_DETAIL
                     && prev.length() == HASH;
         }
     }
@@ -106,7 +106,7 @@ public final class LineCodec {
                 clean(event.subject(), MAX_SUBJECT_LENGTH),
                 event.outcome(),
                 clean(event.cause(), MAX_CODE_LENGTH),
-                clean(event.detail(), AuditEvent.MOST_DETAIL),
+                clean(event.detail(), AuditEvent.MAX_DETAIL),
                 prev));
     }
 

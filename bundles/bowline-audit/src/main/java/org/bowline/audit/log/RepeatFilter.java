@@ -80,7 +80,7 @@ public final class RepeatFilter {
         private final Key key;
         private final long since;
         private final long seconds;
-        private long more;
+        private long suppressed;
 
         Repeats(Key key, long since, long seconds) {
             this.key = key;
@@ -89,7 +89,7 @@ public final class RepeatFilter {
         }
 
         AuditEvent event() {
-            String detail = (more == 1 ? "1 more time" : more + " more times")
+            String detail = (suppressed == 1 ? "1 more time" : suppressed + " more times")
                     + " within "
                     + seconds
                     + " s"
@@ -124,7 +124,7 @@ public final class RepeatFilter {
             counted = begin(kind, now, left ? WINDOW_SECONDS : LONG_WINDOW_SECONDS);
             (left ? byAge : longByAge).add(counted);
         }
-        counted.more++;
+        counted.suppressed++;
         return false;
     }
 
@@ -157,7 +157,7 @@ public final class RepeatFilter {
             if (!repeats.key.equals(repeats.key.kind())) {
                 kinds.computeIfPresent(repeats.key.kind(), (kind, n) -> n > 1 ? n - 1 : null);
             }
-            if (repeats.more > 0) {
+            if (repeats.suppressed > 0) {
                 lines.add(repeats.event());
             }
         }

@@ -75,7 +75,7 @@ class LineCodecTest {
         byte[] line = LineCodec.write(TestLog.HOST, Long.MAX_VALUE, NOON, event, LineCodec.NO_LINE);
 
         assertThat(line.length).isLessThan(LineCodec.MAX_LINE_SIZE);
-        assertThat(LineCodec.read(line).parsed().event().detail()).hasSize(AuditEvent.MOST_DETAIL);
+        assertThat(LineCodec.read(line).parsed().event().detail()).hasSize(AuditEvent.MAX_DETAIL);
         assertThat(ClockJumpIndex.time(line)).hasValue(NOON.toEpochMilli());
     }
 

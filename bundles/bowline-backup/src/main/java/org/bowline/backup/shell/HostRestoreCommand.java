@@ -41,7 +41,7 @@ public final class HostRestoreCommand extends ConfirmedCommand {
             RestorePlan plan = backups.plan(new ByteArrayInputStream(head));
             List<String> lines = new ArrayList<>(plan.effects());
             lines.add(0, "A backup of %s, made at %s.".formatted(plan.name(), plan.time()));
-            return carryOut(out, new Plan(plan, lines, plan.refused()), "Restore this backup?", () -> {
+            return confirmAndRun(out, new Plan(plan, lines, plan.refused()), "Restore this backup?", () -> {
                 RestorePlan done =
                         backups.restore(new SequenceInputStream(new ByteArrayInputStream(head), in), out.actor());
                 done.effects().stream()

@@ -11,7 +11,7 @@ public final class TarHeader {
     public static final int BLOCK = 512;
 
     /** The maximum size of a ustar member in bytes, which is the largest number with 11 octal digits. */
-    public static final long LARGEST = (1L << 33) - 1;
+    public static final long MAX_USTAR_SIZE = (1L << 33) - 1;
 
     private static final char FILE = '0';
     private static final char SPARSE_FILE = 'S';
@@ -29,7 +29,7 @@ public final class TarHeader {
     static final char LONG_NAME = 'L';
 
     /** The size in bytes of the name field, which is at the start of the header. */
-    public static final int NAME = 100;
+    public static final int NAME_LENGTH = 100;
 
     private static final int MODE_AT = 100;
     private static final int SIZE_AT = 124;
@@ -61,12 +61,12 @@ public final class TarHeader {
      * @throws IllegalArgumentException if the path or the size does not fit in a header
      */
     public static byte[] of(String path, long size) {
-        if (size < 0 || size > LARGEST) {
-            throw new IllegalArgumentException(
-                    "cannot create a tar header: " + path + " has " + size + " bytes, expected at most " + LARGEST);
+        if (size < 0 || size > MAX_USTAR_SIZE) {
+            throw new IllegalArgumentException("cannot create a tar header: " + path + " has " + size
+                    + " bytes, expected at most " + MAX_USTAR_SIZE);
         }
-        int slash = path.length() <= NAME ? -1 : path.indexOf('/', path.length() - NAME - 1);
-        if (path.length() > NAME && (slash < 1 || slash > PREFIX)) {
+        int slash = path.length() <= NAME_LENGTH ? -1 : path.indexOf('/', path.length() - NAME_LENGTH - 1);
+        if (path.length() > NAME_LENGTH && (slash < 1 || slash > PREFIX)) {
             throw new IllegalArgumentException("cannot create a tar header: the path " + path + " is too long");
         }
         return header(slash < 0 ? "" : path.substring(0, slash), path.substring(slash + 1), FILE, size);
@@ -90,7 +90,7 @@ public final class TarHeader {
         put(header, MODE_AT, "0000644");
         put(header, 108, "0000000"); // owner
         put(header, 116, "0000000"); // group
-        if (size > LARGEST) {
+        if (size > MAX_USTAR_SIZE) {
             ByteBuffer.wrap(header).putInt(SIZE_AT, BASE_256).putLong(SIZE_AT + 4, size);
         } else {
             put(header, SIZE_AT, "%011o".formatted(size));
@@ -142,7 +142,7 @@ public final class TarHeader {
 
     /** Returns the path of the member. */
     public String name() {
-        String name = nulTerminated(0, NAME);
+        String name = nulTerminated(0, NAME_LENGTH);
         String prefix = text(MAGIC_AT, 8).equals(USTAR) ? nulTerminated(PREFIX_AT, PREFIX) : "";
         String path = prefix.isEmpty() ? name : prefix + "/" + name;
         return new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
@@ -160,7 +160,8 @@ public final class TarHeader {
 
     /** Returns the target of a link. */
     String link() {
-        return new String(nulTerminated(LINK_AT, NAME).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return new String(
+                nulTerminated(LINK_AT, NAME_LENGTH).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     /** Returns the permission bits, or -1 if the field is malformed. */
@@ -183,7 +184,7 @@ public final class TarHeader {
             case FILE, '7' -> TarReader.Type.FILE;
             case '1' -> TarReader.Type.HARD_LINK;
             case '2' -> TarReader.Type.SYMBOLIC_LINK;
-            case '5' -> TarReader.Type.FOLDER;
+            case '5' -> TarReader.Type.DIRECTORY;
             case SPARSE_FILE -> TarReader.Type.SPARSE_FILE;
             default -> TarReader.Type.OTHER;
         };

@@ -53,12 +53,12 @@ public final class TarReader {
      * @param size the size in bytes
      * @param executable whether the owner's execute bit is set
      */
-    public record Member(String path, boolean folder, long size, boolean executable) {}
+    public record Member(String path, boolean directory, long size, boolean executable) {}
 
     /** The type of an entry. {@code OTHER} is a device, a FIFO or a vendor extension. */
     public enum Type {
         FILE,
-        FOLDER,
+        DIRECTORY,
         HARD_LINK,
         SYMBOLIC_LINK,
         SPARSE_FILE,
@@ -92,7 +92,7 @@ public final class TarReader {
     }
 
     /** Removes the limit on the number of members. The caller must then detect duplicate paths itself. */
-    public TarReader ofAnyLength() {
+    public TarReader withoutMemberLimit() {
         tracksPaths = false;
         return this;
     }
@@ -105,7 +105,7 @@ public final class TarReader {
             return Optional.empty();
         }
         Entry entry = next.get();
-        boolean folder = entry.type() == Type.FOLDER;
+        boolean folder = entry.type() == Type.DIRECTORY;
         require(entry.path().length() <= MAX_PATH, "contains a path longer than " + MAX_PATH + " characters");
         String path = folder ? entry.path().replaceFirst("(?<!/)/++$", "") : entry.path();
         require(entry.type() != Type.SPARSE_FILE, "contains a sparse file: " + printable(path));

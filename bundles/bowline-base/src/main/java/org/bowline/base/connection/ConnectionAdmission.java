@@ -54,7 +54,7 @@ public final class ConnectionAdmission<C> {
     }
 
     /** Marks a connection as authenticated, so that it can no longer be evicted. */
-    public void proven(C connection) {
+    public void authenticated(C connection) {
         halfOpen.leave(connection);
     }
 

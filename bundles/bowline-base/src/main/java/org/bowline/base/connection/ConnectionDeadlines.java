@@ -54,7 +54,7 @@ public final class ConnectionDeadlines implements Closeable {
      *
      * @throws IOException if this object has been closed
      */
-    public Deadline closeOnce(BooleanSupplier due, Duration interval, Runnable close) throws IOException {
+    public Deadline closeWhen(BooleanSupplier due, Duration interval, Runnable close) throws IOException {
         Deadline deadline = new Deadline(close);
         Runnable check = () -> {
             if (due.getAsBoolean()) {
@@ -80,7 +80,7 @@ public final class ConnectionDeadlines implements Closeable {
     }
 
     /** Returns the exception for a connection attempt that exceeded the given timeout. */
-    public static IOException late(Duration timeout, IOException cause) {
+    public static IOException timeoutException(Duration timeout, IOException cause) {
         IOException late = new SocketTimeoutException("no response within " + timeout.toMillis() + " ms");
         late.initCause(cause);
         return late;

@@ -99,7 +99,7 @@ public final class StateFile {
      *
      * @throws IOException on a disk error, or if the agent's user is not allowed to delete the file
      */
-    public <T> Optional<T> readOrDrop(Parser<T> parser) throws IOException {
+    public <T> Optional<T> readOrDelete(Parser<T> parser) throws IOException {
         try {
             return read(parser);
         } catch (DamagedException | DeniedException e) {

@@ -55,7 +55,7 @@ public record FeatureVersions(SortedMap<String, String> versions) {
     }
 
     /** Returns the union of both sets. If a name is in both, the other set's version wins. */
-    public FeatureVersions and(FeatureVersions others) {
+    public FeatureVersions merge(FeatureVersions others) {
         SortedMap<String, String> all = new TreeMap<>(versions);
         all.putAll(others.versions);
         return new FeatureVersions(all);

@@ -31,7 +31,7 @@ public enum InstallPhase {
     FAILED;
 
     /** Returns whether the request is unfinished and must be resumed after a crash. */
-    public boolean open() {
+    public boolean isUnfinished() {
         return switch (this) {
             case INSTALLING, GATE, INSTALLED, RETURNING -> true;
             case IDLE, WATCHED, RETURNED, FAILED -> false;
@@ -40,10 +40,10 @@ public enum InstallPhase {
 
     /** Returns whether modules may be unavailable in this phase. */
     public boolean replacesModules() {
-        return open() && this != INSTALLED;
+        return isUnfinished() && this != INSTALLED;
     }
 
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 

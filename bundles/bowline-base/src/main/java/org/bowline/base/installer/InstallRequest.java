@@ -27,21 +27,21 @@ public record InstallRequest(
     public static final String FILE = "order.properties";
 
     private static final Duration DEFAULT_TRIAL = Duration.ofSeconds(90);
-    private static final Pattern HOME = Pattern.compile("|[A-Za-z0-9][A-Za-z0-9._+-]*");
+    private static final Pattern INSTALLATION_NAME = Pattern.compile("|[A-Za-z0-9][A-Za-z0-9._+-]*");
 
     public InstallRequest {
         repositories = Set.copyOf(repositories);
         if (features.isEmpty()) {
             throw new IllegalArgumentException("the install request lists no features");
         }
-        if (!HOME.matcher(home).matches()) {
+        if (!INSTALLATION_NAME.matcher(home).matches()) {
             throw new IllegalArgumentException("\"" + home + "\" is not a valid installation directory name");
         }
     }
 
     /** @throws IllegalArgumentException if the request is invalid; the message describes the problem */
     public static InstallRequest read(Properties file) {
-        InstallerTimeouts defaults = InstallerTimeouts.USUAL;
+        InstallerTimeouts defaults = InstallerTimeouts.DEFAULTS;
         return new InstallRequest(
                 idOf(file),
                 FeatureVersions.parse(file.getProperty("features", "")),
@@ -52,7 +52,7 @@ public record InstallRequest(
                         seconds(file, "steady.seconds", defaults.steady()),
                         seconds(file, "verdict.seconds", defaults.verdict()),
                         seconds(file, "watch.seconds", defaults.watch())),
-                homeOf(file),
+                installationOf(file),
                 seconds(file, "trial.seconds", DEFAULT_TRIAL));
     }
 
@@ -60,7 +60,7 @@ public record InstallRequest(
         Properties file = new Properties();
         file.setProperty("id", id);
         file.setProperty("features", features.toString());
-        file.setProperty("repositories", BlankSeparatedList.line(repositories));
+        file.setProperty("repositories", SpaceSeparatedList.format(repositories));
         file.setProperty("bundles", bundles.toString());
         file.setProperty("install.seconds", "" + limits.install().toSeconds());
         file.setProperty("steady.seconds", "" + limits.steady().toSeconds());
@@ -79,13 +79,13 @@ public record InstallRequest(
     }
 
     /** Returns the installation directory of a request, even if the rest of it is invalid. */
-    public static String homeOf(Properties file) {
+    public static String installationOf(Properties file) {
         return file.getProperty("home", "").strip();
     }
 
     /** Returns the repositories of a request, even if the rest of it is invalid. */
     public static Set<String> repositoriesOf(Properties file) {
-        return BlankSeparatedList.of(file.getProperty("repositories", ""));
+        return SpaceSeparatedList.parse(file.getProperty("repositories", ""));
     }
 
     private static Duration seconds(Properties file, String key, Duration defaultValue) {

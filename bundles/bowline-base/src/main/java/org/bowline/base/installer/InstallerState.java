@@ -6,42 +6,42 @@ import java.util.Properties;
 /**
  * The installer's status, stored in the file {@link #FILE}. It contains everything needed to resume after a crash.
  *
- * @param order the id of the last request; empty if there was none
+ * @param requestId the id of the last request; empty if there was none
  * @param reason why the request was rolled back; empty if there is no problem
  * @param since when the current phase started
  * @param features the features that are currently installed
- * @param kept the last committed set of features
- * @param tries the number of times that the current work has been started
+ * @param fallback the last committed set of features
+ * @param attempts the number of times that the current work has been started
  */
 public record InstallerState(
-        String order,
+        String requestId,
         InstallPhase phase,
         String reason,
         Instant since,
         FeatureVersions features,
-        FallbackSet kept,
-        int tries) {
+        FallbackSet fallback,
+        int attempts) {
     /** The file name. */
     public static final String FILE = "state.properties";
 
-    public InstallerState to(InstallPhase next, String newReason, Instant now) {
-        return new InstallerState(order, next, newReason, now, features, kept, tries);
+    public InstallerState withPhase(InstallPhase next, String newReason, Instant now) {
+        return new InstallerState(requestId, next, newReason, now, features, fallback, attempts);
     }
 
-    public InstallerState of(String id) {
-        return new InstallerState(id, phase, reason, since, features, kept, 0);
+    public InstallerState forRequest(String id) {
+        return new InstallerState(id, phase, reason, since, features, fallback, 0);
     }
 
     public InstallerState with(FeatureVersions installed) {
-        return new InstallerState(order, phase, reason, since, installed, kept, tries);
+        return new InstallerState(requestId, phase, reason, since, installed, fallback, attempts);
     }
 
-    public InstallerState keeping(FallbackSet set) {
-        return new InstallerState(order, phase, reason, since, features, set, tries);
+    public InstallerState withFallback(FallbackSet set) {
+        return new InstallerState(requestId, phase, reason, since, features, set, attempts);
     }
 
-    public InstallerState tried(int times) {
-        return new InstallerState(order, phase, reason, since, features, kept, times);
+    public InstallerState withAttempts(int times) {
+        return new InstallerState(requestId, phase, reason, since, features, fallback, times);
     }
 
     /**
@@ -51,20 +51,20 @@ public record InstallerState(
     public boolean busy() {
         return switch (phase) {
             case INSTALLING, GATE, RETURNING -> true;
-            case IDLE, WATCHED, RETURNED -> !features.equals(kept.features());
+            case IDLE, WATCHED, RETURNED -> !features.equals(fallback.features());
             case INSTALLED, FAILED -> false;
         };
     }
 
     public Properties write() {
         Properties file = new Properties();
-        file.setProperty("order", order);
-        file.setProperty("phase", phase.word());
+        file.setProperty("order", requestId);
+        file.setProperty("phase", phase.label());
         file.setProperty("reason", reason);
         file.setProperty("since", since.toString());
         file.setProperty("features", features.toString());
-        file.setProperty("tries", Integer.toString(tries));
-        kept.write(file);
+        file.setProperty("tries", Integer.toString(attempts));
+        fallback.write(file);
         return file;
     }
 

@@ -11,6 +11,6 @@ import java.time.Duration;
  * @param watch how long the agent is monitored after an installation
  */
 public record InstallerTimeouts(Duration install, Duration steady, Duration verdict, Duration watch) {
-    public static final InstallerTimeouts USUAL = new InstallerTimeouts(
+    public static final InstallerTimeouts DEFAULTS = new InstallerTimeouts(
             Duration.ofSeconds(30), Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofSeconds(60));
 }

@@ -5,11 +5,11 @@ import java.util.Properties;
 /**
  * The decision of {@code bowline-update} on whether an installed update works, stored in the file {@link #FILE}.
  *
- * @param order the id of the install request
+ * @param requestId the id of the install request
  * @param keep whether to keep the update
  * @param reason a human-readable reason for rejecting the update
  */
-public record TrialVerdict(String order, boolean keep, String reason) {
+public record TrialVerdict(String requestId, boolean keep, String reason) {
     /** The file name. */
     public static final String FILE = "verdict.properties";
 
@@ -22,7 +22,7 @@ public record TrialVerdict(String order, boolean keep, String reason) {
 
     public Properties write() {
         Properties file = new Properties();
-        file.setProperty("order", order);
+        file.setProperty("order", requestId);
         file.setProperty("keep", Boolean.toString(keep));
         file.setProperty("reason", reason);
         return file;

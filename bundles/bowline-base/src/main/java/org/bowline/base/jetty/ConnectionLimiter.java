@@ -113,10 +113,10 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
 
     /** Protects a connection temporarily. Running the returned task makes it the newest anonymous connection. */
     public Runnable keepOpen(SelectableChannel channel, InetAddress source) {
-        return anonymous.leave(channel) ? () -> enterAgain(channel, source) : () -> {};
+        return anonymous.leave(channel) ? () -> reenter(channel, source) : () -> {};
     }
 
-    private void enterAgain(SelectableChannel channel, InetAddress source) {
+    private void reenter(SelectableChannel channel, InetAddress source) {
         if (!anonymous.enter(channel, source)) {
             close(channel);
         } else if (!channel.isOpen()) { // onClosed may already have been called

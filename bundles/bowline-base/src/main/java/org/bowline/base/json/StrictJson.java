@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
  */
 public final class StrictJson {
     /** The maximum size of a document in bytes. */
-    public static final int LONGEST = 4 << 20;
+    public static final int MAX_SIZE = 4 << 20;
 
     /**
      * Each file in a manifest takes 8 tokens. Without a limit, 4 MiB of distinct field names take over 40 MiB of heap.
@@ -25,8 +25,8 @@ public final class StrictJson {
                     .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(16)
-                            .maxDocumentLength(LONGEST)
-                            .maxStringLength(LONGEST)
+                            .maxDocumentLength(MAX_SIZE)
+                            .maxStringLength(MAX_SIZE)
                             .maxNumberLength(20)
                             .maxNameLength(256)
                             .maxTokenCount(MAX_TOKENS)

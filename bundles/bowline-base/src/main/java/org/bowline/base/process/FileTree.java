@@ -21,15 +21,15 @@ public final class FileTree {
         AtomicFiles.deleteTree(directory);
     }
 
-    /** Deletes all {@linkplain #beside siblings} of the given path. */
-    public static void deleteOthers(Path retained) throws IOException {
-        for (Path other : beside(retained)) {
+    /** Deletes all {@linkplain #siblings siblings} of the given path. */
+    public static void deleteSiblings(Path retained) throws IOException {
+        for (Path other : siblings(retained)) {
             delete(other);
         }
     }
 
     /** Returns the other entries in the path's parent directory, or an empty list if that directory does not exist. */
-    public static List<Path> beside(Path path) throws IOException {
+    public static List<Path> siblings(Path path) throws IOException {
         if (!Files.isDirectory(path.getParent())) {
             return List.of();
         }

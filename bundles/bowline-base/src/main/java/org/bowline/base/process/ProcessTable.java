@@ -34,7 +34,7 @@ public final class ProcessTable {
     }
 
     /** Returns the kernel's boot id, which changes with every boot. */
-    public static String boot() throws IOException {
+    public static String bootId() throws IOException {
         return Files.readString(BOOT_ID).strip();
     }
 
@@ -60,7 +60,7 @@ public final class ProcessTable {
     }
 
     /** Returns the PIDs of those processes whose environment contains the variable, given as {@code NAME=value}. */
-    public static List<Long> with(String variable, List<Row> rows) {
+    public static List<Long> withEnvironmentVariable(String variable, List<Row> rows) {
         List<Long> found = new ArrayList<>();
         for (Row row : rows) {
             try {

@@ -10,11 +10,11 @@ import java.util.List;
  * @param payload the signed bytes of the manifest
  * @param signatures the signatures; empty for an unsigned release
  */
-public record Envelope(String payloadType, byte[] payload, List<Signed> signatures) {
+public record Envelope(String payloadType, byte[] payload, List<Signature> signatures) {
     /** The payload type of a release manifest. */
     public static final String TYPE = "application/vnd.bowline.release.v1+json";
     /** The maximum size of the envelope's JSON in bytes. */
-    public static final int LARGEST = ReleaseJson.MAX_SIZE;
+    public static final int MAX_SIZE = ReleaseJson.MAX_SIZE;
 
     private static final int MAX_SIGNATURES = 16;
 
@@ -29,7 +29,7 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
         }
     }
 
-    public Envelope(byte[] payload, List<Signed> signatures) {
+    public Envelope(byte[] payload, List<Signature> signatures) {
         this(TYPE, payload, signatures);
     }
 
@@ -39,8 +39,8 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
      * @param keyid the id of the key that claims to have made the signature
      * @param sig the signature of {@link #toSign}
      */
-    public record Signed(String keyid, byte[] sig) {
-        public Signed {
+    public record Signature(String keyid, byte[] sig) {
+        public Signature {
             if (!keyid.matches("[0-9a-f]{64}")) {
                 throw new IllegalArgumentException("a keyid is not a hex-encoded SHA-256 hash");
             }
@@ -64,15 +64,15 @@ public record Envelope(String payloadType, byte[] payload, List<Signed> signatur
 
     /** Returns the ids of the keys that the envelope claims to be signed with. */
     public List<String> keys() {
-        return signatures.stream().map(Signed::keyid).distinct().toList();
+        return signatures.stream().map(Signature::keyid).distinct().toList();
     }
 
     /** Returns whether the envelope has at least one signature for the given key, and all such signatures are valid. */
     public boolean signedBy(PublisherKey key) {
-        List<Signed> matching = signatures.stream()
+        List<Signature> matching = signatures.stream()
                 .filter(signature -> signature.keyid().equals(key.id()))
                 .toList();
-        return !matching.isEmpty() && matching.stream().allMatch(signature -> key.signed(toSign(), signature.sig()));
+        return !matching.isEmpty() && matching.stream().allMatch(signature -> key.verify(toSign(), signature.sig()));
     }
 
     /** Returns the bytes that a publisher signs. */

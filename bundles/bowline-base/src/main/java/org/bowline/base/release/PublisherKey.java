@@ -38,7 +38,7 @@ public record PublisherKey(PublicKey key, String id) {
     }
 
     /** Returns whether the signature of the given bytes was made with this key. */
-    public boolean signed(byte[] bytes, byte[] signature) {
+    public boolean verify(byte[] bytes, byte[] signature) {
         try {
             Signature verifier = Signature.getInstance("Ed25519");
             verifier.initVerify(key);

@@ -8,7 +8,7 @@ import org.bowline.base.json.StrictJson;
 /** Reads and writes the JSON in releases, treating it as untrusted. */
 final class ReleaseJson {
     /** The maximum size in bytes of an envelope, and therefore of its manifest. */
-    static final int MAX_SIZE = StrictJson.LONGEST;
+    static final int MAX_SIZE = StrictJson.MAX_SIZE;
 
     private static final int MAX_MESSAGE = 300; // characters
 

@@ -54,14 +54,15 @@ public record ReleaseManifest(
     /** The path prefix of the Maven repository. */
     public static final String REPOSITORY = "repository/";
     /** The path prefix of a complete agent. */
-    public static final String HOME = "home/";
+    public static final String AGENT_PREFIX = "home/";
     /** The script that the launcher runs to start an agent. */
     public static final String START = "bin/bowline-jvm";
 
     /** The files that are required to start an agent and to determine its version. */
-    private static final List<String> REQUIRED_AGENT_FILES = List.of(HOME + START, HOME + ProductDescriptor.FILE);
+    private static final List<String> REQUIRED_AGENT_FILES =
+            List.of(AGENT_PREFIX + START, AGENT_PREFIX + AgentDescriptor.FILE);
 
-    private static final int MAX_BRIEF_FEATURES = 30; // more than the agent has
+    private static final int MAX_SUMMARY_FEATURES = 30; // more than the agent has
 
     public ReleaseManifest {
         require(format == FORMAT, "its format is " + format + ", but only format " + FORMAT + " is supported");
@@ -85,7 +86,9 @@ public record ReleaseManifest(
         }
         if (product.isEmpty()) {
             require(!features.isEmpty(), "the manifest lists neither features nor an agent");
-            require(files.stream().noneMatch(Entry::ofHome), "the manifest lists agent files but no agent version");
+            require(
+                    files.stream().noneMatch(Entry::belongsToAgent),
+                    "the manifest lists agent files but no agent version");
         } else {
             REQUIRED_AGENT_FILES.forEach(needed -> requireFile(needed, paths));
         }
@@ -131,18 +134,18 @@ public record ReleaseManifest(
     public record Entry(String path, long size, String sha256) {
         public Entry {
             TarHeader.of(Names.path(path), size); // checks that the file fits in a tar header
-            require(path.startsWith(REPOSITORY) || path.startsWith(HOME), path + " is outside " + REPOSITORY);
+            require(path.startsWith(REPOSITORY) || path.startsWith(AGENT_PREFIX), path + " is outside " + REPOSITORY);
             require(sha256.matches("[0-9a-f]{64}"), path + " has no valid SHA-256 digest");
         }
 
         /** Returns whether the file is in the Maven repository. */
-        public boolean ofRepository() {
+        public boolean belongsToRepository() {
             return path.startsWith(REPOSITORY);
         }
 
         /** Returns whether the file is part of a complete agent. */
-        public boolean ofHome() {
-            return path.startsWith(HOME);
+        public boolean belongsToAgent() {
+            return path.startsWith(AGENT_PREFIX);
         }
 
         /** Returns whether a file on disk has this size and hash. Reads the whole file if the size matches. */
@@ -164,7 +167,7 @@ public record ReleaseManifest(
     }
 
     /** Returns a small summary, with a limited number of features, no OSGi bundles, and only the required files. */
-    public ReleaseManifest brief() {
+    public ReleaseManifest summary() {
         Set<String> needed = new HashSet<>(REQUIRED_AGENT_FILES);
         if (!features.isEmpty()) {
             needed.add(Names.pathOf(repository));
@@ -179,7 +182,7 @@ public record ReleaseManifest(
                 product,
                 repository,
                 features.stream()
-                        .limit(MAX_BRIEF_FEATURES)
+                        .limit(MAX_SUMMARY_FEATURES)
                         .map(feature -> new Feature(feature.name, feature.version, feature.replaces, List.of()))
                         .toList(),
                 files.stream().filter(file -> needed.contains(file.path())).toList());
@@ -191,7 +194,7 @@ public record ReleaseManifest(
     }
 
     /** Returns whether the release contains a complete agent. */
-    public boolean bringsAgent() {
+    public boolean containsAgent() {
         return !product.isEmpty();
     }
 

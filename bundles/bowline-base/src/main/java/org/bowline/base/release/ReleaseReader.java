@@ -23,16 +23,17 @@ public final class ReleaseReader {
     }
 
     /** Returns whether a file that starts with the given block appears to be a release. */
-    public static boolean looksLike(byte[] firstBlock) {
+    public static boolean looksLikeRelease(byte[] firstBlock) {
         return firstBlock.length == TarHeader.BLOCK
-                && Arrays.equals(firstBlock, 0, TarHeader.NAME, TarHeader.of(ENVELOPE, 0), 0, TarHeader.NAME);
+                && Arrays.equals(
+                        firstBlock, 0, TarHeader.NAME_LENGTH, TarHeader.of(ENVELOPE, 0), 0, TarHeader.NAME_LENGTH);
     }
 
     /** Reads the envelope, which is the first member. */
     public Envelope envelope() throws IOException {
         byte[] header = in.readNBytes(TarHeader.BLOCK);
         long size = header.length < TarHeader.BLOCK ? -1 : new TarHeader(header).size();
-        if (size < 0 || size > Envelope.LARGEST || !Arrays.equals(header, TarHeader.of(ENVELOPE, size))) {
+        if (size < 0 || size > Envelope.MAX_SIZE || !Arrays.equals(header, TarHeader.of(ENVELOPE, size))) {
             throw new ReleaseFormatException("is not a release: it does not begin with " + ENVELOPE);
         }
         byte[] json = in.readNBytes((int) size);

@@ -21,16 +21,16 @@ public final class Backoff {
     }
 
     /** Returns the time until the next attempt, or zero if it is due. */
-    public Duration left() {
+    public Duration remaining() {
         return Duration.ofNanos(Math.max(0, dueAt - nanos.getAsLong()));
     }
 
     public boolean isDue() {
-        return left().isZero();
+        return remaining().isZero();
     }
 
     /** Records a failed attempt, and returns the delay before the next one. */
-    public Duration failed() {
+    public Duration recordFailure() {
         Duration current = delay;
         Duration doubled = delay.multipliedBy(2);
         delay = doubled.compareTo(maxDelay) > 0 ? maxDelay : doubled;
@@ -45,7 +45,7 @@ public final class Backoff {
     }
 
     /** Returns the delay that would follow the next failure. */
-    public Duration next() {
+    public Duration nextDelay() {
         return delay;
     }
 

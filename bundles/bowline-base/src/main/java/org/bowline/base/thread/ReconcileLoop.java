@@ -38,7 +38,7 @@ public final class ReconcileLoop implements Closeable {
     }
 
     /** Returns the shorter of two delays. */
-    public static Duration sooner(Duration one, Duration other) {
+    public static Duration min(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
     }
 

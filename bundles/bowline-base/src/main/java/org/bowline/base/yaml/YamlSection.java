@@ -65,7 +65,7 @@ public final class YamlSection {
 
     private void add(String prefix, Node mapping, int depth) {
         if (!(mapping instanceof MappingNode map)) {
-            throw fault("expected lines of the form key: value");
+            throw error("expected lines of the form key: value");
         }
         for (NodeTuple entry : map.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
@@ -102,12 +102,12 @@ public final class YamlSection {
     }
 
     /** Returns an exception that reports an invalid or missing value for the given key. */
-    public YamlException fault(String key, String problem) {
+    public YamlException error(String key, String problem) {
         return new YamlException(values.getOrDefault(key, node), key + ": " + problem);
     }
 
     /** Returns an exception that reports a problem with the whole section. */
-    public YamlException fault(String problem) {
+    public YamlException error(String problem) {
         return new YamlException(node, name + ": " + problem);
     }
 
@@ -119,7 +119,7 @@ public final class YamlSection {
     }
 
     public Node require(String key) {
-        return find(key).orElseThrow(() -> fault(key + " is missing"));
+        return find(key).orElseThrow(() -> error(key + " is missing"));
     }
 
     public Optional<YamlSection> section(String key) {
@@ -168,7 +168,7 @@ public final class YamlSection {
     public String text(String key, Pattern format, String expected) {
         String text = text(key, require(key));
         if (!format.matcher(text).matches()) {
-            throw fault(key, "expected " + expected);
+            throw error(key, "expected " + expected);
         }
         return text;
     }
@@ -206,7 +206,7 @@ public final class YamlSection {
     }
 
     /** Returns the given result, or throws if the section has a key that was never read. */
-    public <T> T end(T result) {
+    public <T> T requireNoUnknownKeys(T result) {
         unread.forEach((key, node) -> {
             throw new YamlException(
                     node, "%s: unknown key %s; valid keys are %s".formatted(name, key, String.join(", ", known)));

@@ -51,7 +51,8 @@ class TarHeaderTest {
 
     @Test
     void readsBackTheSize() {
-        assertThat(new TarHeader(TarHeader.of("a", TarHeader.LARGEST)).size()).isEqualTo(TarHeader.LARGEST);
+        assertThat(new TarHeader(TarHeader.of("a", TarHeader.MAX_USTAR_SIZE)).size())
+                .isEqualTo(TarHeader.MAX_USTAR_SIZE);
         assertThat(new TarHeader(new byte[512]).size()).isEqualTo(-1);
     }
 

@@ -12,16 +12,16 @@ class BackoffTest {
     @Test
     void theDelayDoublesUpToTheLimitUntilReset() {
         assertThat(backoff.isDue()).isTrue();
-        assertThat(backoff.failed()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(backoff.failed()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(backoff.failed()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(backoff.recordFailure()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(backoff.recordFailure()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(backoff.recordFailure()).isEqualTo(Duration.ofSeconds(3));
         assertThat(backoff.failures()).isEqualTo(3);
 
         now = Duration.ofSeconds(2).toNanos();
 
-        assertThat(backoff.left()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(backoff.remaining()).isEqualTo(Duration.ofSeconds(1));
         backoff.reset();
         assertThat(backoff.isDue()).isTrue();
-        assertThat(backoff.failed()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(backoff.recordFailure()).isEqualTo(Duration.ofSeconds(1));
     }
 }

@@ -43,7 +43,7 @@ record AssignedRole(String cluster, String driver, String group, long revision, 
     }
 
     /** Whether the two assignments are equal apart from their revisions. */
-    boolean isLike(AssignedRole other) {
+    boolean equalsIgnoringRevision(AssignedRole other) {
         return equals(new AssignedRole(
                 other.cluster, other.driver, other.group, revision, other.version, other.nodes, other.restarts));
     }

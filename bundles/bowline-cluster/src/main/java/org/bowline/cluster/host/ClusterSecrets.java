@@ -100,7 +100,7 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
     }
 
     private Optional<String> load(String cluster) throws IOException {
-        return file(cluster).readOrDrop(ClusterSecrets::secret);
+        return file(cluster).readOrDelete(ClusterSecrets::secret);
     }
 
     private static String secret(byte[] stored) throws IOException {

@@ -35,10 +35,10 @@ public final class RoleReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(RoleReconciler.class);
 
     /** The interval between checks of a running role, and between retries of a failed one. */
-    private static final Duration WHILE_RUNNING = Duration.ofSeconds(2);
+    private static final Duration RUNNING_INTERVAL = Duration.ofSeconds(2);
 
     /** A shorter interval while the role is starting, because a user is waiting for it. */
-    private static final Duration WHILE_STARTING = Duration.ofMillis(500);
+    private static final Duration STARTING_INTERVAL = Duration.ofMillis(500);
 
     /** The polling interval without a role. There is no notification when a driver is added or removed. */
     private static final Duration IDLE = Duration.ofSeconds(15);
@@ -101,8 +101,8 @@ public final class RoleReconciler {
     public Duration round() {
         boolean outdated = slices.isRestoring(); // check first, so that the snapshot is at least as recent
         Snapshot snapshot = slices.snapshot();
-        if (outdated || !snapshot.view().known()) {
-            return WHILE_RUNNING;
+        if (outdated || !snapshot.view().hasState()) {
+            return RUNNING_INTERVAL;
         }
         try {
             Duration pause = reconcile(snapshot);
@@ -110,7 +110,7 @@ public final class RoleReconciler {
             return pause;
         } catch (IOException e) {
             logOnce(e);
-            return WHILE_RUNNING;
+            return RUNNING_INTERVAL;
         }
     }
 
@@ -128,13 +128,13 @@ public final class RoleReconciler {
         Optional<Node> node = snapshot.cluster().flatMap(cluster -> activeNode(snapshot, cluster));
         Optional<AssignedRole> role = AssignedRole.read(roleFile);
         if (role.isPresent() && role.get().isNewerThan(snapshot)) {
-            return WHILE_RUNNING;
+            return RUNNING_INTERVAL;
         }
         if (node.isPresent()) {
             run(snapshot, AssignedRole.of(snapshot, node.get()), role);
             boolean starts =
                     state.filter(now -> now.state() == RoleState.State.STARTING).isPresent();
-            return starts ? WHILE_STARTING : WHILE_RUNNING;
+            return starts ? STARTING_INTERVAL : RUNNING_INTERVAL;
         }
         if (role.isPresent()) {
             end(role.get(), isRemovedByGroup(snapshot, role.get()));
@@ -190,7 +190,7 @@ public final class RoleReconciler {
             Assignment desired = assignment(snapshot, cluster, secrets.get(cluster));
             if (before.filter(role -> role.cluster().equals(cluster.id())).isEmpty()) {
                 begin(now, cluster, desired);
-            } else if (!before.get().isLike(now)) {
+            } else if (!before.get().equalsIgnoringRevision(now)) {
                 change(driver, before.get(), now);
             }
             assignment = Optional.of(desired);
@@ -204,10 +204,11 @@ public final class RoleReconciler {
 
     /**
      * Whether this host should bootstrap the cluster but has lost contact with the quorum. The other nodes bootstrap a
-     * new cluster without it after {@link org.bowline.api.group.Group#LOST}, and its data is then erased.
+     * new cluster without it after {@link org.bowline.api.group.Group#LEADER_LOST_TIMEOUT}, and its data is then
+     * erased.
      */
     private static boolean isCutOff(Snapshot snapshot, Cluster cluster) {
-        return snapshot.view().majorityLost().isPresent()
+        return snapshot.view().quorumLost().isPresent()
                 && cluster.node(snapshot.view().self())
                         .filter(node -> node.first() && node.stage() == Cluster.Stage.JOINING)
                         .isPresent();
@@ -249,7 +250,7 @@ public final class RoleReconciler {
     }
 
     private void begin(AssignedRole now, Cluster cluster, Assignment desired) throws IOException {
-        String word = desired.self().role().word();
+        String word = desired.self().role().label();
         restored.delete();
         now.write(roleFile);
         secrets.keepOnly(cluster.id());
@@ -273,7 +274,8 @@ public final class RoleReconciler {
     }
 
     private void report(AssignedRole role, RoleState next) {
-        presence.say(RoleReport.KEY, new RoleReport(role.cluster(), 0, next, role.version(), role.restarts()).bytes());
+        presence.publish(
+                RoleReport.KEY, new RoleReport(role.cluster(), 0, next, role.version(), role.restarts()).bytes());
         boolean changed = !state.map(RoleState::state).equals(Optional.of(next.state()));
         state = Optional.of(next);
         if (changed && next.state() == RoleState.State.FAILED) {
@@ -311,7 +313,7 @@ public final class RoleReconciler {
         long left = Optional.ofNullable(snapshot.leaving().get(snapshot.view().self()))
                 .map(entry -> entry.revision())
                 .orElse(0L);
-        presence.say(RoleReport.KEY, RoleReport.idle(left).bytes());
+        presence.publish(RoleReport.KEY, RoleReport.idle(left).bytes());
     }
 
     private static Assignment assignment(Snapshot snapshot, Cluster cluster, String secret) {

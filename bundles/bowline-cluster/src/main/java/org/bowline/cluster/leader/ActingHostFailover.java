@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the host that is bootstrapping or deleting the cluster if that host is lost. The Raft leader takes its place
- * after {@link Group#LOST}. Confined to the reconcile thread.
+ * after {@link Group#LEADER_LOST_TIMEOUT}. Confined to the reconcile thread.
  */
 public final class ActingHostFailover {
     private static final Logger LOG = LoggerFactory.getLogger(ActingHostFailover.class);
@@ -63,7 +63,7 @@ public final class ActingHostFailover {
                 snapshot.view().leader().equals(Optional.of(snapshot.view().self()));
         return isRaftLeader
                 && lostHost.isPresent()
-                && nanos.getAsLong() - since >= Group.LOST.toNanos()
+                && nanos.getAsLong() - since >= Group.LEADER_LOST_TIMEOUT.toNanos()
                 && takeOver(snapshot, lostHost.get());
     }
 

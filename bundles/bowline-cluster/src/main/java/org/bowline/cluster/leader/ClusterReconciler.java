@@ -86,12 +86,12 @@ public final class ClusterReconciler {
     /** Reconciles once and returns the delay until the next round. */
     public Duration round() {
         Snapshot snapshot = slices.snapshot();
-        if (!snapshot.view().known() || !snapshot.canCommit()) {
+        if (!snapshot.view().hasState() || !snapshot.canCommit()) {
             since.clear();
             failover.forget();
             return ReconcileLoop.IDLE;
         }
-        ClusterHosts hosts = new ClusterHosts(snapshot.view().self(), presence.heard());
+        ClusterHosts hosts = new ClusterHosts(snapshot.view().self(), presence.reports());
         try {
             if (failover.step(snapshot, hosts)) {
                 return Duration.ZERO;
@@ -136,10 +136,10 @@ public final class ClusterReconciler {
             since.clear();
             return failover.waits() ? POLL_INTERVAL : RETRY_DELAY;
         }
-        Set<HostId> before = group.wantedVoters();
+        Set<HostId> before = group.desiredVoters();
         Set<HostId> voters = transitions.voters(before);
         if (!voters.isEmpty() && !before.equals(voters)) {
-            group.wantVoters(voters);
+            group.setDesiredVoters(voters);
         }
         if (cluster.phase() == Phase.DELETING) {
             return delete(snapshot, cluster);
@@ -196,7 +196,7 @@ public final class ClusterReconciler {
         expel(snapshot, node, hostRole.running());
         notBefore.put(node.host(), nanos.getAsLong() + RETRY_DELAY.toNanos());
         String reason = "The node did not start within " + joinTimeout.toSeconds() + " s";
-        replace(snapshot, node, node.to(Stage.WAITING, reason));
+        replace(snapshot, node, node.withStage(Stage.WAITING, reason));
         LOG.warn(
                 "Node {} did not start in time; it will be retried later",
                 snapshot.view().name(node.host()));
@@ -214,7 +214,7 @@ public final class ClusterReconciler {
 
     private void admit(Snapshot snapshot, Node node, Assignment local) throws IOException {
         driver(snapshot).admit(local, snapshot.peer(node));
-        replace(snapshot, node, node.to(Stage.JOINING, ""));
+        replace(snapshot, node, node.withStage(Stage.JOINING, ""));
     }
 
     private boolean leave(Snapshot snapshot, List<Node> leaving, ClusterHosts hosts) throws IOException {
@@ -289,7 +289,7 @@ public final class ClusterReconciler {
         if (node.why().equals(reason)) {
             return false;
         }
-        replace(snapshot, node, node.to(node.stage(), reason));
+        replace(snapshot, node, node.withStage(node.stage(), reason));
         return true;
     }
 

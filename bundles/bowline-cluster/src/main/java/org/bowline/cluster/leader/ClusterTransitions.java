@@ -73,7 +73,7 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
         for (Node node : cluster.nodes()) {
             boolean up = node.stage() == Stage.JOINING && hosts.isUpToDate(cluster, node);
             boolean starts = atOnce && node.stage() == Stage.WAITING && hosts.reachable(node.host());
-            nodes.add(up ? node.to(Stage.JOINED, "") : starts ? node.to(Stage.JOINING, "") : node);
+            nodes.add(up ? node.withStage(Stage.JOINED, "") : starts ? node.withStage(Stage.JOINING, "") : node);
         }
         boolean formed = nodes.stream().allMatch(node -> node.stage() == Stage.JOINED);
         Phase next = cluster.phase() == Phase.FORMING && formed ? Phase.RUNNING : cluster.phase();

@@ -201,7 +201,7 @@ public final class ClusterChangePlanner {
         List<Placement> planned = nodes.stream()
                 .filter(node -> node.stage() != Stage.LEAVING && checks.reachable(node.host()))
                 .map(node -> new Placement(
-                        content, next.provider().images(), runsNow(node.host()), snapshot.peer(node), all))
+                        content, next.provider().images(), runningProvider(node.host()), snapshot.peer(node), all))
                 .toList();
         HostFindings found =
                 new HostFindings(view, queries.check(view, next.provider().driver(), planned));
@@ -217,7 +217,7 @@ public final class ClusterChangePlanner {
         return found;
     }
 
-    private Optional<Digest> runsNow(HostId host) {
+    private Optional<Digest> runningProvider(HostId host) {
         return snapshot.cluster()
                 .filter(now ->
                         now.node(host).filter(ClusterChangePlanner::mayRun).isPresent())
@@ -334,7 +334,7 @@ public final class ClusterChangePlanner {
             if (!leaves) {
                 nodes.add(node);
             } else if (node.stage() != Stage.WAITING) {
-                nodes.add(node.to(Stage.LEAVING, ""));
+                nodes.add(node.withStage(Stage.LEAVING, ""));
             }
         }
         return cluster.with(cluster.phase(), nodes);

@@ -18,7 +18,7 @@ import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Describes the effects of a cluster change to the user. */
 public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
-    private static final String CONTENT_STAYS = "Every host keeps its content";
+    private static final String CONTENT_UNCHANGED = "Every host keeps its content";
 
     /** What changes, what stays the same, and any warnings. */
     record Texts(List<Change> changes, List<String> stays, List<String> warnings) {
@@ -38,14 +38,14 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
     Texts create(Cluster next, HostFindings found) {
         return new Texts(
                 joins(next, next.nodes(), found),
-                List.of("Hosts that were not selected stay linked and Ready", CONTENT_STAYS),
+                List.of("Hosts that were not selected stay linked and Ready", CONTENT_UNCHANGED),
                 sharedAddresses(next));
     }
 
     Texts add(Cluster next, List<Node> joining, HostFindings found) {
         return new Texts(
                 joins(next, joining, found),
-                List.of("Other hosts are not affected", CONTENT_STAYS),
+                List.of("Other hosts are not affected", CONTENT_UNCHANGED),
                 join(warnings(next), sharedAddresses(next)));
     }
 
@@ -74,7 +74,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
                 : List.of();
         return new Texts(
                 List.of(new Change(name, what)),
-                List.of(name + " stays linked", CONTENT_STAYS),
+                List.of(name + " stays linked", CONTENT_UNCHANGED),
                 join(warnings(next), upgrade));
     }
 
@@ -122,7 +122,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
                             ? "goes back to Ready; its cluster workload is stopped and its cluster data is erased"
                             : "shows In-Use (deleting) until it reconnects and leaves the cluster"));
         }
-        return new Texts(changes, List.of("All hosts stay linked", CONTENT_STAYS), List.of());
+        return new Texts(changes, List.of("All hosts stay linked", CONTENT_UNCHANGED), List.of());
     }
 
     /** Warns about nodes that advertise the same address and therefore cannot reach each other. */

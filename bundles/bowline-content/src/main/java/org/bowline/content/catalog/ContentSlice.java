@@ -127,13 +127,13 @@ public final class ContentSlice {
      * Returns a consistent snapshot of the catalog and the group it belongs to. This host may switch groups between the
      * two reads, and mistaking the new group's empty catalog for the old group's would delete all content.
      */
-    public WantedContent desired() {
+    public DesiredContent desired() {
         while (true) {
             GroupView before = group.view();
             Map<Digest, Entry<CatalogItem>> entries = all();
             GroupView after = group.view();
             if (before.id().equals(after.id()) && before.revision() == after.revision()) {
-                return new WantedContent(after, entries);
+                return new DesiredContent(after, entries);
             }
         }
     }
@@ -141,10 +141,11 @@ public final class ContentSlice {
     /**
      * Returns the content that was set aside after a takeover and has not been discarded yet.
      *
-     * @throws java.io.UncheckedIOException if {@link Group#aside} fails, in which case the set-aside content is unknown
+     * @throws java.io.UncheckedIOException if {@link Group#setAsideChanges} fails, in which case the set-aside content
+     *     is unknown
      */
     public SetAsideContent setAside() {
-        return SetAsideContent.of(group.aside());
+        return SetAsideContent.of(group.setAsideChanges());
     }
 
     /** Builds the changes of one commit from the latest state. Adds no changes if there is nothing to do. */
@@ -178,7 +179,7 @@ public final class ContentSlice {
      */
     public CatalogItem add(CatalogItem draft, Actor actor) throws IOException {
         addUploads(List.of(draft), actor);
-        return listed(draft);
+        return committedItem(draft);
     }
 
     /**
@@ -186,9 +187,9 @@ public final class ContentSlice {
      *
      * @throws RefusedException {@code CONTENT_UNKNOWN}
      */
-    public CatalogItem listed(CatalogItem draft) throws RefusedException {
+    public CatalogItem committedItem(CatalogItem draft) throws RefusedException {
         return get(draft.digest()).stream()
-                .flatMap(entry -> entry.value().named().stream())
+                .flatMap(entry -> entry.value().splitByName().stream())
                 .filter(item -> item.name().equals(draft.name()))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
@@ -233,9 +234,9 @@ public final class ContentSlice {
             Digest digest = draft.digest();
             Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(digest));
             List<CatalogItem> before =
-                    entry.map(existing -> existing.value().named()).orElse(List.of());
-            List<CatalogItem> after = withNames(before, draft.named());
-            CatalogItem item = CatalogItem.joined(after);
+                    entry.map(existing -> existing.value().splitByName()).orElse(List.of());
+            List<CatalogItem> after = withNames(before, draft.splitByName());
+            CatalogItem item = CatalogItem.merge(after);
             if (!after.equals(before) || draft.precedence() > item.precedence()) {
                 long precedence = Math.max(draft.precedence(), item.precedence());
                 Change change = slice.put(digest.value(), item.withPrecedence(precedence));
@@ -279,7 +280,7 @@ public final class ContentSlice {
         String key = digest.value();
         return commit(actor, (changes, preconditions) -> {
             Entry<CatalogItem> entry = get(digest).orElseThrow(() -> unknown(key));
-            List<CatalogItem> rest = new ArrayList<>(entry.value().named());
+            List<CatalogItem> rest = new ArrayList<>(entry.value().splitByName());
             CatalogItem removed = find(name, rest);
             rest.remove(removed);
             preconditions.add(slice.unchanged(key, entry));
@@ -294,7 +295,7 @@ public final class ContentSlice {
 
     /** Returns a change that keeps only the given names of an item, or removes the item if there are none. */
     private Change retainNames(String key, List<CatalogItem> named) {
-        return named.isEmpty() ? slice.remove(key) : slice.put(key, CatalogItem.joined(named));
+        return named.isEmpty() ? slice.remove(key) : slice.put(key, CatalogItem.merge(named));
     }
 
     /**
@@ -313,7 +314,7 @@ public final class ContentSlice {
             part = commit(actor, (changes, preconditions) -> removeFirst(prefix, users, changes, preconditions));
         } while (removed.addAll(part));
         if (removed.isEmpty()) {
-            throw unknown("files in " + DisplayName.shown(prefix, MAX_NAME_LENGTH));
+            throw unknown("files in " + DisplayName.sanitise(prefix, MAX_NAME_LENGTH));
         }
         removed.sort(Comparator.comparing(CatalogItem::name));
         return removed;
@@ -324,11 +325,13 @@ public final class ContentSlice {
             String prefix, ContentUsers users, List<Change> changes, List<Precondition> preconditions)
             throws RefusedException {
         preconditions.addAll(ContentInUse.requireUnused(
-                slice, item -> item.named().stream().allMatch(one -> one.name().startsWith(prefix)), users.needs()));
+                slice,
+                item -> item.splitByName().stream().allMatch(one -> one.name().startsWith(prefix)),
+                users.needs()));
         List<CatalogItem> removed = new ArrayList<>();
         int bytes = 0;
         for (Entry<CatalogItem> entry : all().values()) {
-            Map<Boolean, List<CatalogItem>> inside = entry.value().named().stream()
+            Map<Boolean, List<CatalogItem>> inside = entry.value().splitByName().stream()
                     .collect(Collectors.partitioningBy(item -> item.name().startsWith(prefix)));
             if (!inside.get(true).isEmpty()) {
                 String key = entry.value().digest().value();
@@ -374,9 +377,9 @@ public final class ContentSlice {
         List<Entry<CatalogItem>> ordered = new ArrayList<>(entries.values());
         ordered.sort(Comparator.comparingLong(Entry::revision));
         for (Entry<CatalogItem> entry : ordered) {
-            List<CatalogItem> named = new ArrayList<>(entry.value().named());
+            List<CatalogItem> named = new ArrayList<>(entry.value().splitByName());
             named.replaceAll(item -> taken.add(item.revision() + " " + item.name()) ? item : revisions.next(item));
-            CatalogItem settled = CatalogItem.joined(named);
+            CatalogItem settled = CatalogItem.merge(named);
             if (!settled.equals(entry.value())) {
                 String key = settled.digest().value();
                 group.commit(new Commit(

@@ -57,7 +57,7 @@ public final class ImageBudget {
                 .filter(item -> !item.images().isEmpty())
                 .forEach(item -> {
                     sizes.putIfAbsent(item.digest(), size(item.images()));
-                    item.named()
+                    item.splitByName()
                             .forEach(one -> names.computeIfAbsent(item.digest(), digest -> new HashSet<>())
                                     .add(one.name()));
                 });

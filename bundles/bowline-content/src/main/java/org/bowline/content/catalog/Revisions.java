@@ -22,7 +22,7 @@ final class Revisions {
     private final Map<String, Integer> newest = new HashMap<>();
 
     Revisions(Collection<Entry<CatalogItem>> listed) {
-        listed.stream().flatMap(entry -> entry.value().named().stream()).forEach(item -> {
+        listed.stream().flatMap(entry -> entry.value().splitByName().stream()).forEach(item -> {
             assigned.put(Key.of(item), item.revision());
             newest.merge(item.name(), item.revision(), Math::max);
         });
@@ -45,7 +45,7 @@ final class Revisions {
      */
     List<CatalogItem> assign(List<CatalogItem> drafts, boolean promote) {
         List<CatalogItem> oldestFirst = new ArrayList<>();
-        drafts.forEach(draft -> oldestFirst.addAll(draft.named()));
+        drafts.forEach(draft -> oldestFirst.addAll(draft.splitByName()));
         oldestFirst.sort(Comparator.comparing(CatalogItem::revision));
         for (CatalogItem item : oldestFirst) {
             Integer listed = assigned.get(Key.of(item));
@@ -54,7 +54,7 @@ final class Revisions {
             }
         }
         return drafts.stream()
-                .map(draft -> CatalogItem.joined(draft.named().stream()
+                .map(draft -> CatalogItem.merge(draft.splitByName().stream()
                         .map(item -> item.withRevision(assigned.getOrDefault(Key.of(item), item.revision())))
                         .toList()))
                 .toList();

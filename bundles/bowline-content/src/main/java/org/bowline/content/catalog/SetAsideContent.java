@@ -44,7 +44,7 @@ public record SetAsideContent(Set<String> ids, boolean complete, Map<Digest, Ite
             ids.add(changes.id());
             complete &= !changes.items().isEmpty(); // an empty list means that the changes could not be read
             for (SetAsideChanges.Item change : changes.items()) {
-                if (change.slice().equals(ContentSlice.SLICE) && change.what() == SetAsideChanges.What.PUT) {
+                if (change.slice().equals(ContentSlice.SLICE) && change.what() == SetAsideChanges.Type.PUT) {
                     read(change).ifPresent(item -> items.putIfAbsent(item.digest(), new Item(changes.id(), item)));
                 }
             }

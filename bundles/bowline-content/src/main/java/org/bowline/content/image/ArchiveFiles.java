@@ -156,7 +156,7 @@ final class ArchiveFiles {
     }
 
     File require(String path) throws RefusedException {
-        return find(path).orElseThrow(() -> invalid("does not contain " + DisplayName.shown(path, Image.MAX_NAME)));
+        return find(path).orElseThrow(() -> invalid("does not contain " + DisplayName.sanitise(path, Image.MAX_NAME)));
     }
 
     /** Counts one reference to a manifest, a configuration or a layer, whether or not the archive contains it. */
@@ -239,11 +239,11 @@ final class ArchiveFiles {
         try {
             return new Digest(field.asText());
         } catch (IllegalArgumentException e) {
-            throw invalid("has a digest that is not SHA-256: " + DisplayName.shown(field.asText(), Image.MAX_NAME));
+            throw invalid("has a digest that is not SHA-256: " + DisplayName.sanitise(field.asText(), Image.MAX_NAME));
         }
     }
 
     static String shown(File file) {
-        return DisplayName.shown(file.path(), Image.MAX_NAME);
+        return DisplayName.sanitise(file.path(), Image.MAX_NAME);
     }
 }

@@ -124,7 +124,7 @@ public final class StoredImages implements Images {
         if (archive != null) {
             return archive;
         }
-        Set<Digest> held = store.held();
+        Set<Digest> held = store.digests();
         invalid.keySet().retainAll(held);
         RefusedException.throwIf(Optional.ofNullable(invalid.get(item.digest())));
         try {

@@ -19,12 +19,12 @@ public record ContentReference(CatalogItem item, String group, long seen, String
     }
 
     /** Creates a reference to an item that is in a group's catalog. */
-    public static ContentReference listed(CatalogItem item, String group, long seen) {
+    public static ContentReference inCatalog(CatalogItem item, String group, long seen) {
         return new ContentReference(item, group, seen, "");
     }
 
     /** Creates a reference to an item that has not been in any catalog yet. */
-    public static ContentReference unlisted(CatalogItem item) {
+    public static ContentReference notInCatalog(CatalogItem item) {
         return new ContentReference(item, "", 0, "");
     }
 

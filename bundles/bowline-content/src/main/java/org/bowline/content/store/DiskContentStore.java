@@ -147,7 +147,7 @@ public final class DiskContentStore implements ContentStore {
     }
 
     @Override
-    public Set<Digest> held() {
+    public Set<Digest> digests() {
         return refs.all().keySet();
     }
 

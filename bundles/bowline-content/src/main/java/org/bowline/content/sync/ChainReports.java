@@ -72,12 +72,12 @@ final class ChainReports {
     }
 
     private void publish(String key, String text) {
-        presence.say(key, text.getBytes(StandardCharsets.US_ASCII));
+        presence.publish(key, text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private Map<HostId, String> read(String key) {
         Map<HostId, String> values = new HashMap<>();
-        presence.heard().forEach((host, peer) -> {
+        presence.reports().forEach((host, peer) -> {
             byte[] value = peer.values().get(key);
             if (value != null && peer.reachable()) {
                 values.put(host, new String(value, StandardCharsets.US_ASCII));

@@ -13,7 +13,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Entry;
 import org.bowline.api.identity.HostId;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.chunk.MalformedException;
 import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.ContentReference;
@@ -30,7 +30,7 @@ final class ContentFetch {
     private static final Logger LOG = LoggerFactory.getLogger(ContentFetch.class);
     private static final int KEY = 12; // hex digits of the digest that identify the item in presence
 
-    private final WantedContent desired;
+    private final DesiredContent desired;
     private final DiskContentStore store;
     private final ContentSources sources;
     private final UploadPrefetcher prefetcher;
@@ -60,7 +60,7 @@ final class ContentFetch {
      * @param threads runs one task per channel
      */
     ContentFetch(
-            WantedContent desired,
+            DesiredContent desired,
             List<ItemFetch> items,
             DiskContentStore store,
             ContentSources sources,
@@ -211,7 +211,7 @@ final class ContentFetch {
         long listed = Optional.ofNullable(desired.entries().get(item.digest()))
                 .map(Entry::revision)
                 .orElse(0L);
-        return ContentReference.listed(item, desired.view().id(), listed);
+        return ContentReference.inCatalog(item, desired.view().id(), listed);
     }
 
     private static void logSynced(List<ItemFetch> items) {

@@ -14,7 +14,7 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 
 /**
  * Publishes this host's content status and free space through presence. State changes are published immediately.
@@ -60,7 +60,7 @@ final class ContentReporter {
     }
 
     /** Publishes a report if one is due, and returns the delay until the next call. */
-    Duration report(WantedContent desired) {
+    Duration report(DesiredContent desired) {
         long now = nanos.getAsLong();
         if (changed || now - dueAt >= 0) {
             changed = false;
@@ -69,16 +69,16 @@ final class ContentReporter {
         return Duration.ofNanos(dueAt - now);
     }
 
-    private Duration reportNow(WantedContent desired, long now) {
+    private Duration reportNow(DesiredContent desired, long now) {
         ContentReport report = OwnContentReport.of(desired, statuses);
         List<?> states = states(report);
         long hosts = desired.view().members().size();
         long interval = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, hosts * INTERVAL_PER_HOST));
         boolean statesChanged = !states.equals(publishedStates);
         if (!statesChanged && now - publishedAt < interval) {
-            return ReconcileLoop.sooner(BUSY, Duration.ofNanos(publishedAt + interval - now));
+            return ReconcileLoop.min(BUSY, Duration.ofNanos(publishedAt + interval - now));
         }
-        BiConsumer<String, byte[]> publish = statesChanged ? presence::say : presence::sayProgress;
+        BiConsumer<String, byte[]> publish = statesChanged ? presence::publish : presence::publishProgress;
         publish.accept(ContentReport.KEY, Json.bytes(report));
         publish.accept(
                 HostContentReports.FREE, Long.toString(freeSpace(desired)).getBytes(StandardCharsets.US_ASCII));
@@ -96,7 +96,7 @@ final class ContentReporter {
     }
 
     /** Returns the free space, rounded down because other hosts need it only to predict what will not fit. */
-    private long freeSpace(WantedContent desired) {
+    private long freeSpace(DesiredContent desired) {
         long missing = desired.entries().values().stream()
                 .map(entry -> statuses.apply(entry.value()))
                 .filter(status -> status.state() == HostContentStatus.State.SYNCING)

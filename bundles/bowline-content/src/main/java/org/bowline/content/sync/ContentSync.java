@@ -21,7 +21,7 @@ import org.bowline.api.peers.Presence;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.wire.TransferRateLimit;
 import org.osgi.service.component.annotations.Activate;
@@ -41,8 +41,8 @@ public final class ContentSync {
     private static final Logger LOG = LoggerFactory.getLogger(ContentSync.class);
     private static final Duration BUSY = Duration.ofMillis(500); // while a fetch is running or awaiting a retry
     private static final Duration IDLE = Duration.ofSeconds(10);
-    private static final Duration BETWEEN_COMPARES = Duration.ofSeconds(1); // unless there was a local change
-    private static final Duration BETWEEN_CALLBACKS = Duration.ofMillis(50);
+    private static final Duration MIN_COMPARE_INTERVAL = Duration.ofSeconds(1); // unless there was a local change
+    private static final Duration MIN_CALLBACK_INTERVAL = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final DiskContentStore store;
@@ -66,7 +66,7 @@ public final class ContentSync {
     private boolean itemsChanged = true; // since the item listeners were last called
     private Set<Digest> held = Set.of();
     private long comparedAt; // nano time
-    private long notifiedAt = System.nanoTime() - BETWEEN_CALLBACKS.toNanos();
+    private long notifiedAt = System.nanoTime() - MIN_CALLBACK_INTERVAL.toNanos();
 
     @Activate
     public ContentSync(
@@ -125,24 +125,24 @@ public final class ContentSync {
 
     private Duration round() {
         boolean reconciled = reconcile();
-        WantedContent desired = contentSlice.desired();
+        DesiredContent desired = contentSlice.desired();
         Duration untilReport = IDLE;
-        if (desired.view().known()) { // otherwise running fetches continue, and there is nothing new to report
+        if (desired.view().hasState()) { // otherwise running fetches continue, and there is nothing new to report
             prefetcher.run(desired.view());
             fetches.run(desired);
             untilReport = reporter.report(desired);
         }
         notifyListeners();
         if (changed) {
-            return BETWEEN_CALLBACKS;
+            return MIN_CALLBACK_INTERVAL;
         }
         boolean idle = reconciled && prefetcher.isIdle() && fetches.isIdle() && !fetches.isWaiting();
-        return ReconcileLoop.sooner(untilReport, idle ? IDLE : BUSY);
+        return ReconcileLoop.min(untilReport, idle ? IDLE : BUSY);
     }
 
     /** Returns false if reconciliation must be retried. A failure does not block fetches. */
     private boolean reconcile() {
-        if (!stale && !reconciler.hasAlarm() && System.nanoTime() - comparedAt < BETWEEN_COMPARES.toNanos()) {
+        if (!stale && !reconciler.hasAlarm() && System.nanoTime() - comparedAt < MIN_COMPARE_INTERVAL.toNanos()) {
             return true;
         }
         itemsChanged |= stale;
@@ -150,7 +150,7 @@ public final class ContentSync {
         comparedAt = System.nanoTime();
         boolean compared = compare();
         Set<Digest> before = held;
-        held = store.held();
+        held = store.digests();
         itemsChanged |= !held.equals(before); // for example after corruption, or a re-upload of a catalog item
         return compared;
     }
@@ -175,13 +175,13 @@ public final class ContentSync {
         if (itemsChanged || !fetches.isIdle()) { // running fetches change their progress continuously
             changed = true;
         }
-        if (changed && now - notifiedAt >= BETWEEN_CALLBACKS.toNanos()) {
+        if (changed && now - notifiedAt >= MIN_CALLBACK_INTERVAL.toNanos()) {
             changed = false;
             notifiedAt = now;
-            listeners.wake();
+            listeners.notifyListeners();
             if (itemsChanged) {
                 itemsChanged = false;
-                itemListeners.wake();
+                itemListeners.notifyListeners();
             }
         }
     }

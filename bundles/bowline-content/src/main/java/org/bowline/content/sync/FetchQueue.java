@@ -14,7 +14,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Entry;
 import org.bowline.api.identity.HostId;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.sync.BulkScheduler.Urgency;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ final class FetchQueue {
     // The tiny items that were due at the last run and have not started yet, in order; guarded by this.
     private final Deque<CatalogItem> tiny = new ArrayDeque<>();
     private int tinyFetches; // number of running tiny fetches; guarded by this
-    private @Nullable WantedContent queued; // the argument of the last run; guarded by this
+    private @Nullable DesiredContent queued; // the argument of the last run; guarded by this
 
     /** @param changed called after each successful or failed fetch, unless another tiny fetch follows it directly */
     FetchQueue(
@@ -63,7 +63,7 @@ final class FetchQueue {
      * Starts fetching missing items, and cancels fetches that are no longer needed. Tiny items are fetched in batches
      * that follow each other without another run, because there may be thousands and each run scans them all.
      */
-    synchronized void run(WantedContent desired) {
+    synchronized void run(DesiredContent desired) {
         running.forEach((digest, fetch) -> {
             fetch.progress().measure();
             if (!desired.entries().containsKey(digest)) {
@@ -103,7 +103,7 @@ final class FetchQueue {
         return item.size() < ChunkTransfer.TINY;
     }
 
-    private static boolean isBulk(CatalogItem item, WantedContent desired) {
+    private static boolean isBulk(CatalogItem item, DesiredContent desired) {
         return item.size() >= BULK && Urgency.of(item, desired.view().voters()) != Urgency.CODE;
     }
 
@@ -142,7 +142,7 @@ final class FetchQueue {
         if (!isTiny(ended.get(0).item())) {
             return false;
         }
-        WantedContent desired = queued;
+        DesiredContent desired = queued;
         if (desired == null || tiny.isEmpty()) {
             tinyFetches--;
             return false;
@@ -179,7 +179,7 @@ final class FetchQueue {
                 .thenComparingLong(Entry::revision);
     }
 
-    private void start(WantedContent desired, List<CatalogItem> items) {
+    private void start(DesiredContent desired, List<CatalogItem> items) {
         List<ItemFetch> started = items.stream()
                 .map(item -> new ItemFetch(item, store, () -> reservedForOthers(item.digest())))
                 .toList();

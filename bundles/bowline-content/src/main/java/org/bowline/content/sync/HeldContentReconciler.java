@@ -15,8 +15,8 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.FeedState;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.catalog.SetAsideContent;
-import org.bowline.content.catalog.WantedContent;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
@@ -52,8 +52,8 @@ final class HeldContentReconciler {
     }
 
     synchronized void run() throws IOException {
-        WantedContent desired = contentSlice.desired();
-        if (desired.view().known()) {
+        DesiredContent desired = contentSlice.desired();
+        if (desired.view().hasState()) {
             compare(desired);
             dropDamaged(contentSlice.desired());
         }
@@ -64,7 +64,7 @@ final class HeldContentReconciler {
         return store.verifier().alarms() != seenAlarms;
     }
 
-    private void compare(WantedContent desired) throws IOException {
+    private void compare(DesiredContent desired) throws IOException {
         SetAsideContent aside = setAside(desired);
         List<CatalogItem> unlisted = new ArrayList<>();
         List<Digest> retired = new ArrayList<>();
@@ -75,7 +75,7 @@ final class HeldContentReconciler {
             if (listed != null) {
                 CatalogItem item = listed.value().withManifest(ref.item().manifest());
                 ContentReference now =
-                        ContentReference.listed(item, desired.view().id(), listed.revision());
+                        ContentReference.inCatalog(item, desired.view().id(), listed.revision());
                 if (!now.equals(ref)) {
                     changed.put(digest, now);
                 }
@@ -106,7 +106,7 @@ final class HeldContentReconciler {
     }
 
     /** Reads the set-aside content only if some local item is not in the catalog, because it requires disk I/O. */
-    private SetAsideContent setAside(WantedContent desired) {
+    private SetAsideContent setAside(DesiredContent desired) {
         Set<Digest> unlisted = new HashSet<>(store.refs().all().keySet());
         unlisted.addAll(store.fetches().all().keySet());
         unlisted.removeAll(desired.entries().keySet());
@@ -114,7 +114,7 @@ final class HeldContentReconciler {
     }
 
     /** Returns whether the item has been removed from the catalog of this group or one of its ancestors. */
-    private static boolean isRetired(ContentReference ref, WantedContent desired) {
+    private static boolean isRetired(ContentReference ref, DesiredContent desired) {
         boolean sameHistory = ref.group().equals(desired.view().id())
                 || desired.ancestor(ref.group())
                         .filter(ancestor -> ref.seen() <= ancestor.revision())
@@ -123,12 +123,12 @@ final class HeldContentReconciler {
     }
 
     /** Returns whether the item has never been in the catalog of this group or any of its ancestors. */
-    private static boolean isForeign(ContentReference ref, WantedContent desired) {
+    private static boolean isForeign(ContentReference ref, DesiredContent desired) {
         return !ref.group().equals(desired.view().id())
                 && desired.ancestor(ref.group()).isEmpty();
     }
 
-    private void forgetFetches(WantedContent desired, SetAsideContent aside) throws IOException {
+    private void forgetFetches(DesiredContent desired, SetAsideContent aside) throws IOException {
         boolean upToDate = desired.view().voter() || desired.view().feed() == FeedState.CONNECTED;
         if (!upToDate || !aside.complete()) {
             return; // the fetches may still be needed
@@ -151,9 +151,9 @@ final class HeldContentReconciler {
     /**
      * Marks corrupt content to be fetched again. Content outside the catalog is kept, because no host could send it.
      */
-    private void dropDamaged(WantedContent desired) throws IOException {
+    private void dropDamaged(DesiredContent desired) throws IOException {
         long alarms = store.verifier().alarms();
-        if (alarms == seenAlarms || !desired.view().known()) {
+        if (alarms == seenAlarms || !desired.view().hasState()) {
             return;
         }
         for (Entry<CatalogItem> entry : desired.entries().values()) {

@@ -40,7 +40,7 @@ public final class HostContentReports {
 
     /** Returns the hosts that the leaders cannot reach. */
     Set<HostId> unreachable() {
-        return presence.heard().entrySet().stream()
+        return presence.reports().entrySet().stream()
                 .filter(peer -> !peer.getValue().reachable())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -49,14 +49,14 @@ public final class HostContentReports {
     /** Returns the report of each host that has sent a valid one. */
     public Map<HostId, ContentReport> all() {
         Map<HostId, ContentReport> all = new HashMap<>();
-        presence.heard().forEach((host, peer) -> parser.of(peer).ifPresent(report -> all.put(host, report)));
+        presence.reports().forEach((host, peer) -> parser.of(peer).ifPresent(report -> all.put(host, report)));
         return all;
     }
 
     /** Returns the free space in bytes of each host that has reported it. */
     public Map<HostId, Long> free() {
         Map<HostId, Long> free = new HashMap<>();
-        presence.heard()
+        presence.reports()
                 .forEach((host, peer) -> peer.text(FREE)
                         .filter(text -> text.matches("[0-9]{1,18}"))
                         .ifPresent(text -> free.put(host, Long.parseLong(text))));

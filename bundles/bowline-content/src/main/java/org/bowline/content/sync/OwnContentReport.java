@@ -16,7 +16,7 @@ import org.bowline.api.content.HostContentStatus.State;
 import org.bowline.api.group.Entry;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 
 /**
  * Builds this host's content report. It lists as many missing items as fit into a presence value, in commit order. If
@@ -30,7 +30,7 @@ final class OwnContentReport {
 
     private record Missing(CatalogItem item, long revision, HostContentStatus status) {}
 
-    static ContentReport of(WantedContent desired, Function<CatalogItem, HostContentStatus> statuses) {
+    static ContentReport of(DesiredContent desired, Function<CatalogItem, HostContentStatus> statuses) {
         List<Missing> missing = new ArrayList<>();
         double size = 0; // the sum may not fit into a long
         double left = 0;
@@ -57,7 +57,7 @@ final class OwnContentReport {
     }
 
     /** Returns a report that lists the first {@code count} missing items. */
-    private static ContentReport reportWith(int count, WantedContent desired, List<Missing> missing, int percent) {
+    private static ContentReport reportWith(int count, DesiredContent desired, List<Missing> missing, int percent) {
         HostContentStatus worst = missing.stream()
                 .map(Missing::status)
                 .min(comparing(status -> status.state() != State.NOT_SYNCED))

@@ -175,13 +175,13 @@ final class SourceDownload {
 
     /** Waits up to the limit, and returns whether the download has ended. */
     synchronized boolean await(Duration limit) throws InterruptedException {
-        if (!isOver()) {
+        if (!isFinished()) {
             TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
         }
-        return isOver();
+        return isFinished();
     }
 
-    private boolean isOver() {
+    private boolean isFinished() {
         return failed || threadCount == 0 || connected == 0 && (ending || queue.isDrained());
     }
 

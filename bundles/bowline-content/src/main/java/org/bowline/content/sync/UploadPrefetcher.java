@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 final class UploadPrefetcher {
     private static final Logger LOG = LoggerFactory.getLogger(UploadPrefetcher.class);
     private static final int MAX_UNREAD = 256; // chunks that are known but not yet requested
-    private static final Duration BETWEEN_PARTS = Duration.ofMillis(50); // polling interval for the chunk list
-    private static final Duration UNTIL_LISTED = Duration.ofSeconds(3); // grace period after the upload ends
-    private static final Duration UNTIL_SWEEP = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50); // polling interval for the chunk list
+    private static final Duration CATALOG_GRACE_PERIOD = Duration.ofSeconds(3); // grace period after the upload ends
+    private static final Duration SWEEP_DELAY = Duration.ofMinutes(1);
 
     private final DiskContentStore store;
     private final ContentSources sources;
@@ -66,7 +66,7 @@ final class UploadPrefetcher {
                 return;
             }
         }
-        if (!swept && before != null && System.nanoTime() - before.endedAt > UNTIL_SWEEP.toNanos()) {
+        if (!swept && before != null && System.nanoTime() - before.endedAt > SWEEP_DELAY.toNanos()) {
             swept = true;
             store.scheduleSweep();
         }
@@ -82,7 +82,7 @@ final class UploadPrefetcher {
      */
     boolean finish(CatalogItem item, ChunkTransfer.Content content) throws IOException {
         Prefetch running = last;
-        if (running == null || !running.isRunning() || !running.mayBeOf(item) || running.listed.getAndSet(true)) {
+        if (running == null || !running.isRunning() || !running.mayMatch(item) || running.listed.getAndSet(true)) {
             return false;
         }
         try (ChunkList chunks = store.manifests().open(item.manifest()).chunks()) {
@@ -132,7 +132,7 @@ final class UploadPrefetcher {
         }
 
         /** A wrong guess is harmless, because the transfer then fetches the chunks of the item's manifest anyway. */
-        boolean mayBeOf(CatalogItem item) {
+        boolean mayMatch(CatalogItem item) {
             return leader.equals(item.addedOn()) && upload.length() == item.size();
         }
 
@@ -156,7 +156,7 @@ final class UploadPrefetcher {
             try {
                 sources.send(leader, this::readList);
                 queue.complete();
-                isStoppedWithin(UNTIL_LISTED);
+                isStoppedWithin(CATALOG_GRACE_PERIOD);
             } catch (ContentSources.DiskException e) {
                 throw new IllegalStateException("Unexpected disk failure while reading a remote chunk list", e);
             } finally {
@@ -180,7 +180,7 @@ final class UploadPrefetcher {
                     }
                     queue.add(ChunkList.headerless(entries.get()));
                 }
-            } while (!isStoppedWithin(BETWEEN_PARTS));
+            } while (!isStoppedWithin(POLL_INTERVAL));
             return true;
         }
 

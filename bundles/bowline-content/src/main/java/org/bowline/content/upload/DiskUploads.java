@@ -136,11 +136,11 @@ public final class DiskUploads implements Uploads {
 
     @Override
     public Upload create(String name, OptionalLong length, Actor actor) throws IOException {
-        return open(description(new Announced(name, length, Optional.empty()), actor, false))
+        return open(description(new FileMetadata(name, length, Optional.empty()), actor, false))
                 .view();
     }
 
-    private static UploadDescription description(Announced file, Actor actor, boolean plain) {
+    private static UploadDescription description(FileMetadata file, Actor actor, boolean plain) {
         if (file.length().isPresent() && file.length().getAsLong() < 0) {
             throw new IllegalArgumentException(
                     "Negative upload length: " + file.length().getAsLong());
@@ -280,7 +280,7 @@ public final class DiskUploads implements Uploads {
     }
 
     @Override
-    public Taken take(Announced file, long from, InputStream bytes, Actor actor) throws IOException {
+    public UploadResult upload(FileMetadata file, long from, InputStream bytes, Actor actor) throws IOException {
         UploadDescription description = description(file, actor, true);
         long before = from > 0
                 ? 0
@@ -292,31 +292,31 @@ public final class DiskUploads implements Uploads {
             append(id, from, bytes);
             CatalogItem item = finish(id, file.digest());
             done = true;
-            return new Taken(item, Math.min(item.size(), upload.added() + before));
+            return new UploadResult(item, Math.min(item.size(), upload.added() + before));
         } finally {
             plain.ended(upload, done);
         }
     }
 
     @Override
-    public Unpacked unpack(InputStream archive, Actor actor) throws IOException {
-        return audit.during(actor, ADD, "", () -> unpackAll(archive, actor), done -> ContentSlice.text(done.items()));
+    public UnpackResult unpack(InputStream archive, Actor actor) throws IOException {
+        return audit.call(actor, ADD, "", () -> unpackAll(archive, actor), done -> ContentSlice.text(done.items()));
     }
 
-    private Unpacked unpackAll(InputStream archive, Actor actor) throws IOException {
+    private UnpackResult unpackAll(InputStream archive, Actor actor) throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now())); // fail early, before the data is sent
         SenderStream sender = new SenderStream(archive, nanoTime);
         try (OpenUpload.Claim slot = slots.next(actor.name(), sender);
                 FolderUpload folder = new FolderUpload(store, directory(newId()))) {
             folder.read(sender);
-            Unpacked unpacked = new Unpacked(publication.publish(folder, actor), folder.added());
+            UnpackResult unpacked = new UnpackResult(publication.publish(folder, actor), folder.added());
             LOG.info("Added {}", ContentSlice.text(unpacked.items()));
             return unpacked;
         }
     }
 
     @Override
-    public Optional<Upload> kept(String name, Actor actor) {
+    public Optional<Upload> findInterrupted(String name, Actor actor) {
         return plain.longestPartial(name, actor).map(OpenUpload::view);
     }
 

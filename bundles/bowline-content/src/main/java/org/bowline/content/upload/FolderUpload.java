@@ -123,7 +123,7 @@ final class FolderUpload implements Closeable {
 
     private void readFiles(TarReader tar, Chunker chunker, ChunkWriter writer) throws IOException {
         for (var member = tar.next(); member.isPresent(); member = tar.next()) {
-            if (!member.get().folder()) {
+            if (!member.get().directory()) {
                 add(name(member.get().path()), tar.content(), chunker, writer);
             }
         }
@@ -166,7 +166,7 @@ final class FolderUpload implements Closeable {
         if (!ContentSlice.isName(name)) {
             throw new RefusedException(
                     Refusal.CONTENT_NAME_INVALID,
-                    "The folder contains a file with an invalid name: " + DisplayName.shown(name, SHOWN));
+                    "The folder contains a file with an invalid name: " + DisplayName.sanitise(name, SHOWN));
         }
         if (!names.add(name)) {
             throw invalid("contains a duplicate path: " + name);

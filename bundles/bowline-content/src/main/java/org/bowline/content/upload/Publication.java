@@ -148,7 +148,7 @@ final class Publication {
         }
         List<CatalogItem> listed = new ArrayList<>();
         for (CatalogItem one : named) {
-            listed.add(contentSlice.listed(one));
+            listed.add(contentSlice.committedItem(one));
         }
         return listed;
     }
@@ -178,8 +178,8 @@ final class Publication {
         Map<Digest, List<CatalogItem>> same = named.stream()
                 .collect(Collectors.groupingBy(CatalogItem::digest, LinkedHashMap::new, Collectors.toList()));
         for (List<CatalogItem> files : same.values()) {
-            Stream<CatalogItem> listed =
-                    contentSlice.get(files.get(0).digest()).stream().flatMap(entry -> entry.value().named().stream());
+            Stream<CatalogItem> listed = contentSlice.get(files.get(0).digest()).stream()
+                    .flatMap(entry -> entry.value().splitByName().stream());
             long names = Stream.concat(files.stream(), listed)
                     .map(CatalogItem::name)
                     .distinct()
@@ -191,14 +191,14 @@ final class Publication {
                                 .formatted(files.get(0).name(), names, ContentSlice.MAX_NAMES));
             }
         }
-        return same.values().stream().map(CatalogItem::joined).toList();
+        return same.values().stream().map(CatalogItem::merge).toList();
     }
 
     /** Returns references for the new drafts. Items that are already stored and in the catalog keep their reference. */
     private Map<Digest, ContentReference> newReferences(List<CatalogItem> drafts) {
         return drafts.stream()
                 .filter(draft -> store.refs().get(draft.digest()).isEmpty() || !isInCatalog(draft.digest()))
-                .collect(Collectors.toMap(CatalogItem::digest, ContentReference::unlisted));
+                .collect(Collectors.toMap(CatalogItem::digest, ContentReference::notInCatalog));
     }
 
     private boolean isInCatalog(Digest digest) {
@@ -260,7 +260,7 @@ final class Publication {
             upload.manifest(whole, draft);
             Digest manifest = draft.end();
             CatalogItem item = withManifest.apply(manifest);
-            draft.keep(manifest, () -> store.refs().put(item.digest(), ContentReference.unlisted(item)));
+            draft.keep(manifest, () -> store.refs().put(item.digest(), ContentReference.notInCatalog(item)));
             return item;
         }
     }

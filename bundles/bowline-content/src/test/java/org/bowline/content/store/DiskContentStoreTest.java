@@ -108,7 +108,7 @@ class DiskContentStoreTest {
                     List.of(),
                     0,
                     "");
-            draft.keep(manifest, () -> store.refs().put(content, ContentReference.unlisted(item)));
+            draft.keep(manifest, () -> store.refs().put(content, ContentReference.notInCatalog(item)));
             return item;
         }
     }
@@ -186,7 +186,7 @@ class DiskContentStoreTest {
         reopen(0);
 
         assertThat(files(base.resolve("tmp"))).isEmpty();
-        assertThat(store.held()).containsExactly(item.digest());
+        assertThat(store.digests()).containsExactly(item.digest());
     }
 
     @Test

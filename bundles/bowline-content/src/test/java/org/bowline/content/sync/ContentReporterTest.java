@@ -13,7 +13,7 @@ import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.base.json.Json;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
 import org.bowline.testkit.TestHost;
@@ -92,7 +92,8 @@ class ContentReporterTest {
 
     private Duration reportAt(long time) {
         millis = time;
-        return reporter.report(new WantedContent(group.view(), Map.of(Listed.digest(1), Listed.entry(1))));
+        return reporter.report(
+                new DesiredContent(group.view(), Map.of(CatalogEntries.digest(1), CatalogEntries.entry(1))));
     }
 
     private HostContentStatus read() {
@@ -104,11 +105,11 @@ class ContentReporterTest {
         return published(ContentReport.KEY)
                 .flatMap(text -> Json.parse(text, ContentReport.class))
                 .orElseThrow()
-                .status(Listed.entry(1).value(), Listed.entry(1).revision());
+                .status(CatalogEntries.entry(1).value(), CatalogEntries.entry(1).revision());
     }
 
     private Optional<String> published(String key) {
-        return presence.heard().get(self.id()).text(key);
+        return presence.reports().get(self.id()).text(key);
     }
 
     private static HostContentStatus syncing(int percent) {

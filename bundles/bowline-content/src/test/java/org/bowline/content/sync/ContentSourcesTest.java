@@ -66,16 +66,16 @@ class ContentSourcesTest {
     private HostId member(long revision) throws IOException {
         TestIdentity identity = new TestIdentity();
         Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts("b"), 0);
-        group.commit(Commit.of(Listed.ADMIN, new Change.Admit(member)));
+        group.commit(Commit.of(CatalogEntries.ADMIN, new Change.Admit(member)));
         ContentReport report =
                 new ContentReport(revision, HostContentStatus.State.SYNCED, 100, "", "", Map.of(), 0, "");
-        new MemoryPresence(board, identity.id(), "boot").say(ContentReport.KEY, Json.bytes(report));
+        new MemoryPresence(board, identity.id(), "boot").publish(ContentReport.KEY, Json.bytes(report));
         return identity.id();
     }
 
     @Test
     void holdersComeFirstStartingWithTheLeastUsed() throws IOException {
-        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
+        CatalogItem item = contentSlice.add(CatalogEntries.entry(1).value(), CatalogEntries.ADMIN);
         long listed = contentSlice.get(item.digest()).orElseThrow().revision();
         HostId without = member(listed - 1);
         HostId busy = member(listed);
@@ -89,7 +89,7 @@ class ContentSourcesTest {
 
     @Test
     void onlyReachableHostsThatReportTheItemCountAsHolders() throws IOException {
-        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
+        CatalogItem item = contentSlice.add(CatalogEntries.entry(1).value(), CatalogEntries.ADMIN);
         Entry<CatalogItem> listed = contentSlice.get(item.digest()).orElseThrow();
         member(listed.revision() - 1);
         HostId unreachable = member(listed.revision());
@@ -105,7 +105,7 @@ class ContentSourcesTest {
 
     @Test
     void aBusyHostIsDistinguishedFromAnUnreachableOrDishonestOne() throws IOException {
-        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
+        CatalogItem item = contentSlice.add(CatalogEntries.entry(1).value(), CatalogEntries.ADMIN);
         HostId holder = member(contentSlice.get(item.digest()).orElseThrow().revision());
         IOException cause = new IOException("closed");
 
@@ -122,7 +122,7 @@ class ContentSourcesTest {
 
     @Test
     void theNumberOfPresenceReadsDoesNotGrowWithTheGroup() throws IOException {
-        CatalogItem item = contentSlice.add(Listed.entry(1).value(), Listed.ADMIN);
+        CatalogItem item = contentSlice.add(CatalogEntries.entry(1).value(), CatalogEntries.ADMIN);
         member(0);
         sources.candidates(sources.holders(item), Set.of());
         int few = reads.getAndSet(0);

@@ -30,7 +30,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
 import org.bowline.content.catalog.ContentSlice;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkingParameters;
 import org.bowline.content.chunk.Digests;
@@ -55,7 +55,7 @@ class FetchQueueTest {
     @TempDir
     Path base;
 
-    private final TestIdentity self = Listed.IDENTITY;
+    private final TestIdentity self = CatalogEntries.IDENTITY;
     private final MemoryGroup group = new MemoryGroup(new MemoryGroup.World(), member(self));
     private final UnresponsivePeers peers = new UnresponsivePeers();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -69,7 +69,7 @@ class FetchQueueTest {
     /** Sets up a 5 MiB store and a second member that never responds. */
     @BeforeEach
     void open() throws IOException {
-        group.commit(Commit.of(Listed.ADMIN, new Change.Admit(member(new TestIdentity()))));
+        group.commit(Commit.of(CatalogEntries.ADMIN, new Change.Admit(member(new TestIdentity()))));
         store = DiskContentStore.at(base, 5 * MIB);
         MemoryPresence presence = new MemoryPresence(new MemoryPresence.Board(), self.id(), "boot");
         HostContentReports reports = new HostContentReports(presence, new ContentSlice(group));
@@ -113,21 +113,21 @@ class FetchQueueTest {
     private Entry<CatalogItem> started(int number, int chunks) throws IOException {
         long size = (long) chunks * MIB;
         try (ManifestFiles.Draft draft = store.manifests().draft()) {
-            draft.head(new Manifest(Listed.digest(number), size, ChunkingParameters.COMPRESSED, chunks));
+            draft.head(new Manifest(CatalogEntries.digest(number), size, ChunkingParameters.COMPRESSED, chunks));
             for (int i = 0; i < chunks; i++) {
-                draft.chunk(new Chunk(Listed.digest(100 * number + i), MIB));
+                draft.chunk(new Chunk(CatalogEntries.digest(100 * number + i), MIB));
             }
             Digest manifest = draft.end();
-            CatalogItem item = Listed.entry(number, size, manifest).value();
+            CatalogItem item = CatalogEntries.entry(number, size, manifest).value();
             draft.keep(manifest, () -> store.fetches().put(item.digest(), item));
-            return Listed.entry(number, size, manifest);
+            return CatalogEntries.entry(number, size, manifest);
         }
     }
 
     private void run(List<Entry<CatalogItem>> listed) {
         Map<Digest, Entry<CatalogItem>> entries = new LinkedHashMap<>();
         listed.forEach(entry -> entries.put(entry.value().digest(), entry));
-        fetches.run(new WantedContent(group.view(), entries));
+        fetches.run(new DesiredContent(group.view(), entries));
     }
 
     @Test
@@ -145,7 +145,7 @@ class FetchQueueTest {
 
     @Test
     void noSpaceIsReservedBeforeTheManifestIsFetched() throws IOException {
-        Entry<CatalogItem> unknown = Listed.entry(1, 3 * MIB, Listed.digest(1));
+        Entry<CatalogItem> unknown = CatalogEntries.entry(1, 3 * MIB, CatalogEntries.digest(1));
         Entry<CatalogItem> started = started(2, 4);
         run(List.of(unknown));
         await().until(() -> peers.dialled.get() == 1);
@@ -158,28 +158,34 @@ class FetchQueueTest {
     @Test
     void newItemsComeFirstThenTheLongestWaitingRetries() {
         List<Entry<CatalogItem>> missing = new ArrayList<>();
-        List.of(1, 2, 4, 3).forEach(number -> missing.add(Listed.entry(number)));
+        List.of(1, 2, 4, 3).forEach(number -> missing.add(CatalogEntries.entry(number)));
         long now = System.nanoTime();
-        Map<Digest, FetchFailure> failed = Map.of(Listed.digest(1), due(now - 1000), Listed.digest(2), due(now - 2000));
+        Map<Digest, FetchFailure> failed =
+                Map.of(CatalogEntries.digest(1), due(now - 1000), CatalogEntries.digest(2), due(now - 2000));
 
-        missing.sort(FetchQueue.order(failed, Set.of(Listed.LEADER)));
+        missing.sort(FetchQueue.order(failed, Set.of(CatalogEntries.LEADER)));
 
-        assertThat(missing).containsExactly(Listed.entry(3), Listed.entry(4), Listed.entry(2), Listed.entry(1));
+        assertThat(missing)
+                .containsExactly(
+                        CatalogEntries.entry(3),
+                        CatalogEntries.entry(4),
+                        CatalogEntries.entry(2),
+                        CatalogEntries.entry(1));
     }
 
     private static Entry<CatalogItem> bulk(int number, Kind kind) {
-        return Listed.entry(number, 100 * MIB, Listed.digest(number), kind);
+        return CatalogEntries.entry(number, 100 * MIB, CatalogEntries.digest(number), kind);
     }
 
     @Test
     void releasesAndProvidersComeFirstThenSmallItems() {
         List<Entry<CatalogItem>> missing = new ArrayList<>();
         missing.add(bulk(1, Kind.IMAGE));
-        missing.add(Listed.entry(2));
+        missing.add(CatalogEntries.entry(2));
         missing.add(bulk(3, Kind.PROVIDER));
         missing.add(bulk(4, Kind.AGENT));
 
-        missing.sort(FetchQueue.order(Map.of(), Set.of(Listed.LEADER)));
+        missing.sort(FetchQueue.order(Map.of(), Set.of(CatalogEntries.LEADER)));
 
         assertThat(missing).extracting(Entry::revision).containsExactly(30L, 40L, 20L, 10L);
     }
@@ -200,7 +206,7 @@ class FetchQueueTest {
     @Test
     void tinyItemsAreFetchedBackToBackWithoutWaitingForBulkTransfers() {
         List<Entry<CatalogItem>> listed = new ArrayList<>(List.of(bulk(1, Kind.IMAGE), bulk(2, Kind.IMAGE)));
-        IntStream.range(3, 1003).forEach(number -> listed.add(Listed.entry(number)));
+        IntStream.range(3, 1003).forEach(number -> listed.add(CatalogEntries.entry(number)));
 
         run(listed);
         await().until(() -> peers.dialled.get() == 2 + 2);
@@ -213,13 +219,13 @@ class FetchQueueTest {
     @Test
     void tinyItemsShareAFetchWhileTheirTotalSizeIsTiny() {
         run(IntStream.range(0, 4)
-                .mapToObj(number -> Listed.entry(number, MIB / 4, Listed.digest(number)))
+                .mapToObj(number -> CatalogEntries.entry(number, MIB / 4, CatalogEntries.digest(number)))
                 .toList());
 
         await().during(Duration.ofMillis(200)).until(() -> peers.dialled.get() == 1);
 
         run(IntStream.range(0, 9)
-                .mapToObj(number -> Listed.entry(number, MIB / 4, Listed.digest(number)))
+                .mapToObj(number -> CatalogEntries.entry(number, MIB / 4, CatalogEntries.digest(number)))
                 .toList());
 
         await().until(() -> peers.dialled.get() == 2);

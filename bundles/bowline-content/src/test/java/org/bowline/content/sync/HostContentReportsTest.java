@@ -17,7 +17,7 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Member;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
-import org.bowline.content.catalog.WantedContent;
+import org.bowline.content.catalog.DesiredContent;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestHost;
@@ -34,19 +34,19 @@ class HostContentReportsTest {
     private final MemoryGroup group =
             new MemoryGroup(new MemoryGroup.World(), new Member(self.id(), self.key(), TestHost.linkableFacts("a"), 0));
 
-    private WantedContent desired(int count) {
+    private DesiredContent desired(int count) {
         Map<Digest, Entry<CatalogItem>> entries = new LinkedHashMap<>();
         for (int i = 1; i <= count; i++) {
-            entries.put(Listed.digest(i), Listed.entry(i));
+            entries.put(CatalogEntries.digest(i), CatalogEntries.entry(i));
         }
-        return new WantedContent(group.view(), entries);
+        return new DesiredContent(group.view(), entries);
     }
 
     private Optional<ContentReport> read(byte[] report) {
         return Json.parse(new String(report, StandardCharsets.UTF_8), ContentReport.class);
     }
 
-    private List<HostContentStatus> asRead(ContentReport report, WantedContent desired) {
+    private List<HostContentStatus> asRead(ContentReport report, DesiredContent desired) {
         ContentReport read = read(Json.bytes(report)).orElseThrow();
         List<HostContentStatus> holdings = new ArrayList<>();
         desired.entries().values().forEach(entry -> holdings.add(read.status(entry.value(), entry.revision())));
@@ -65,7 +65,7 @@ class HostContentReportsTest {
 
     @Test
     void itemsThatDoNotFitIntoTheReportNeverCountAsSynced() throws Exception {
-        WantedContent desired = desired(40);
+        DesiredContent desired = desired(40);
 
         ContentReport report =
                 OwnContentReport.of(desired, item -> item.name().endsWith("1") ? HostContentStatus.SYNCED : STUCK);
@@ -82,7 +82,7 @@ class HostContentReportsTest {
 
     @Test
     void storedItemsCountAsSyncedEvenIfEarlierItemsDoNotFitIntoTheReport() throws Exception {
-        WantedContent desired = desired(30);
+        DesiredContent desired = desired(30);
         Set<String> stuck = Set.of("bundle 2", "bundle 3", "bundle 5", "bundle 8", "bundle 13");
 
         ContentReport report =
@@ -133,7 +133,8 @@ class HostContentReportsTest {
         Fuzz.feed(
                 json -> {
                     Optional<ContentReport> read = read(json);
-                    read.ifPresent(parsed -> parsed.status(Listed.entry(1).value(), 1));
+                    read.ifPresent(
+                            parsed -> parsed.status(CatalogEntries.entry(1).value(), 1));
                     return read.orElse(null);
                 },
                 Json.bytes(report));

@@ -232,7 +232,7 @@ class DiskUploadsTest {
 
         long kept = uploads.find(id).orElseThrow().offset();
         assertThat(kept).isBetween(MIB * 1L, 3L * MIB);
-        assertThat(store.held()).isEmpty();
+        assertThat(store.digests()).isEmpty();
         assertThat(contentSlice.all()).isEmpty();
         uploads.cancel(id);
         await().until(() -> store.space().free() == 3 * MIB);

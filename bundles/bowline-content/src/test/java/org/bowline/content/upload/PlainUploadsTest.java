@@ -18,7 +18,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
-import org.bowline.api.content.Uploads.Announced;
+import org.bowline.api.content.Uploads.FileMetadata;
 import org.bowline.api.group.Member;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.ContentUsers;
@@ -76,8 +76,8 @@ class PlainUploadsTest {
     }
 
     private CatalogItem take(String name, long from, InputStream in, Optional<Digest> digest) throws IOException {
-        Announced file = new Announced(name, OptionalLong.of(bytes.length), digest);
-        return uploads.take(file, from, in, ADMIN).item();
+        FileMetadata file = new FileMetadata(name, OptionalLong.of(bytes.length), digest);
+        return uploads.upload(file, from, in, ADMIN).item();
     }
 
     private InputStream part(int from, int to) {
@@ -96,7 +96,7 @@ class PlainUploadsTest {
     }
 
     private long kept() {
-        return uploads.kept("bundle", ADMIN).orElseThrow().offset();
+        return uploads.findInterrupted("bundle", ADMIN).orElseThrow().offset();
     }
 
     private static void assertRefused(Refusal refusal, ThrowingCallable act) {
@@ -157,7 +157,7 @@ class PlainUploadsTest {
 
     @Test
     void anInterruptedUploadOfUnknownLengthIsDiscarded() {
-        Announced file = new Announced("bundle", OptionalLong.empty(), Optional.empty());
+        FileMetadata file = new FileMetadata("bundle", OptionalLong.empty(), Optional.empty());
         InputStream broken = new SequenceInputStream(part(0, MIB), new InputStream() {
             @Override
             public int read() throws IOException {
@@ -165,7 +165,7 @@ class PlainUploadsTest {
             }
         });
 
-        assertThatThrownBy(() -> uploads.take(file, 0, broken, ADMIN)).hasMessage("connection reset");
+        assertThatThrownBy(() -> uploads.upload(file, 0, broken, ADMIN)).hasMessage("connection reset");
 
         assertThat(uploads.all()).isEmpty();
     }
@@ -178,7 +178,7 @@ class PlainUploadsTest {
 
         assertThat(second.name()).isEqualTo("two");
         assertThat(take("two", 0, part(0, bytes.length))).isEqualTo(second);
-        assertThat(contentSlice.get(first.digest()).orElseThrow().value().named())
+        assertThat(contentSlice.get(first.digest()).orElseThrow().value().splitByName())
                 .extracting(CatalogItem::name)
                 .containsExactly("one", "two");
         assertRefused(

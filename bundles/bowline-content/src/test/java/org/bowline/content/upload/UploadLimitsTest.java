@@ -17,9 +17,9 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.api.content.Uploads.Announced;
-import org.bowline.api.content.Uploads.Taken;
+import org.bowline.api.content.Uploads.FileMetadata;
 import org.bowline.api.content.Uploads.Upload;
+import org.bowline.api.content.Uploads.UploadResult;
 import org.bowline.api.group.Member;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.store.DiskContentStore;
@@ -139,11 +139,11 @@ class UploadLimitsTest {
     void identicalContentUnderAnotherNameNeedsNoSpace() throws IOException {
         byte[] bytes = new byte[3 * MIB];
         new Random(2).nextBytes(bytes);
-        Announced one = new Announced("one", OptionalLong.of(bytes.length), Optional.empty());
-        Announced two = new Announced("two", OptionalLong.of(bytes.length), Optional.empty());
-        Taken first = uploads.take(one, 0, new ByteArrayInputStream(bytes), ADMIN);
+        FileMetadata one = new FileMetadata("one", OptionalLong.of(bytes.length), Optional.empty());
+        FileMetadata two = new FileMetadata("two", OptionalLong.of(bytes.length), Optional.empty());
+        UploadResult first = uploads.upload(one, 0, new ByteArrayInputStream(bytes), ADMIN);
 
-        Taken second = uploads.take(two, 0, new ByteArrayInputStream(bytes), ADMIN);
+        UploadResult second = uploads.upload(two, 0, new ByteArrayInputStream(bytes), ADMIN);
 
         assertThat(first.added()).isEqualTo(bytes.length);
         assertThat(second.added()).isZero();

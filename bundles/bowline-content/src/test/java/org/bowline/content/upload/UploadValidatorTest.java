@@ -75,7 +75,7 @@ class UploadValidatorTest implements UploadValidator {
             assertThat(e.detail()).contains("bad.tar", "line 1");
         });
         assertThat(contentSlice.items()).isEmpty();
-        assertThat(store.held()).isEmpty();
+        assertThat(store.digests()).isEmpty();
         assertThat(uploads.all()).isEmpty();
     }
 

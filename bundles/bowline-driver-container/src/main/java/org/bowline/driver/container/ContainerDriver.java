@@ -177,7 +177,7 @@ public final class ContainerDriver implements RoleDriver {
 
     /** A pod that is not well makes the role fail, so there is nothing besides. */
     @Override
-    public Optional<HealthCheck.Complaint> health() {
+    public Optional<HealthCheck.Problem> health() {
         return Optional.empty();
     }
 

@@ -34,7 +34,7 @@ record NeedsCheck(Optional<Images> images, Path network) {
     List<Reason> missing(Needs needs) throws IOException {
         List<Reason> missing = new ArrayList<>();
         for (String condition : needs.host()) {
-            unfit(condition).ifPresent(problem -> missing.add(new Reason(Refusal.HOST_UNFIT, problem)));
+            unmetCondition(condition).ifPresent(problem -> missing.add(new Reason(Refusal.HOST_UNFIT, problem)));
         }
         for (String program : needs.programs()) {
             if (!isOnPath(program)) {
@@ -50,7 +50,7 @@ record NeedsCheck(Optional<Images> images, Path network) {
     }
 
     /** Returns a reason for each port that cannot be bound on the node's address. */
-    static List<Reason> taken(List<String> ports, String address) throws IOException {
+    static List<Reason> portsInUse(List<String> ports, String address) throws IOException {
         List<Reason> taken = new ArrayList<>();
         for (String port : ports) {
             InetSocketAddress socket = new InetSocketAddress(address, Integer.parseInt(port.replace(UDP, "")));
@@ -62,7 +62,7 @@ record NeedsCheck(Optional<Images> images, Path network) {
         return taken;
     }
 
-    private Optional<String> unfit(String condition) throws IOException {
+    private Optional<String> unmetCondition(String condition) throws IOException {
         String user = System.getProperty("user.name");
         return switch (condition) {
             case Needs.ROOT -> unless(user.equals("root"), "The provider requires root, but the agent runs as " + user);

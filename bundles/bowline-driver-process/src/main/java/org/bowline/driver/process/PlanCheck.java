@@ -29,7 +29,8 @@ record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> runn
                         new RefusedException(Refusal.CONTENT_NOT_HERE, "The provider has not reached this host yet"));
         Needs needs = next.needs(planned.self().role());
         List<Reason> missing = new ArrayList<>(host.missing(needs));
-        missing.addAll(NeedsCheck.taken(newPorts(needs, planned), planned.self().address()));
+        missing.addAll(
+                NeedsCheck.portsInUse(newPorts(needs, planned), planned.self().address()));
         List<String> warnings = new ArrayList<>();
         if (planned.replaces().isPresent()) {
             providers

@@ -23,7 +23,7 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Images;
 import org.bowline.api.identity.Host;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.AgentRestart;
@@ -84,7 +84,7 @@ public final class ProcessDriver implements RoleDriver {
         providers = new ProviderStore(store, folder.resolve("providers"));
         supervisor = new ProcessSupervisor(folder.resolve("run"), limits);
         nodeFile = new StateFile(folder.resolve("node.json"));
-        node = nodeFile.readOrDrop(bytes -> Json.MAPPER.readValue(bytes, NodeRecord.class));
+        node = nodeFile.readOrDelete(bytes -> Json.MAPPER.readValue(bytes, NodeRecord.class));
     }
 
     /** Leaves the process running if this module or the whole agent is being updated. */
@@ -139,11 +139,11 @@ public final class ProcessDriver implements RoleDriver {
     @Override
     public RoleState reconcile(Assignment assignment) throws IOException {
         Path data = data(assignment);
-        if (!FileTree.beside(data).isEmpty()) {
+        if (!FileTree.siblings(data).isEmpty()) {
             supervisor.stop(); // the process belongs to another cluster
             cleanUp();
             supervisor.erase();
-            FileTree.deleteOthers(data);
+            FileTree.deleteSiblings(data);
         }
         Unpacked unpacked = providers.unpacked(required(assignment.content()));
         Optional<ProcessSpec> spec = install(assignment, unpacked);
@@ -199,8 +199,8 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     @Override
-    public Optional<Complaint> health() {
-        return supervisor.complaint();
+    public Optional<Problem> health() {
+        return supervisor.problem();
     }
 
     @Override

@@ -53,7 +53,7 @@ class BadProcessTest {
                         .health()
                         .filter(now -> now.reason().startsWith("x 1 exited with"))
                         .isPresent());
-        await("repeated restarts").atMost(Machine.SOON).until(() -> Files.size(machine.file("starts")) >= 6);
+        await("repeated restarts").atMost(Machine.TIMEOUT).until(() -> Files.size(machine.file("starts")) >= 6);
     }
 
     @Test
@@ -135,7 +135,7 @@ class BadProcessTest {
     private void awaitHealthCheck() throws IOException {
         Path output = machine.folder.resolve("run/commands/health.log");
         Files.writeString(output, "old output");
-        await().atMost(Machine.SOON).until(() -> output.toFile().length() == 0);
+        await().atMost(Machine.TIMEOUT).until(() -> output.toFile().length() == 0);
     }
 
     @Test
@@ -143,7 +143,7 @@ class BadProcessTest {
         Assignment assignment = machine.of("start: while :; do echo much ado about nothing; done");
         machine.running(assignment);
 
-        await().atMost(Machine.SOON).until(() -> machine.driver.health().isPresent());
+        await().atMost(Machine.TIMEOUT).until(() -> machine.driver.health().isPresent());
 
         assertThat(machine.driver.health().orElseThrow().reason()).contains("flooding");
         assertThat(machine.running(assignment).state()).isEqualTo(State.RUNNING);

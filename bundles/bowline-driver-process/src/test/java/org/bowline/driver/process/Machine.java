@@ -19,7 +19,7 @@ import org.bowline.testkit.TestHost;
 
 /** A host whose agent can be replaced while its processes keep running. Uses short intervals to speed up tests. */
 final class Machine implements AutoCloseable {
-    static final Duration SOON = AwaitDefaults.LIMIT;
+    static final Duration TIMEOUT = AwaitDefaults.LIMIT;
     static final long LOG = 20_000; // bytes
 
     /** A role that becomes healthy only when the test calls {@link #allow}, and needs that again after each restart. */
@@ -89,7 +89,7 @@ final class Machine implements AutoCloseable {
 
     /** Reconciles until the role reaches the given state. */
     RoleState reach(Assignment assignment, RoleState.State state) {
-        return await().atMost(SOON)
+        return await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> driver.reconcile(assignment), now -> now.state() == state);
     }
@@ -118,7 +118,7 @@ final class Machine implements AutoCloseable {
 
     /** Waits for a process to write its PID to the file, and returns the PID. */
     long process(String file) {
-        return await().atMost(SOON)
+        return await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> number(file), Optional::isPresent)
                 .orElseThrow();
@@ -126,7 +126,7 @@ final class Machine implements AutoCloseable {
 
     /** Waits until the file contains the PID of a different process that is running. */
     void awaitOther(String file, long before) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() ->
                         number(file).filter(now -> now != before && runs(now)).isPresent());
@@ -138,7 +138,7 @@ final class Machine implements AutoCloseable {
     }
 
     static void awaitEnd(long process) {
-        await().atMost(SOON).until(() -> !runs(process));
+        await().atMost(TIMEOUT).until(() -> !runs(process));
     }
 
     /** Kills the process externally, as an operator would. */

@@ -65,7 +65,7 @@ class ProcessDriverTest {
         assertThat(machine.file("nodes")).hasContent("10.0.0.3");
 
         machine.running(fewer);
-        await().atMost(Machine.SOON).until(() -> Files.size(machine.file("nodes")) == 0);
+        await().atMost(Machine.TIMEOUT).until(() -> Files.size(machine.file("nodes")) == 0);
         assertThat(process).matches(Machine::runs);
 
         machine.running(fewest);

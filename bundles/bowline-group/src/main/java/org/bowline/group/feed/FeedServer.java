@@ -50,7 +50,7 @@ public final class FeedServer implements ProtocolHandler {
 
     private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BEAT = Duration.ofSeconds(1);
-    private static final Duration CONTACT_RETENTION = Group.LOST.multipliedBy(2);
+    private static final Duration CONTACT_RETENTION = Group.LEADER_LOST_TIMEOUT.multipliedBy(2);
 
     /** A follower that has been reachable again for this long is considered stable. */
     private static final Duration STABLE_AFTER = Duration.ofMinutes(1);

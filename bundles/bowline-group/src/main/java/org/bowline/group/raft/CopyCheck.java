@@ -91,12 +91,12 @@ public final class CopyCheck implements Peers, Closeable {
         try (RaftChannelPool channels = new RaftChannelPool(peers, group, revision -> {})) {
             do {
                 try {
-                    byte[] answer = channels.call(other, RaftFrame.HEARD, boot, RESPONSE_TIMEOUT);
-                    if (answer.length != Long.BYTES) {
-                        throw new IOException("invalid response length: " + answer.length);
+                    byte[] response = channels.call(other, RaftFrame.LAST_SEEN, boot, RESPONSE_TIMEOUT);
+                    if (response.length != Long.BYTES) {
+                        throw new IOException("invalid response length: " + response.length);
                     }
                     firstAnswer = firstAnswer == 0 ? System.nanoTime() : firstAnswer;
-                    evaluate(other, ByteBuffer.wrap(answer).getLong(), firstAnswer);
+                    evaluate(other, ByteBuffer.wrap(response).getLong(), firstAnswer);
                     pause = PAUSE;
                 } catch (IOException e) {
                     LOG.debug("Host {} did not respond to the copy check", other, e);
@@ -138,12 +138,12 @@ public final class CopyCheck implements Peers, Closeable {
     }
 
     /** Builds the response: the time since the last heartbeat from another instance of the requesting host. */
-    static RaftFrame answer(RaftFrame request, @Nullable PresenceReport report) {
+    static RaftFrame respond(RaftFrame request, @Nullable PresenceReport report) {
         String boot = new String(request.payload(), StandardCharsets.US_ASCII);
         boolean isOther = report != null && !report.bootId().startsWith(boot);
         long silence = isOther ? report.age().toMillis() : Long.MAX_VALUE;
-        byte[] answer = ByteBuffer.allocate(Long.BYTES).putLong(silence).array();
-        return new RaftFrame(RaftFrame.DONE, answer);
+        byte[] response = ByteBuffer.allocate(Long.BYTES).putLong(silence).array();
+        return new RaftFrame(RaftFrame.DONE, response);
     }
 
     /** Whether this host is a copy. During startup, blocks until the check has finished. */

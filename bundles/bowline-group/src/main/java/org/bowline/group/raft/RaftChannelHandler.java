@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param voter supplies this host's voter, or null if none is running
  * @param known supplies this host's current view of the group
  */
-public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<Known> known)
+public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<VoterView> known)
         implements ProtocolHandler {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
 
@@ -27,9 +27,10 @@ public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<K
      *
      * @param revision this host's latest revision
      * @param mayVote whether a host is a current or desired voter, whose requests are accepted
-     * @param heard the presence report of each host
+     * @param reports the presence report of each host
      */
-    public record Known(String group, long revision, Predicate<HostId> mayVote, Map<HostId, PresenceReport> heard) {}
+    public record VoterView(
+            String group, long revision, Predicate<HostId> mayVote, Map<HostId, PresenceReport> reports) {}
 
     @Override
     public String protocol() {
@@ -39,25 +40,25 @@ public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<K
     @Override
     public void handle(Channel channel) throws IOException {
         HostId peer = channel.peer();
-        while (mayAsk(peer)) {
+        while (isAllowed(peer)) {
             Optional<RaftFrame> request = RaftFrame.read(channel);
             if (request.isEmpty()) {
                 return;
             }
-            answer(peer, request.get()).write(channel.output());
+            respond(peer, request.get()).write(channel.output());
         }
         refuse(channel);
     }
 
-    private RaftFrame answer(HostId peer, RaftFrame request) {
-        if (request.kind() == RaftFrame.HEARD) {
-            return CopyCheck.answer(request, known.get().heard().get(peer));
+    private RaftFrame respond(HostId peer, RaftFrame request) {
+        if (request.kind() == RaftFrame.LAST_SEEN) {
+            return CopyCheck.respond(request, known.get().reports().get(peer));
         }
         RaftVoter now = voter.get();
-        return now == null ? RaftFrame.failed("the host is not running a voter") : now.answer(peer, request);
+        return now == null ? RaftFrame.failed("the host is not running a voter") : now.respond(peer, request);
     }
 
-    private boolean mayAsk(HostId peer) {
+    private boolean isAllowed(HostId peer) {
         RaftVoter now = voter.get();
         return now == null ? known.get().mayVote().test(peer) : now.acceptsRequestsFrom(peer);
     }
@@ -67,7 +68,7 @@ public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<K
      * replaced has no other way to find out.
      */
     private void refuse(Channel channel) throws IOException {
-        Known now = known.get();
+        VoterView now = known.get();
         RaftFrame.notAVoter(now.group(), now.revision()).write(channel.output());
         channel.readTimeout(DRAIN_TIMEOUT);
         // closing with unread data would reset the connection and discard the response

@@ -36,7 +36,7 @@ final class RaftChannelPool implements Closeable {
 
     private final Peers peers;
     private final String group;
-    private final LongConsumer disowned;
+    private final LongConsumer onNotAVoter;
     private final Map<HostId, Backoff> backoffs = new ConcurrentHashMap<>();
     private final Set<HostId> failing = ConcurrentHashMap.newKeySet();
     private final Map<HostId, Deque<Channel>> idle = new HashMap<>(); // guarded by this
@@ -44,12 +44,12 @@ final class RaftChannelPool implements Closeable {
 
     /**
      * @param group the group in which this host votes
-     * @param disowned called with the revision at which another voter does not recognise this host as a voter
+     * @param onNotAVoter called with the revision at which another voter does not recognise this host as a voter
      */
-    RaftChannelPool(Peers peers, String group, LongConsumer disowned) {
+    RaftChannelPool(Peers peers, String group, LongConsumer onNotAVoter) {
         this.peers = peers;
         this.group = group;
-        this.disowned = disowned;
+        this.onNotAVoter = onNotAVoter;
     }
 
     /** Returns the voters whose last request failed or timed out. */
@@ -58,11 +58,11 @@ final class RaftChannelPool implements Closeable {
     }
 
     /** Asks the given voters whether this host is a voter. A denial is reported to the callback. */
-    void askAbout(HostId self, Set<HostId> others) {
+    void checkVoterStatus(HostId self, Set<HostId> others) {
         byte[] id = self.value().getBytes(StandardCharsets.UTF_8);
         for (HostId other : others) {
             try {
-                call(other, RaftFrame.KNOWS, id, QUERY_TIMEOUT);
+                call(other, RaftFrame.IS_VOTER, id, QUERY_TIMEOUT);
             } catch (IOException e) {
                 LOG.debug("Host {} did not confirm that this host is a voter", other, e);
             }
@@ -100,7 +100,7 @@ final class RaftChannelPool implements Closeable {
         if (response.kind() == RaftFrame.NOT_A_VOTER) {
             channel.close(); // the peer closes it too
             backOff(voter);
-            disowned.accept(response.disowned(group));
+            onNotAVoter.accept(response.disowned(group));
             throw new IOException(voter + " does not recognise this host as a voter");
         }
         backoffs.remove(voter);

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftCommit {
     /** The timeout for one attempt. The leader may have crashed and been replaced. */
-    static final Duration TRY = Duration.ofSeconds(3);
+    static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftCommit.class);
 
@@ -50,7 +50,7 @@ public final class RaftCommit {
         if (leader.isEmpty()) {
             return OptionalLong.empty();
         }
-        Duration wait = limit.compareTo(TRY) < 0 ? limit : TRY;
+        Duration wait = limit.compareTo(ATTEMPT_TIMEOUT) < 0 ? limit : ATTEMPT_TIMEOUT;
         try {
             return leader.get().equals(voter.self())
                     ? revision(voter.submit(client, call, entry, wait))

@@ -25,10 +25,10 @@ record RaftFrame(byte kind, byte[] payload) {
     static final byte COMMIT = 5;
 
     /** Payload: a host id. The response is one byte, which is 1 if that host is a current or desired voter. */
-    static final byte KNOWS = 6;
+    static final byte IS_VOTER = 6;
 
     /** Payload: the sender's boot id. Response: ms since the last heartbeat of its other instance (8 bytes). */
-    static final byte HEARD = 7;
+    static final byte LAST_SEEN = 7;
 
     static final byte DONE = 64;
 

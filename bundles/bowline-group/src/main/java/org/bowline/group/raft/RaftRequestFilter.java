@@ -27,12 +27,12 @@ final class RaftRequestFilter {
     private static final long CACHE_TTL = Duration.ofSeconds(2).toNanos();
 
     /** A cached result of whether other voters recognise an unknown host, with its expiry time. */
-    private record Answer(boolean known, long until) {}
+    private record CachedResult(boolean known, long until) {}
 
     private final RaftVoter voter;
     private final Predicate<HostId> mayVote;
     private final RaftChannelPool channels;
-    private final Map<HostId, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<HostId, CachedResult> cache = new ConcurrentHashMap<>();
     private final Semaphore receiving = new Semaphore(1); // held while a snapshot is written
 
     RaftRequestFilter(RaftVoter voter, Predicate<HostId> mayVote, RaftChannelPool channels) {
@@ -51,13 +51,13 @@ final class RaftRequestFilter {
      * offline, and it cannot replicate that fact while its requests are refused.
      */
     private boolean isKnownToOthers(HostId peer) {
-        Answer last = answers.get(peer);
+        CachedResult last = cache.get(peer);
         if (last == null || System.nanoTime() - last.until() > 0) {
             boolean known = voter.voters().stream()
                     .filter(other -> !other.equals(voter.self()) && !other.equals(peer))
                     .anyMatch(other -> isKnown(peer, other));
-            last = new Answer(known, System.nanoTime() + CACHE_TTL);
-            answers.put(peer, last);
+            last = new CachedResult(known, System.nanoTime() + CACHE_TTL);
+            cache.put(peer, last);
         }
         return last.known();
     }
@@ -65,14 +65,14 @@ final class RaftRequestFilter {
     private boolean isKnown(HostId peer, HostId by) {
         try {
             byte[] id = peer.value().getBytes(StandardCharsets.UTF_8);
-            byte[] answer = channels.call(by, RaftFrame.KNOWS, id, TIMEOUT);
-            return answer.length == 1 && answer[0] == 1;
+            byte[] response = channels.call(by, RaftFrame.IS_VOTER, id, TIMEOUT);
+            return response.length == 1 && response[0] == 1;
         } catch (IOException e) {
             return false; // another voter may know it
         }
     }
 
-    RaftFrame answer(HostId peer, RaftFrame request) {
+    RaftFrame respond(HostId peer, RaftFrame request) {
         try {
             if (!acceptsRequestsFrom(peer)) {
                 return RaftFrame.failed("the sender is no longer a voter");
@@ -101,7 +101,7 @@ final class RaftRequestFilter {
             case RaftFrame.VOTE -> {
                 var vote = RequestVoteRequestProto.parseFrom(request.payload());
                 check(peer, vote.getServerRequest());
-                RatisWorkarounds.letVote(voter.running().getDivision(voter.groupId()));
+                RatisWorkarounds.enableVoting(voter.running().getDivision(voter.groupId()));
                 return voter.running().requestVote(vote).toByteArray();
             }
             case RaftFrame.SNAPSHOT -> {
@@ -117,7 +117,7 @@ final class RaftRequestFilter {
             case RaftFrame.COMMIT -> {
                 return commit(peer, ByteBuffer.wrap(request.payload()));
             }
-            case RaftFrame.KNOWS -> {
+            case RaftFrame.IS_VOTER -> {
                 HostId asked = new HostId(new String(request.payload(), StandardCharsets.UTF_8));
                 return new byte[] {(byte) (mayVote.test(asked) ? 1 : 0)};
             }
@@ -163,6 +163,6 @@ final class RaftRequestFilter {
         if (!LogEntry.of(entry).host().equals(peer)) {
             throw new IOException("the entry names a different host from the one on this channel");
         }
-        return voter.submit(client, call, entry, RaftCommit.TRY);
+        return voter.submit(client, call, entry, RaftCommit.ATTEMPT_TIMEOUT);
     }
 }

@@ -142,8 +142,8 @@ public final class RaftVoter implements Closeable {
     }
 
     /** Serves one request from another voter. */
-    RaftFrame answer(HostId peer, RaftFrame request) {
-        return filter.answer(peer, request);
+    RaftFrame respond(HostId peer, RaftFrame request) {
+        return filter.respond(peer, request);
     }
 
     /** Whether the log has failed or Ratis has shut down. The voter must then be replaced. */
@@ -191,21 +191,21 @@ public final class RaftVoter implements Closeable {
     }
 
     /** Whether the host is a voter, including an outgoing voter during a configuration change. */
-    public boolean knows(HostId host) {
+    public boolean isVoter(HostId host) {
         RaftServer.Division division = division();
         return division != null && hosts(division.getRaftConf().getAllPeers()).contains(host);
     }
 
     /** Returns the voters that do not respond to this host. */
-    public Set<HostId> silent() {
-        Set<HostId> silent = voters();
-        silent.retainAll(channels.failing());
-        return silent;
+    public Set<HostId> unreachableVoters() {
+        Set<HostId> unreachable = voters();
+        unreachable.retainAll(channels.failing());
+        return unreachable;
     }
 
     /** Asks the other voters whether this host is still a voter. A denial is reported to the callback. */
-    public void askOthers() {
-        channels.askAbout(options.self(), voters());
+    public void checkVoterStatus() {
+        channels.checkVoterStatus(options.self(), voters());
     }
 
     private static Set<HostId> hosts(Collection<RaftPeer> peers) {

@@ -25,7 +25,7 @@ final class RatisWorkarounds {
      * lets a new voter vote at any time, because it votes only for a candidate whose log is at least as up to date as
      * its own.
      */
-    static void letVote(RaftServer.Division division) throws IOException {
+    static void enableVoting(RaftServer.Division division) throws IOException {
         synchronized (division) { // the same lock that Ratis uses
             if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
                 startAsFollower(division);

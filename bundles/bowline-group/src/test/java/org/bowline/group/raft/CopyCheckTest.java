@@ -12,7 +12,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.group.raft.RaftChannelHandler.Known;
+import org.bowline.group.raft.RaftChannelHandler.VoterView;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryPresence;
@@ -126,8 +126,8 @@ class CopyCheckTest {
         });
     }
 
-    private Known known(String boot, Duration age) {
+    private VoterView known(String boot, Duration age) {
         Map<HostId, PresenceReport> reports = Map.of(voter.id(), new PresenceReport(boot, Map.of(), age, true));
-        return new Known(GROUP, 7, voter.id()::equals, reports);
+        return new VoterView(GROUP, 7, voter.id()::equals, reports);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.group.raft.RaftChannelHandler.Known;
+import org.bowline.group.raft.RaftChannelHandler.VoterView;
 import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
@@ -100,7 +100,8 @@ class RaftChannelHandlerTest {
 
         @Override
         public void handle(Channel channel) throws IOException {
-            new RaftChannelHandler(() -> null, () -> new Known(GROUP, 7, voters::contains, Map.of())).handle(channel);
+            new RaftChannelHandler(() -> null, () -> new VoterView(GROUP, 7, voters::contains, Map.of()))
+                    .handle(channel);
         }
     }
 }

@@ -47,13 +47,13 @@ class RaftFuzzTest {
         voter.start(Set.of(self), null);
         await().until(voter::leads);
         RaftChannelHandler handler = new RaftChannelHandler(
-                () -> voter, () -> new RaftChannelHandler.Known(GROUP, 1, other::equals, Map.of()));
+                () -> voter, () -> new RaftChannelHandler.VoterView(GROUP, 1, other::equals, Map.of()));
 
         Fuzz.feed(
                 frames -> {
-                    ByteArrayOutputStream answer = new ByteArrayOutputStream();
-                    handler.handle(new ScriptedChannel(other, new ByteArrayInputStream(frames), answer));
-                    return answer.size();
+                    ByteArrayOutputStream response = new ByteArrayOutputStream();
+                    handler.handle(new ScriptedChannel(other, new ByteArrayInputStream(frames), response));
+                    return response.size();
                 },
                 Fuzz.framed(request(RaftFrame.VOTE, vote())),
                 Fuzz.framed(request(RaftFrame.COMMIT, new byte[60])));

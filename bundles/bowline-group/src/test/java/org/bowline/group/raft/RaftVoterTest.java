@@ -150,7 +150,7 @@ class RaftVoterTest {
     void closeWaitsForAnIncomingSnapshot() throws Exception {
         CompletableFuture<Void> began = new CompletableFuture<>();
         CompletableFuture<Void> resume = new CompletableFuture<>();
-        Thread receiving = new Thread(() -> voter.answer(LEADER, snapshot()));
+        Thread receiving = new Thread(() -> voter.respond(LEADER, snapshot()));
         changed = () -> {
             if (Thread.currentThread() == receiving && voter.leader().equals(Optional.of(LEADER))) {
                 began.complete(null);
@@ -195,14 +195,14 @@ class RaftVoterTest {
         RaftFrame entry = entry();
         blockWrites(vote()); // left in place, because the voter keeps retrying until it is closed
 
-        assertThat(voter.answer(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
-        assertThat(voter.answer(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
+        assertThat(voter.respond(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
+        assertThat(voter.respond(LEADER, entry).kind()).isEqualTo(RaftFrame.FAILED);
 
         assertThat(voter.stalled()).isTrue();
     }
 
     @Test
     void acceptsEntriesOfAPersistedTerm() throws IOException {
-        assertThat(voter.answer(LEADER, entry()).kind()).isEqualTo(RaftFrame.DONE);
+        assertThat(voter.respond(LEADER, entry()).kind()).isEqualTo(RaftFrame.DONE);
     }
 }

@@ -109,7 +109,7 @@ final class BowlineYaml {
             HostFacts.requireName(name);
             return name;
         } catch (IllegalArgumentException e) {
-            throw file.fault("name", String.valueOf(e.getMessage()));
+            throw file.error("name", String.valueOf(e.getMessage()));
         }
     }
 
@@ -117,7 +117,7 @@ final class BowlineYaml {
         return switch (file.text("deploymentMode").orElse("agent").toLowerCase(Locale.ROOT)) {
             case "agent" -> DeploymentMode.AGENT;
             case "appliance" -> DeploymentMode.APPLIANCE;
-            default -> throw file.fault("deploymentMode", "expected appliance or agent");
+            default -> throw file.error("deploymentMode", "expected appliance or agent");
         };
     }
 
@@ -132,7 +132,7 @@ final class BowlineYaml {
         return file.text(key).map(text -> switch (text.toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw file.fault(key, "expected true or false");
+            default -> throw file.error(key, "expected true or false");
         });
     }
 
@@ -158,7 +158,7 @@ final class BowlineYaml {
 
     private <T> void refuseContradiction(String key, Optional<T> value, String otherKey, Optional<T> other) {
         if (value.isPresent() && other.isPresent() && !value.equals(other)) {
-            throw file.fault(otherKey, "contradicts " + key + "; remove one of them");
+            throw file.error(otherKey, "contradicts " + key + "; remove one of them");
         }
     }
 
@@ -167,7 +167,7 @@ final class BowlineYaml {
         for (String text : texts("addresses")) {
             InetAddress address = ip("addresses", text);
             if (!IpLiteral.isUnicast(address)) {
-                throw file.fault("addresses", text + " is not a unicast address");
+                throw file.error("addresses", text + " is not a unicast address");
             }
             literals.add(address.getHostAddress());
         }
@@ -180,14 +180,14 @@ final class BowlineYaml {
 
     private InetAddress ip(String key, String text) {
         return IpLiteral.parse(text)
-                .orElseThrow(() -> file.fault(key, "expected an IP address such as 192.0.2.10, not a name"));
+                .orElseThrow(() -> file.error(key, "expected an IP address such as 192.0.2.10, not a name"));
     }
 
     private List<String> hostNames() {
         List<String> names = texts("hostNames");
         for (String name : names) {
             if (!HOST_NAME.matcher(name).matches() && IpLiteral.parse(name).isEmpty()) {
-                throw file.fault("hostNames", "expected names such as edge-1.example");
+                throw file.error("hostNames", "expected names such as edge-1.example");
             }
         }
         return names;
@@ -202,7 +202,7 @@ final class BowlineYaml {
         Set<Integer> seen = new HashSet<>();
         for (int port : List.of(ports.ui(), ports.registry(), ports.tls(), ports.ssh())) {
             if (!seen.add(port)) {
-                throw file.fault("ports", port + " is assigned to two listeners; each needs a different port");
+                throw file.error("ports", port + " is assigned to two listeners; each needs a different port");
             }
         }
         return ports;
@@ -212,7 +212,7 @@ final class BowlineYaml {
         String text = file.text(key).orElse(String.valueOf(defaultPort));
         int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > 65535) {
-            throw file.fault(key, "expected a port from 1 to 65535");
+            throw file.error(key, "expected a port from 1 to 65535");
         }
         return port;
     }
@@ -223,10 +223,10 @@ final class BowlineYaml {
         }
         List<String> transports = texts("transports").stream().distinct().toList();
         if (!TRANSPORTS.containsAll(transports) || !transports.contains(HostConfig.TLS)) {
-            throw file.fault("transports", "expected [tls] or [tls, ssh]");
+            throw file.error("transports", "expected [tls] or [tls, ssh]");
         }
         if (!transports.contains(transport())) {
-            throw file.fault("transport", transport() + " is not listed under transports");
+            throw file.error("transport", transport() + " is not listed under transports");
         }
         return transports;
     }
@@ -234,7 +234,7 @@ final class BowlineYaml {
     private String transport() {
         String transport = file.text("transport").orElse(HostConfig.TLS);
         if (!TRANSPORTS.contains(transport)) {
-            throw file.fault("transport", "expected tls or ssh");
+            throw file.error("transport", "expected tls or ssh");
         }
         return transport;
     }
@@ -246,7 +246,7 @@ final class BowlineYaml {
         String name = label(file, "admin.name");
         String hash = file.text("admin.passwordHash").orElse("");
         if (!Argon2idPasswords.reads(hash)) {
-            throw file.fault(
+            throw file.error(
                     "admin.passwordHash",
                     "expected a complete Argon2id hash in quotes (\"$argon2id$v=19$…\"),"
                             + " with m up to 65536, t up to 10 and p up to 4");
@@ -260,11 +260,11 @@ final class BowlineYaml {
             YamlSection part = YamlSection.dotted("apiTokens", item);
             String role = part.text("role").orElse("");
             if (!ROLES.contains(role)) {
-                throw part.fault("role", "expected metrics, pull, viewer, operator, deployer or admin");
+                throw part.error("role", "expected metrics, pull, viewer, operator, deployer or admin");
             }
             String sha256 = part.text("sha256").orElse("");
             if (!SHA256.matcher(sha256).matches()) {
-                throw part.fault("sha256", "expected the token's SHA-256 as 64 hex digits");
+                throw part.error("sha256", "expected the token's SHA-256 as 64 hex digits");
             }
             String name = label(part, "name");
             tokens.add(new HostConfig.ApiToken(name, role, sha256.toLowerCase(Locale.ROOT)));
@@ -279,7 +279,7 @@ final class BowlineYaml {
         }
         Matcher token = JOIN_TOKEN.matcher(file.text("join.token").orElse(""));
         if (!token.matches()) {
-            throw file.fault("join.token", "expected the complete token, as printed by link:join-token-create");
+            throw file.error("join.token", "expected the complete token, as printed by link:join-token-create");
         }
         List<JoinConfig.Leader> leaders = new ArrayList<>();
         for (Node item : file.items("join.leaders")) {
@@ -288,7 +288,7 @@ final class BowlineYaml {
             warnings.addAll(part.unknown());
         }
         if (leaders.isEmpty()) {
-            throw file.fault("join.leaders", "expected at least one leader, with address and pin");
+            throw file.error("join.leaders", "expected at least one leader, with address and pin");
         }
         return Optional.of(new JoinConfig(token.group(1), token.group(2), leaders));
     }
@@ -296,19 +296,19 @@ final class BowlineYaml {
     private static JoinConfig.Leader leader(YamlSection part) {
         InetAddress address = IpLiteral.parse(part.text("address").orElse(""))
                 .filter(IpLiteral::isUnicast)
-                .orElseThrow(() -> part.fault("address", "expected the leader's IP address, not a name"));
+                .orElseThrow(() -> part.error("address", "expected the leader's IP address, not a name"));
         Endpoint endpoint = new Endpoint(JoinConfig.TRANSPORT, address.getHostAddress(), port(part, "port", 5082));
         try {
             return new JoinConfig.Leader(endpoint, new HostId(part.text("pin").orElse("")));
         } catch (IllegalArgumentException e) {
-            throw part.fault("pin", "expected the leader's host id: 26 letters and digits");
+            throw part.error("pin", "expected the leader's host id: 26 letters and digits");
         }
     }
 
     private static String label(YamlSection part, String key) {
         String label = part.text(key).orElse("");
         if (!LABEL.matcher(label).matches()) {
-            throw part.fault(key, "expected 1 to 64 letters, digits or . _ @ -");
+            throw part.error(key, "expected 1 to 64 letters, digits or . _ @ -");
         }
         return label;
     }
@@ -320,7 +320,7 @@ final class BowlineYaml {
         List<Path> markers = new ArrayList<>();
         for (String text : texts("workloadMarkers")) {
             if (text.length() < 2 || text.charAt(0) != '/' || text.indexOf('\0') >= 0) {
-                throw file.fault("workloadMarkers", "expected absolute paths such as /etc/my-cluster/node");
+                throw file.error("workloadMarkers", "expected absolute paths such as /etc/my-cluster/node");
             }
             markers.add(Path.of(text).normalize());
         }
@@ -330,7 +330,7 @@ final class BowlineYaml {
     private HostConfig.OperatingSystem system() {
         String root = file.text("system.root").orElse("/");
         if (!root.startsWith("/") || root.indexOf('\0') >= 0) {
-            throw file.fault("system.root", "expected an absolute path such as /");
+            throw file.error("system.root", "expected an absolute path such as /");
         }
         return new HostConfig.OperatingSystem(bool("system.apply").orElse(managed), root);
     }
@@ -344,7 +344,7 @@ final class BowlineYaml {
         long number = size.matches() ? Long.parseLong(size.group(1)) : 0;
         int shift = size.matches() ? SHIFTS.getOrDefault(size.group(2), 0) : 0;
         if (number < 1 || number > Long.MAX_VALUE >> shift) {
-            throw file.fault("store.quota", "expected bytes, or a size such as 100GiB");
+            throw file.error("store.quota", "expected bytes, or a size such as 100GiB");
         }
         return number << shift;
     }

@@ -129,7 +129,7 @@ public final class ConfiguredHost implements Host {
     }
 
     @Override
-    public void talksWith(Collection<String> others) throws IOException {
+    public void reportPeerAddresses(Collection<String> others) throws IOException {
         if (detectsAddresses()) {
             addressOrder.review(machine.addresses(), others, machine::sourceAddress, System.nanoTime());
         }
@@ -141,7 +141,7 @@ public final class ConfiguredHost implements Host {
     }
 
     @Override
-    public void joined() throws IOException {
+    public void markJoined() throws IOException {
         join.done();
     }
 

@@ -43,7 +43,7 @@ class PendingJoinTest {
         ConfiguredHost host = start(yaml);
         assertThat(host.join()).contains(JOIN);
 
-        host.joined();
+        host.markJoined();
 
         assertThat(host.join()).isEmpty();
         assertThat(Files.readString(file())).isEqualTo(yaml.replace(JOIN.secret(), "removed-after-the-link"));
@@ -52,7 +52,7 @@ class PendingJoinTest {
 
     @Test
     void aUsedTokenIsIgnoredButANewOneIsAccepted() throws IOException {
-        start(JOIN.yaml()).joined();
+        start(JOIN.yaml()).markJoined();
 
         assertThat(start(JOIN.yaml()).join()).isEmpty();
         assertThat(Files.readString(file())).doesNotContain(JOIN.secret());

@@ -103,7 +103,7 @@ public final class JoinTokenCommands {
     public static final class JoinTokenName extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(JoinTokens.class, JoinTokens::list).map(JoinTokens.Row::name);
+            return query(JoinTokens.class, JoinTokens::list).map(JoinTokens.Row::name);
         }
     }
 }

@@ -95,12 +95,12 @@ public final class UiModules implements EventSource {
 
     void put(long bundleId, UiModule module) {
         modules.put(bundleId, module);
-        listeners.wake();
+        listeners.notifyListeners();
     }
 
     void remove(long bundleId) {
         if (modules.remove(bundleId) != null) {
-            listeners.wake();
+            listeners.notifyListeners();
         }
     }
 

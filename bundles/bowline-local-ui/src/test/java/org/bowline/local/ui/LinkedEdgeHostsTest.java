@@ -79,10 +79,10 @@ class LinkedEdgeHostsTest extends PageTest {
     @Test
     void aLeaderWithMultiNodeOffExplainsWhyItHasNoToken() throws Exception {
         agent.state.set("disabled");
-        JsonNode why = agent.state.get("leader").path("cannotStart");
+        JsonNode reason = agent.state.get("leader").path("cannotStart");
         agent.state.set("leader");
         ObjectNode leader = agent.state.get("leader").deepCopy();
-        agent.state.put("leader", leader.putNull("token").set("cannotStart", why));
+        agent.state.put("leader", leader.putNull("token").set("cannotStart", reason));
 
         browser.open("/hosts");
 

@@ -29,7 +29,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
         updates.flatMap(UpdatesView::rollout)
                 .flatMap(AlertConditions::ofRollout)
                 .ifPresent(firing::add);
-        Set<String> silent = firing.stream()
+        Set<String> unreachable = firing.stream()
                 .filter(alert -> alert.kind().equals(UNREACHABLE))
                 .map(Alert::subject)
                 .collect(Collectors.toSet());
@@ -37,7 +37,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                 firing,
                 alert -> alert.kind().equals(ROLLOUT)
                         ? updates.isEmpty()
-                        : hosts.isEmpty() || silent.contains(alert.subject()));
+                        : hosts.isEmpty() || unreachable.contains(alert.subject()));
     }
 
     private static List<Alert> ofHost(HostRow row) {

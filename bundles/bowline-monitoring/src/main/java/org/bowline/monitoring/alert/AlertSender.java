@@ -32,7 +32,7 @@ final class AlertSender {
     private static final String CLAIMS = "alerts";
 
     /** How much longer each host waits than the one before it. */
-    static final Duration TURN = Duration.ofSeconds(5);
+    static final Duration STAGGER = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertSender.class);
 
@@ -41,8 +41,8 @@ final class AlertSender {
     private final Audit audit;
     private final Path folder;
     private final LongSupplier nanos;
-    private final Map<String, AlertTracker> asLeader = new HashMap<>(); // by receiver
-    private final Map<String, AlertTracker> ofLostLeader = new HashMap<>(); // by receiver
+    private final Map<String, AlertTracker> leaderTrackers = new HashMap<>(); // by receiver
+    private final Map<String, AlertTracker> lostLeaderTrackers = new HashMap<>(); // by receiver
     private final Set<String> claimed = new TreeSet<>();
 
     AlertSender(Group group, Presence presence, Audit audit, Path folder, LongSupplier nanos) {
@@ -62,39 +62,39 @@ final class AlertSender {
         GroupView view = group.view();
         boolean leads = view.leads() && view.leaderLost().isEmpty();
         List<String> names = receivers.stream().map(AlertReceiver::name).toList();
-        asLeader.keySet().retainAll(leads ? names : List.of());
-        ofLostLeader.keySet().retainAll(names);
+        leaderTrackers.keySet().retainAll(leads ? names : List.of());
+        lostLeaderTrackers.keySet().retainAll(names);
         List.copyOf(claimed).stream().filter(name -> !names.contains(name)).forEach(name -> claim(name, false));
         for (AlertReceiver receiver : receivers) {
-            tellOfLostLeader(receiver, view, delay);
+            reportLostLeader(receiver, view, delay);
             if (leads) {
-                AlertTracker tracker = asLeader.computeIfAbsent(
+                AlertTracker tracker = leaderTrackers.computeIfAbsent(
                         receiver.name(), name -> new AlertTracker(new SentAlerts.InGroup(group, name), nanos));
                 send(receiver, tracker, tracker.due(conditions.get(), delay));
             }
         }
     }
 
-    private void tellOfLostLeader(AlertReceiver receiver, GroupView view, Duration delay) {
-        AlertTracker tracker = ofLostLeader.computeIfAbsent(
+    private void reportLostLeader(AlertReceiver receiver, GroupView view, Duration delay) {
+        AlertTracker tracker = lostLeaderTrackers.computeIfAbsent(
                 receiver.name(),
                 name -> new AlertTracker(new SentAlerts.InFile(folder.resolve(name + ".json")), nanos));
-        boolean notified = !tracker.owed().isEmpty();
+        boolean notified = !tracker.pendingAllClears().isEmpty();
         boolean lost = view.leaderLost().isPresent();
         List<Alert> due = lost
-                ? tracker.due(AlertConditions.leaderLost(view), delay.plus(TURN.multipliedBy(rank(view))))
+                ? tracker.due(AlertConditions.leaderLost(view), delay.plus(STAGGER.multipliedBy(rank(view))))
                 : tracker.due(AlertConditions.NONE, delay);
         if (lost && !notified && isClaimedByAnother(view, receiver.name())) {
             due = List.of(); // keep the delay running, or a host whose deliveries all fail would keep resetting it
         }
         claim(receiver.name(), notified || !due.isEmpty());
         send(receiver, tracker, due);
-        claim(receiver.name(), !tracker.owed().isEmpty());
+        claim(receiver.name(), !tracker.pendingAllClears().isEmpty());
     }
 
     /** Returns the other members that this host can reach. */
     private Map<HostId, PresenceReport> others(GroupView view) {
-        Map<HostId, PresenceReport> others = new HashMap<>(presence.heard());
+        Map<HostId, PresenceReport> others = new HashMap<>(presence.reports());
         others.remove(view.self());
         others.entrySet()
                 .removeIf(one ->
@@ -120,7 +120,7 @@ final class AlertSender {
 
     private void claim(String receiver, boolean mine) {
         if (mine ? claimed.add(receiver) : claimed.remove(receiver)) {
-            presence.say(CLAIMS, String.join(" ", claimed).getBytes(StandardCharsets.UTF_8));
+            presence.publish(CLAIMS, String.join(" ", claimed).getBytes(StandardCharsets.UTF_8));
         }
     }
 

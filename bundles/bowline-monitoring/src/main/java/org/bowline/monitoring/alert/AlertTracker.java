@@ -36,7 +36,7 @@ final class AlertTracker {
     }
 
     /** Returns the resolutions that are outstanding for alerts already sent. */
-    List<Alert> owed() {
+    List<Alert> pendingAllClears() {
         return unsaved == null ? stored.read() : unsaved;
     }
 
@@ -45,7 +45,7 @@ final class AlertTracker {
         save();
         Map<String, Alert> differences = new LinkedHashMap<>();
         now.firing().forEach(alert -> differences.put(alert.key(), alert));
-        for (Alert allClear : owed()) {
+        for (Alert allClear : pendingAllClears()) {
             if (differences.remove(allClear.key()) == null && !now.unknown().test(allClear)) {
                 differences.put(allClear.key(), allClear);
             }
@@ -65,7 +65,7 @@ final class AlertTracker {
     void delivered(List<Alert> alerts) {
         Set<String> keys = alerts.stream().map(Alert::key).collect(Collectors.toSet());
         unsaved = Stream.concat(
-                        owed().stream().filter(allClear -> !keys.contains(allClear.key())),
+                        pendingAllClears().stream().filter(allClear -> !keys.contains(allClear.key())),
                         alerts.stream().filter(Alert::fires).map(Alert::allClear))
                 .toList();
         differsSince.keySet().removeAll(keys);
@@ -75,7 +75,7 @@ final class AlertTracker {
 
     /** Records a failed delivery, and returns whether it is the first of a series. */
     boolean failed() {
-        retries.failed();
+        retries.recordFailure();
         return retries.failures() == 1;
     }
 

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /** Stores the unresolved alerts sent to one receiver, so that a restart neither repeats nor forgets any. */
 interface SentAlerts {
     /** The stored value. */
-    record Owed(List<Alert> alerts) {
-        public Owed {
+    record Stored(List<Alert> alerts) {
+        public Stored {
             alerts = List.copyOf(alerts);
         }
     }
@@ -29,8 +29,8 @@ interface SentAlerts {
 
     /** Stores a leader's alerts in the replicated log, so that the next leader can resolve them. */
     record InGroup(Group group, String receiver) implements SentAlerts {
-        private Slice<Owed> slice() {
-            return group.slice("alerts", Owed.class);
+        private Slice<Stored> slice() {
+            return group.slice("alerts", Stored.class);
         }
 
         @Override
@@ -40,7 +40,7 @@ interface SentAlerts {
 
         @Override
         public void write(List<Alert> alerts) throws IOException {
-            Change change = alerts.isEmpty() ? slice().remove(receiver) : slice().put(receiver, new Owed(alerts));
+            Change change = alerts.isEmpty() ? slice().remove(receiver) : slice().put(receiver, new Stored(alerts));
             group.commit(Commit.of(Actor.SYSTEM, change));
         }
     }
@@ -56,8 +56,8 @@ interface SentAlerts {
         public List<Alert> read() {
             try {
                 return Files.exists(file)
-                        ? Json.parse(Files.readString(file), Owed.class)
-                                .map(Owed::alerts)
+                        ? Json.parse(Files.readString(file), Stored.class)
+                                .map(Stored::alerts)
                                 .orElse(List.of())
                         : List.of();
             } catch (IOException e) {
@@ -72,7 +72,7 @@ interface SentAlerts {
                 Files.deleteIfExists(file);
             } else {
                 Files.createDirectories(file.getParent());
-                AtomicFiles.replace(file, Json.bytes(new Owed(alerts)));
+                AtomicFiles.replace(file, Json.bytes(new Stored(alerts)));
             }
         }
     }

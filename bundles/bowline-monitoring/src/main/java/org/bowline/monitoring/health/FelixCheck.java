@@ -16,7 +16,7 @@ import java.util.stream.StreamSupport;
 import org.apache.felix.hc.api.Result;
 import org.apache.felix.hc.api.ResultLog;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class FelixCheck implements HealthCheck {
     private static final Logger LOG = LoggerFactory.getLogger(FelixCheck.class);
     private static final Duration WAIT = Duration.ofMillis(500);
-    private static final Duration HANGS = Duration.ofSeconds(30);
+    private static final Duration HANG_TIMEOUT = Duration.ofSeconds(30);
 
     private final Supplier<Result> check;
     private final String name;
@@ -38,9 +38,9 @@ final class FelixCheck implements HealthCheck {
     private final LongSupplier nanos;
 
     // Guarded by this.
-    private @Nullable CompletableFuture<Optional<Complaint>> newest;
+    private @Nullable CompletableFuture<Optional<Problem>> newest;
     private long started; // nano time
-    private Optional<Complaint> last = Optional.empty();
+    private Optional<Problem> last = Optional.empty();
 
     /** @param properties the check's service properties */
     FelixCheck(Supplier<Result> check, Map<String, ?> properties, Executor threads, LongSupplier nanos) {
@@ -84,13 +84,13 @@ final class FelixCheck implements HealthCheck {
     }
 
     @Override
-    public synchronized Optional<Complaint> complaint() {
+    public synchronized Optional<Problem> problem() {
         long now = nanos.getAsLong();
-        CompletableFuture<Optional<Complaint>> run = newest;
+        CompletableFuture<Optional<Problem>> run = newest;
         if (run != null && !run.isDone()) {
-            return now - started < HANGS.toNanos()
+            return now - started < HANG_TIMEOUT.toNanos()
                     ? last
-                    : failure("the check did not finish within " + HANGS.toSeconds() + " s");
+                    : failure("the check did not finish within " + HANG_TIMEOUT.toSeconds() + " s");
         }
         if (run != null) {
             last = run.join();
@@ -100,7 +100,7 @@ final class FelixCheck implements HealthCheck {
         }
         started = now;
         run = CompletableFuture.supplyAsync(check, threads)
-                .thenApply(this::complaintOf)
+                .thenApply(this::problemOf)
                 .exceptionally(this::thrown);
         newest = run;
         return run.copy()
@@ -109,7 +109,7 @@ final class FelixCheck implements HealthCheck {
     }
 
     /** Treats every status except OK as a problem. */
-    private Optional<Complaint> complaintOf(Result result) {
+    private Optional<Problem> problemOf(Result result) {
         if (result.isOk()) {
             return Optional.empty();
         }
@@ -119,12 +119,12 @@ final class FelixCheck implements HealthCheck {
                 .collect(Collectors.joining("; ")));
     }
 
-    private Optional<Complaint> thrown(Throwable wrapped) {
+    private Optional<Problem> thrown(Throwable wrapped) {
         LOG.debug("The check {} threw an exception and counts as failed", name, wrapped);
         return failure(String.valueOf(wrapped.getCause()));
     }
 
-    private Optional<Complaint> failure(String reason) {
-        return Optional.of(new Complaint(name + ": " + reason, "See the plug-in that provides the check " + name));
+    private Optional<Problem> failure(String reason) {
+        return Optional.of(new Problem(name + ": " + reason, "See the plug-in that provides the check " + name));
     }
 }

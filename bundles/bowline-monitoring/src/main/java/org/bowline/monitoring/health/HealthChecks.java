@@ -81,19 +81,19 @@ public final class HealthChecks {
     }
 
     static CheckResult result(HealthCheck check) {
-        Optional<HealthCheck.Complaint> complaint;
+        Optional<HealthCheck.Problem> problem;
         try {
-            complaint = check.complaint();
+            problem = check.problem();
         } catch (RuntimeException e) {
             LOG.debug("The check {} failed; the next periodic run will log a warning", check.name(), e);
-            complaint = Optional.of(new HealthCheck.Complaint(
+            problem = Optional.of(new HealthCheck.Problem(
                     "The check " + check.name() + " failed to run", "See this host's log for details"));
         }
         return new CheckResult(
                 check.name(),
                 check.tags(),
-                complaint.isEmpty(),
-                complaint.map(HealthCheck.Complaint::reason).orElse(""),
-                complaint.map(HealthCheck.Complaint::fix).orElse(""));
+                problem.isEmpty(),
+                problem.map(HealthCheck.Problem::reason).orElse(""),
+                problem.map(HealthCheck.Problem::fix).orElse(""));
     }
 }

@@ -33,11 +33,11 @@ public final class CoreMetrics {
     private CoreMetrics() {}
 
     @Component(property = MetricSource.MODULE + "=group")
-    public static final class OfGroup implements MetricSource {
+    public static final class GroupMetrics implements MetricSource {
         private final Group group;
 
         @Activate
-        public OfGroup(@Reference Group group) {
+        public GroupMetrics(@Reference Group group) {
             this.group = group;
         }
 
@@ -76,11 +76,11 @@ public final class CoreMetrics {
     }
 
     @Component(property = MetricSource.MODULE + "=pairing")
-    public static final class OfHosts implements MetricSource {
+    public static final class HostMetrics implements MetricSource {
         private final Pairing pairing;
 
         @Activate
-        public OfHosts(@Reference Pairing pairing) {
+        public HostMetrics(@Reference Pairing pairing) {
             this.pairing = pairing;
         }
 
@@ -117,13 +117,14 @@ public final class CoreMetrics {
     }
 
     @Component(property = MetricSource.MODULE + "=content")
-    public static final class OfContent implements MetricSource {
+    public static final class ContentMetrics implements MetricSource {
         private final Catalog catalog;
         private final ContentStore store;
         private final ContentTraffic traffic;
 
         @Activate
-        public OfContent(@Reference Catalog catalog, @Reference ContentStore store, @Reference ContentTraffic traffic) {
+        public ContentMetrics(
+                @Reference Catalog catalog, @Reference ContentStore store, @Reference ContentTraffic traffic) {
             this.catalog = catalog;
             this.store = store;
             this.traffic = traffic;
@@ -135,7 +136,7 @@ public final class CoreMetrics {
             out.gauge("bowline_store_used_bytes", "Bytes used by chunks and uploads.", space.used());
             out.gauge("bowline_store_free_bytes", "Bytes that can still be stored.", space.free());
             List<CatalogItem> items = catalog.items();
-            Set<Digest> held = store.held();
+            Set<Digest> held = store.digests();
             out.gauge("bowline_content_items", "Content items in the catalog.", items.size());
             out.gauge(
                     "bowline_content_wanted_bytes",
@@ -154,11 +155,11 @@ public final class CoreMetrics {
     }
 
     @Component(property = MetricSource.MODULE + "=update")
-    public static final class OfUpdates implements MetricSource {
+    public static final class UpdateMetrics implements MetricSource {
         private final Updates updates;
 
         @Activate
-        public OfUpdates(@Reference Updates updates) {
+        public UpdateMetrics(@Reference Updates updates) {
             this.updates = updates;
         }
 
@@ -193,11 +194,11 @@ public final class CoreMetrics {
     }
 
     @Component(property = MetricSource.MODULE + "=cluster")
-    public static final class OfCluster implements MetricSource {
+    public static final class ClusterMetrics implements MetricSource {
         private final Clusters clusters;
 
         @Activate
-        public OfCluster(@Reference Clusters clusters) {
+        public ClusterMetrics(@Reference Clusters clusters) {
             this.clusters = clusters;
         }
 
@@ -228,10 +229,10 @@ public final class CoreMetrics {
     /** Counts things by the constants of an enum, which are written as in REST. */
     private static <E extends Enum<E>> void states(
             Metrics out, String name, String help, E[] possible, Stream<E> found) {
-        states(out, name, help, Stream.of(possible).map(CoreMetrics::word).toList(), found.map(CoreMetrics::word));
+        states(out, name, help, Stream.of(possible).map(CoreMetrics::label).toList(), found.map(CoreMetrics::label));
     }
 
-    private static String word(Enum<?> state) {
+    private static String label(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

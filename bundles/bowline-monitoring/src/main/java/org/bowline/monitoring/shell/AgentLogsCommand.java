@@ -28,7 +28,7 @@ public final class AgentLogsCommand extends LogCommand {
         String named = argument(words, "host");
         HostId host = named == null
                 ? service(Identity.class).id()
-                : hosts().named(named).id();
+                : hosts().resolve(named).id();
         print(out, (maxLines, after) -> service(Diagnostics.class).logs(host, maxLines, after));
         return OK;
     }

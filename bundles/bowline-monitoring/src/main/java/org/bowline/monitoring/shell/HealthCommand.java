@@ -34,6 +34,6 @@ public final class HealthCommand extends ListingCommand {
     protected int run(CommandOutput out) throws Exception {
         List<CheckResult> results = service(HealthChecks.class).run(tags);
         print(out, RESULTS, results, "There are no health checks.");
-        return results.stream().allMatch(CheckResult::healthy) ? OK : PARTLY;
+        return results.stream().allMatch(CheckResult::healthy) ? OK : PARTIAL_FAILURE;
     }
 }

@@ -68,7 +68,7 @@ public final class SupportCommand extends BowlineCommand {
         List<String> missing = new ArrayList<>();
         write(out, output, zip -> missing.addAll(diagnostics.write(host, zip, out.actor())));
         missing.forEach(line -> out.warn("The support bundle is incomplete: " + line));
-        return missing.isEmpty() ? OK : PARTLY;
+        return missing.isEmpty() ? OK : PARTIAL_FAILURE;
     }
 
     private Optional<HostId> host() throws RefusedException, UsageException {
@@ -82,7 +82,7 @@ public final class SupportCommand extends BowlineCommand {
         return Optional.of(
                 named == null
                         ? service(Identity.class).id()
-                        : hosts().named(named).id());
+                        : hosts().resolve(named).id());
     }
 
     private static void show(SupportPlan plan, Consumer<String> line) {

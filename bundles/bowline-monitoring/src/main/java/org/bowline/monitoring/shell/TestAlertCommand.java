@@ -25,6 +25,6 @@ public final class TestAlertCommand extends ListingCommand {
     protected int run(CommandOutput out) throws Exception {
         List<Alerts.Delivery> deliveries = service(Alerts.class).test(out.actor());
         print(out, DELIVERIES, deliveries, "There is no receiver.");
-        return deliveries.stream().allMatch(Alerts.Delivery::delivered) ? OK : PARTLY;
+        return deliveries.stream().allMatch(Alerts.Delivery::delivered) ? OK : PARTIAL_FAILURE;
     }
 }

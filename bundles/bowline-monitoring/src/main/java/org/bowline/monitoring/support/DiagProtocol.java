@@ -14,8 +14,8 @@ import org.bowline.base.json.Json;
 final class DiagProtocol {
     static final String NAME = "diag/1";
     static final Duration TIMEOUT = Duration.ofSeconds(10); // per response
-    static final int MAX_QUESTION = 1 << 10; // bytes
-    static final int MAX_ANSWER = 2 << 20; // bytes
+    static final int MAX_REQUEST = 1 << 10; // bytes
+    static final int MAX_RESPONSE = 2 << 20; // bytes
 
     private static final int MAX_PROBLEM = 300; // characters
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\t\\n]]");
@@ -23,8 +23,8 @@ final class DiagProtocol {
     private DiagProtocol() {}
 
     /** @param file the name of a {@link SupportFile}; empty for a page of the log */
-    record Question(String file, int lines, String after) {
-        Question {
+    record Request(String file, int lines, String after) {
+        Request {
             file = UntrustedText.wellFormed(file);
             after = UntrustedText.wellFormed(after);
         }
@@ -35,8 +35,8 @@ final class DiagProtocol {
      *
      * @param problem a one-line error message; empty on success
      */
-    record Answer(LogPage log, String text, String problem) {
-        Answer {
+    record Response(LogPage log, String text, String problem) {
+        Response {
             Objects.requireNonNull(log);
             text = plain(text);
             problem = plain(problem).replace('\n', ' ');
@@ -48,8 +48,8 @@ final class DiagProtocol {
         }
     }
 
-    static Answer ask(Channel channel, Question question) throws IOException {
-        Frames.send(channel, Json.bytes(question));
-        return Json.read(Frames.receive(channel, MAX_ANSWER, TIMEOUT), Answer.class);
+    static Response query(Channel channel, Request request) throws IOException {
+        Frames.send(channel, Json.bytes(request));
+        return Json.read(Frames.receive(channel, MAX_RESPONSE, TIMEOUT), Response.class);
     }
 }

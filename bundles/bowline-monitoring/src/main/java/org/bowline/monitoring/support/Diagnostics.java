@@ -55,7 +55,7 @@ public final class Diagnostics {
     private final LocalDiagnostics local;
 
     private interface Source {
-        DiagProtocol.Answer ask(DiagProtocol.Question question) throws IOException;
+        DiagProtocol.Response query(DiagProtocol.Request request) throws IOException;
     }
 
     @Activate
@@ -82,25 +82,25 @@ public final class Diagnostics {
     public LogPage logs(HostId host, int lines, String after) throws IOException {
         GroupView view = group.view();
         requireReadable(view, host);
-        DiagProtocol.Question question = new DiagProtocol.Question("", lines, after.length() > MAX_CURSOR ? "" : after);
-        DiagProtocol.Answer answer = host.equals(view.self()) ? local.answer(question) : ask(view, host, question);
-        if (!answer.problem().isEmpty()) {
+        DiagProtocol.Request request = new DiagProtocol.Request("", lines, after.length() > MAX_CURSOR ? "" : after);
+        DiagProtocol.Response response = host.equals(view.self()) ? local.respond(request) : query(view, host, request);
+        if (!response.problem().isEmpty()) {
             throw new RefusedException(
-                    Refusal.INTERNAL, "The log of " + view.name(host) + " cannot be read: " + answer.problem());
+                    Refusal.INTERNAL, "The log of " + view.name(host) + " cannot be read: " + response.problem());
         }
-        return answer.log();
+        return response.log();
     }
 
-    private DiagProtocol.Answer ask(GroupView view, HostId host, DiagProtocol.Question question)
+    private DiagProtocol.Response query(GroupView view, HostId host, DiagProtocol.Request request)
             throws RefusedException {
         try (Channel channel = peers.open(host, DiagProtocol.NAME)) {
-            return DiagProtocol.ask(channel, question);
+            return DiagProtocol.query(channel, request);
         } catch (IOException e) {
-            throw new RefusedException(Refusal.PEER_UNREACHABLE, noAnswer(view, host, e), e);
+            throw new RefusedException(Refusal.PEER_UNREACHABLE, describeFailure(view, host, e), e);
         }
     }
 
-    private static String noAnswer(GroupView view, HostId host, IOException cause) {
+    private static String describeFailure(GroupView view, HostId host, IOException cause) {
         return view.name(host) + " did not respond: " + cause.getMessage();
     }
 
@@ -129,7 +129,7 @@ public final class Diagnostics {
         for (HostId one : selected) {
             requireReadable(view, one);
         }
-        Map<HostId, PresenceReport> reports = presence.heard();
+        Map<HostId, PresenceReport> reports = presence.reports();
         return selected.stream()
                 .collect(Collectors.partitioningBy(one -> one.equals(view.self())
                         || reports.containsKey(one) && reports.get(one).reachable()));
@@ -165,7 +165,7 @@ public final class Diagnostics {
      * @return the name of each host that is fully or partly missing, with the reason
      */
     public List<String> write(Optional<HostId> host, OutputStream zip, Actor actor) throws IOException {
-        return audit.during(
+        return audit.call(
                 actor,
                 "support.bundle",
                 host.map(HostId::value).orElse(""),
@@ -200,26 +200,26 @@ public final class Diagnostics {
     private void collect(GroupView view, HostId host, SupportArchive archive) {
         try {
             if (host.equals(view.self())) {
-                copy(local::answer, view.name(host), host, archive);
+                copy(local::respond, view.name(host), host, archive);
                 return;
             }
             try (Channel channel = peers.open(host, DiagProtocol.NAME)) {
-                copy(question -> DiagProtocol.ask(channel, question), view.name(host), host, archive);
+                copy(request -> DiagProtocol.query(channel, request), view.name(host), host, archive);
             }
         } catch (IOException e) {
-            archive.miss(noAnswer(view, host, e));
+            archive.recordMissing(describeFailure(view, host, e));
         }
     }
 
     private static void copy(Source source, String name, HostId host, SupportArchive archive) throws IOException {
         for (SupportFile file : SupportFile.values()) {
-            DiagProtocol.Answer answer = source.ask(new DiagProtocol.Question(file.name(), 0, ""));
-            if (!answer.problem().isEmpty()) {
-                archive.miss(name + " has no " + file.file + ": " + answer.problem());
+            DiagProtocol.Response response = source.query(new DiagProtocol.Request(file.name(), 0, ""));
+            if (!response.problem().isEmpty()) {
+                archive.recordMissing(name + " has no " + file.file + ": " + response.problem());
                 continue;
             }
             try {
-                archive.add(name, host, file, answer.text());
+                archive.add(name, host, file, response.text());
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }

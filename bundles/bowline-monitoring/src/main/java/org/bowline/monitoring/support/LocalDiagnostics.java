@@ -74,7 +74,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
                 Json.MAPPER.copy().registerModule(new Jdk8Module()).writerWithDefaultPrettyPrinter();
     }
 
-    private record SettingState(String pid, Map<String, List<String>> values, List<Setting.OnHost> notApplied) {
+    private record SettingState(String pid, Map<String, List<String>> values, List<Setting.HostStatus> notApplied) {
         static SettingState of(Setting setting) {
             return new SettingState(
                     setting.pid(),
@@ -100,18 +100,18 @@ public final class LocalDiagnostics implements ProtocolHandler {
         this.audit = audit;
     }
 
-    DiagProtocol.Answer answer(DiagProtocol.Question question) {
+    DiagProtocol.Response respond(DiagProtocol.Request request) {
         try {
-            if (question.file().isEmpty()) {
-                return new DiagProtocol.Answer(log.page(question.lines(), question.after()), "", "");
+            if (request.file().isEmpty()) {
+                return new DiagProtocol.Response(log.page(request.lines(), request.after()), "", "");
             }
-            String text = Redaction.apply(text(SupportFile.valueOf(question.file())));
+            String text = Redaction.apply(text(SupportFile.valueOf(request.file())));
             String cut = text.length() > MAX_FILE_LENGTH ? text.substring(0, MAX_FILE_LENGTH) + "\n(cut)\n" : text;
-            return new DiagProtocol.Answer(LogPage.EMPTY, cut, "");
+            return new DiagProtocol.Response(LogPage.EMPTY, cut, "");
         } catch (IOException | RuntimeException e) {
-            LOG.debug("Cannot serve {}; returning the error to the client", question, e);
+            LOG.debug("Cannot serve {}; returning the error to the client", request, e);
             String problem = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
-            return new DiagProtocol.Answer(LogPage.EMPTY, "", Redaction.apply(problem));
+            return new DiagProtocol.Response(LogPage.EMPTY, "", Redaction.apply(problem));
         }
     }
 
@@ -127,7 +127,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
             case CLUSTER -> json(running(clusters).view());
             case UPDATES -> json(running(updates).view());
             case BUNDLES -> json(running(updates).inventory(group.view().self()));
-            case AUDIT -> json(audit.own(AUDIT_LINES, Optional.empty()).lines());
+            case AUDIT -> json(audit.localPage(AUDIT_LINES, Optional.empty()).lines());
             case THREADS -> threads();
         };
     }
@@ -179,12 +179,11 @@ public final class LocalDiagnostics implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         while (group.view().voters().contains(channel.peer())) {
-            Optional<byte[]> question =
-                    Frames.read(channel, new DeadlineInput(channel, IDLE), DiagProtocol.MAX_QUESTION);
-            if (question.isEmpty()) {
+            Optional<byte[]> request = Frames.read(channel, new DeadlineInput(channel, IDLE), DiagProtocol.MAX_REQUEST);
+            if (request.isEmpty()) {
                 return;
             }
-            Frames.send(channel, Json.bytes(answer(Json.read(question.get(), DiagProtocol.Question.class))));
+            Frames.send(channel, Json.bytes(respond(Json.read(request.get(), DiagProtocol.Request.class))));
         }
         throw new IOException(channel.peer() + " is not a leader");
     }

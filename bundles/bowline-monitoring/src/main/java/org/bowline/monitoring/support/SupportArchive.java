@@ -49,7 +49,7 @@ final class SupportArchive implements Closeable {
         zip.closeEntry();
     }
 
-    synchronized void miss(String what) {
+    synchronized void recordMissing(String what) {
         missing.add(what);
     }
 

@@ -165,11 +165,11 @@ class AlertSenderTest {
 
     @Test
     void aNewLeaderResolvesAlertsWithoutRepeatingThem() throws IOException {
-        leader.group.wantVoters(Set.of(leader.id, first.id));
+        leader.group.setDesiredVoters(Set.of(leader.id, first.id));
         secondIs("unreachable", "synced");
         after(20);
 
-        leader.group.away(true);
+        leader.group.setOffline(true);
 
         assertThat(after(20)).isEmpty();
         secondIs("healthy", "synced");
@@ -199,7 +199,7 @@ class AlertSenderTest {
 
         assertThat(attempts).isEqualTo(6);
         assertThat(after(300)).containsExactly("a: c is unreachable");
-        assertThat(leader.audit.acts())
+        assertThat(leader.audit.events())
                 .extracting(AuditEvent::outcome)
                 .containsExactly(AuditEvent.Outcome.FAILED, AuditEvent.Outcome.DONE);
     }

@@ -63,10 +63,11 @@ class HealthChecksTest {
                 felix(() -> new Result(Result.Status.WARN, "Low battery"), Map.of("hc.name", "ups")));
         CommandRunner shell = new CommandRunner(List.of(HealthCommand.class), health);
 
-        CommandRunner.Ran ran = shell.run("diag:health", "--tags", "ups");
+        CommandRunner.Result result = shell.run("diag:health", "--tags", "ups");
 
-        assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.out()).contains("Low battery", health.run("ups").get(0).fix());
+        assertThat(result.code()).isEqualTo(9);
+        assertThat(result.out())
+                .contains("Low battery", health.run("ups").get(0).fix());
         assertThat(shell.run("diag:health", "--tags", "disk").code()).isZero();
         assertThat(shell.run("diag:health", "--tags", "dsik").code()).isEqualTo(4);
     }
@@ -97,7 +98,7 @@ class HealthChecksTest {
 
         for (int second = 0; second < 100; second += 5) {
             nanos.set(TimeUnit.SECONDS.toNanos(second));
-            check.complaint();
+            check.problem();
         }
 
         assertThat(runs).hasValue(2);
@@ -108,10 +109,10 @@ class HealthChecksTest {
         List<Runnable> begun = new ArrayList<>();
         FelixCheck check = new FelixCheck(() -> new Result(Result.Status.OK, ""), Map.of(), begun::add, nanos::get);
 
-        assertThat(check.complaint()).isEmpty();
+        assertThat(check.problem()).isEmpty();
         nanos.set(TimeUnit.SECONDS.toNanos(30));
 
-        assertThat(check.complaint()).get().asString().contains("did not finish within 30 s");
+        assertThat(check.problem()).get().asString().contains("did not finish within 30 s");
         assertThat(begun).hasSize(1);
     }
 }

@@ -46,7 +46,7 @@ class MetricsTest {
                 List.of(item(store.put(new byte[3]), 3), item(new Digest(Digest.PREFIX + "1".repeat(64)), 40));
         Catalog catalog = (Catalog) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Catalog.class}, (self, method, arguments) -> items);
-        metrics.sources.put(new CoreMetrics.OfContent(catalog, store, new Traffic(700, 90)), "content");
+        metrics.sources.put(new CoreMetrics.ContentMetrics(catalog, store, new Traffic(700, 90)), "content");
 
         assertThat(metrics.scrape().lines())
                 .contains(

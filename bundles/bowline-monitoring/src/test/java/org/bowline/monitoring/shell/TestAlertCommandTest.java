@@ -9,7 +9,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.settings.Settings;
 import org.bowline.monitoring.alert.Alerts;
 import org.bowline.testkit.CommandRunner;
-import org.bowline.testkit.CommandRunner.Ran;
+import org.bowline.testkit.CommandRunner.Result;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
@@ -24,7 +24,7 @@ class TestAlertCommandTest {
     @TempDir
     private Path data;
 
-    private Ran testAlert(Map<String, List<String>> setting) throws Exception {
+    private Result testAlert(Map<String, List<String>> setting) throws Exception {
         TestIdentity identity = new TestIdentity();
         TestHost host = TestHost.linkable("alpha", data);
         Alerts alerts = new Alerts(
@@ -39,10 +39,10 @@ class TestAlertCommandTest {
 
     @Test
     void aFailedDeliveryIsReportedAndExitsWithNine() throws Exception {
-        Ran ran = testAlert(Map.of("command", List.of("/usr/bin/true")));
+        Result result = testAlert(Map.of("command", List.of("/usr/bin/true")));
 
-        assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.out()).contains("command", "system.apply");
+        assertThat(result.code()).isEqualTo(9);
+        assertThat(result.out()).contains("command", "system.apply");
     }
 
     @Test

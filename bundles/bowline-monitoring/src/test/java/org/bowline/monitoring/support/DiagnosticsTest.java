@@ -126,7 +126,7 @@ class DiagnosticsTest {
 
             @Override
             public void handle(Channel channel) throws IOException {
-                while (Frames.read(channel, channel.input(), DiagProtocol.MAX_QUESTION)
+                while (Frames.read(channel, channel.input(), DiagProtocol.MAX_REQUEST)
                         .isPresent()) {
                     channel.output().write(Fuzz.framed(json.getBytes(StandardCharsets.UTF_8)));
                     channel.output().flush();
@@ -149,7 +149,7 @@ class DiagnosticsTest {
 
         for (Machine asked : List.of(leader, gamma)) {
             try (Channel channel = beta.peers.open(asked.id, DiagProtocol.NAME)) {
-                assertThatThrownBy(() -> DiagProtocol.ask(channel, new DiagProtocol.Question("", 9, "")))
+                assertThatThrownBy(() -> DiagProtocol.query(channel, new DiagProtocol.Request("", 9, "")))
                         .isInstanceOf(IOException.class);
             }
         }
@@ -170,7 +170,7 @@ class DiagnosticsTest {
                         "away is unreachable",
                         "dead did not respond",
                         "beta has no cluster.json: its module is not running");
-        assertThat(leader.audit.acts()).extracting(AuditEvent::action).containsExactly("support.bundle");
+        assertThat(leader.audit.events()).extracting(AuditEvent::action).containsExactly("support.bundle");
     }
 
     @Test
@@ -192,7 +192,7 @@ class DiagnosticsTest {
 
         assertThatThrownBy(() -> leader.diagnostics.write(Optional.empty(), closed, ANN))
                 .isInstanceOf(IOException.class);
-        assertThat(leader.audit.acts()).extracting(AuditEvent::outcome).containsExactly(AuditEvent.Outcome.FAILED);
+        assertThat(leader.audit.events()).extracting(AuditEvent::outcome).containsExactly(AuditEvent.Outcome.FAILED);
     }
 
     private CommandRunner shell() {
@@ -232,10 +232,10 @@ class DiagnosticsTest {
         Path file = folder.resolve("support.zip");
         board.reachable(beta.id, false);
 
-        CommandRunner.Ran ran = shell.run("diag:support", "--all", "-y", "-o", file.toString());
+        CommandRunner.Result result = shell.run("diag:support", "--all", "-y", "-o", file.toString());
 
-        assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.error()).contains("is incomplete: beta is unreachable");
+        assertThat(result.code()).isEqualTo(9);
+        assertThat(result.error()).contains("is incomplete: beta is unreachable");
         assertThat(unzip(Files.readAllBytes(file))).containsEntry("alpha/bowline.log", "hello from alpha\n");
         assertThat(shell.run("diag:support", "-y", "-o", file.toString()).error())
                 .contains("exists");
@@ -245,9 +245,9 @@ class DiagnosticsTest {
     void standardOutputContainsOnlyTheArchive() throws Exception {
         beta.peers.host(answering("{\"log\":{\"lines\":[],\"cursor\":\"\"},\"text\":\"all there\"}"));
 
-        CommandRunner.Ran ran = shell().run("diag:support", "beta", "-y");
+        CommandRunner.Result result = shell().run("diag:support", "beta", "-y");
 
-        assertThat(ran.code()).isZero();
-        assertThat(ran.out()).startsWith("PK").endsWith("\0\0"); // a zip archive without a comment
+        assertThat(result.code()).isZero();
+        assertThat(result.out()).startsWith("PK").endsWith("\0\0"); // a zip archive without a comment
     }
 }

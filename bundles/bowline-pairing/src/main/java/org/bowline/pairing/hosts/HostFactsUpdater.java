@@ -73,7 +73,7 @@ public final class HostFactsUpdater {
             written.clear();
             return CHECK_INTERVAL;
         }
-        Map<HostId, PresenceReport> reports = services.presence().heard();
+        Map<HostId, PresenceReport> reports = services.presence().reports();
         written.keySet().removeIf(host -> view.member(host).isEmpty());
         described.keySet().removeIf(host -> view.member(host).isEmpty());
         for (Member member : view.members()) {
@@ -105,7 +105,7 @@ public final class HostFactsUpdater {
                 ? last
                 : new Published(facts, Json.bytes(LinkRules.limitEndpoints(facts)));
         lastPublished = now;
-        services.presence().say(KEY, now.bytes());
+        services.presence().publish(KEY, now.bytes());
         return now.bytes();
     }
 

@@ -60,7 +60,7 @@ public final class HostTable {
     public List<HostRow> rows() {
         GroupView view = eligibility.group();
         Set<HostId> leaders = eligibility.leaders();
-        GroupsInPresence groups = new GroupsInPresence(presence.heard());
+        GroupsInPresence groups = new GroupsInPresence(presence.reports());
         long newest = catalog.all().values().stream()
                 .mapToLong(entry -> entry.revision())
                 .max()
@@ -83,7 +83,7 @@ public final class HostTable {
                 member.facts().addresses(),
                 member.facts().uiPort(),
                 leader,
-                eligibility.usage().role(member.id()).map(NodeRole::word),
+                eligibility.usage().role(member.id()).map(NodeRole::label),
                 eligibility.usage().status(member.id()),
                 content(reported, newest),
                 health(view, reported, self, now),

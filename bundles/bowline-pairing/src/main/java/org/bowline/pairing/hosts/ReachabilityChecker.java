@@ -12,7 +12,7 @@ import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.ReachabilityCheck;
-import org.bowline.api.pairing.ReachabilityCheck.Try;
+import org.bowline.api.pairing.ReachabilityCheck.ConnectionAttempt;
 import org.bowline.api.transport.Channel;
 import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.wire.EndpointDialler;
@@ -27,7 +27,7 @@ public record ReachabilityChecker(PairingServices services) {
     public ReachabilityCheck check(HostId host) throws IOException {
         GroupView view = services.group().view();
         Member member = services.member(host);
-        List<Try> tries = new ArrayList<>();
+        List<ConnectionAttempt> tries = new ArrayList<>();
         String membership = "";
         long end = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
         for (Endpoint endpoint : member.facts().endpoints()) {
@@ -38,12 +38,12 @@ public record ReachabilityChecker(PairingServices services) {
             long start = System.nanoTime();
             Duration limit = left.compareTo(ENDPOINT_TIMEOUT) < 0 ? left : ENDPOINT_TIMEOUT;
             try (Channel channel = services.peers().open(endpoint, host, PairingChannel.PROTOCOL, limit)) {
-                tries.add(new Try(endpoint.toString(), elapsedMillis(start), Optional.empty()));
+                tries.add(new ConnectionAttempt(endpoint.toString(), elapsedMillis(start), Optional.empty()));
                 if (membership.isEmpty()) {
                     membership = membership(channel, view);
                 }
             } catch (IOException e) {
-                tries.add(new Try(
+                tries.add(new ConnectionAttempt(
                         endpoint.toString(),
                         elapsedMillis(start),
                         Optional.of(EndpointDialler.explain(e, services.self()))));

@@ -66,7 +66,7 @@ final class LeaderRediscovery {
                 endpoint.ip(),
                 view.id(),
                 view.members().size(),
-                Duration.ofSeconds(PairingToken.LIFE), // the token's expiry is irrelevant here
+                Duration.ofSeconds(PairingToken.LIFETIME_SECONDS), // the token's expiry is irrelevant here
                 List.of(LinkRules.check(
                         "Leader of this host",
                         "found at " + endpoint + "; only its address will be updated",

@@ -84,7 +84,7 @@ public final class LinkClient implements Closeable {
     }
 
     public boolean isRunning() {
-        return runs().stream().anyMatch(run -> !run.isOver());
+        return runs().stream().anyMatch(run -> !run.isFinished());
     }
 
     /** Returns the refusal for actions that must wait for the current link, or empty if no link is in progress. */
@@ -130,8 +130,8 @@ public final class LinkClient implements Closeable {
             List<String> brings = new ArrayList<>();
             List<String> givesWay = new ArrayList<>();
             for (LinkParticipant participant : participants.get()) {
-                brings.addAll(participant.brings());
-                givesWay.addAll(participant.givesWay());
+                brings.addAll(participant.contributions());
+                givesWay.addAll(participant.overridden());
             }
             return new LinkPreview(
                     token.issuer(),
@@ -172,7 +172,7 @@ public final class LinkClient implements Closeable {
     private void run(LinkProgress run, PairingToken token, Actor actor, boolean rediscover) {
         try {
             Audit.Action<String> work = () -> rediscover ? find(run, token) : link(run, token);
-            String done = services.audit().during(actor, JOIN, token.issuer().value(), work, detail -> detail);
+            String done = services.audit().call(actor, JOIN, token.issuer().value(), work, detail -> detail);
             LOG.info("{} ({}), by {}", done, token.issuer(), actor.name());
             run.completed();
         } catch (RefusedException e) {

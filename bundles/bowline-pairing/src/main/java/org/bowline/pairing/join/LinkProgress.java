@@ -70,8 +70,8 @@ public final class LinkProgress {
         return new Operation(id, leader, status, steps, reason);
     }
 
-    synchronized boolean isOver() {
-        return status.over();
+    synchronized boolean isFinished() {
+        return status.finished();
     }
 
     /** Sets the name that the leader reported. */

@@ -127,7 +127,7 @@ public final class LinkServer {
             requireAdmitting();
             Duration left = secret == null
                     ? requireUsable()
-                    : reusable(secret).use(peer).left();
+                    : reusable(secret).use(peer).remaining();
             String name = hello.facts().name();
             if (hello.looking()) {
                 incoming.previewed(peer, name, source, welcome(left, mac));
@@ -218,7 +218,7 @@ public final class LinkServer {
                     }
                 }
             }
-            return tokens.left(issued);
+            return tokens.remaining(issued);
         }
 
         private List<Check> welcome(Duration left, PasswordProof mac) throws IOException {

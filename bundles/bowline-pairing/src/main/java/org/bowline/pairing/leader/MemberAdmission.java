@@ -63,7 +63,7 @@ public final class MemberAdmission {
             Attempt<Optional<Commit>> tokenUse)
             throws IOException {
         Member member = new Member(host, Base64.getEncoder().encodeToString(key), described, 0);
-        Attempt.untilFresh(() -> commitAdmission(member, tokenUse.run()));
+        Attempt.retryOnConflict(() -> commitAdmission(member, tokenUse.run()));
         Invitation invitation = group.invitation(host);
         try {
             accept(host, offers);
@@ -167,7 +167,7 @@ public final class MemberAdmission {
      * @throws RefusedException {@code IN_USE} if the host is a cluster node, {@code NOT_FOLLOWER} if it is a voter
      */
     public void expel(HostId host, long link, Actor actor) throws IOException {
-        Attempt.untilFresh(() -> commitExpulsion(host, link, actor));
+        Attempt.retryOnConflict(() -> commitExpulsion(host, link, actor));
         LOG.info("Removed {} from the group, as requested by {}", host, actor.name());
     }
 

@@ -48,7 +48,7 @@ record ReusableToken(TokenAuthority authority, Slice<PairingSliceValue> facts, S
         facts.all().keySet().stream().filter(this::isRevoked).map(facts::remove).forEach(changes::add);
         changes.add(facts.put(key, new PairingSliceValue(host)));
         return new TokenAuthority.Use(
-                use.left(), new Commit(changes, use.commit().preconditions(), Actor.SYSTEM));
+                use.remaining(), new Commit(changes, use.commit().preconditions(), Actor.SYSTEM));
     }
 
     private boolean isRevoked(String key) {

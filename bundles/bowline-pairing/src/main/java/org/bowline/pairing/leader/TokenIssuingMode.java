@@ -154,7 +154,7 @@ public final class TokenIssuingMode {
      * conflict, and the retry is then refused because the leader has a follower.
      */
     public void stop(Actor actor) throws IOException {
-        Attempt.untilFresh(() -> {
+        Attempt.retryOnConflict(() -> {
             Entry<PairingSliceValue> leading = eligibility
                     .leading()
                     .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "This host is not generating tokens"));
@@ -213,7 +213,7 @@ public final class TokenIssuingMode {
             unconfirmed.clear();
             return ReconcileLoop.IDLE;
         }
-        return ReconcileLoop.sooner(renewToken(renewed), expelUnconfirmed());
+        return ReconcileLoop.min(renewToken(renewed), expelUnconfirmed());
     }
 
     private Duration renewToken(Runnable renewed) {
@@ -226,7 +226,7 @@ public final class TokenIssuingMode {
             lastTokenId = issued.token().id();
             renewed.run();
         }
-        return tokens.left(issued);
+        return tokens.remaining(issued);
     }
 
     /**
@@ -261,7 +261,7 @@ public final class TokenIssuingMode {
             if (left.isNegative() || left.isZero()) {
                 left = expel(one.host());
             }
-            next = ReconcileLoop.sooner(left, next);
+            next = ReconcileLoop.min(left, next);
         }
         return next;
     }
@@ -285,7 +285,7 @@ public final class TokenIssuingMode {
     }
 
     private TokenView toView(IssuedToken issued, String reachedAt) {
-        Duration left = tokens.left(issued);
+        Duration left = tokens.remaining(issued);
         IssuedToken named = ownAddress(reachedAt)
                 .map(address -> tokens.withFirstAddress(issued, address))
                 .orElse(issued);

@@ -97,7 +97,7 @@ public final class GroupLeave {
         retries.keySet().retainAll(open);
         for (LeaveNotice notice : open) {
             Duration left = retry(notice);
-            next = ReconcileLoop.sooner(left, next);
+            next = ReconcileLoop.min(left, next);
         }
         return next;
     }
@@ -105,7 +105,7 @@ public final class GroupLeave {
     private Duration retry(LeaveNotice notice) {
         Backoff backoff = retries.computeIfAbsent(notice, key -> new Backoff(services.nanos(), FIRST_PAUSE, MAX_PAUSE));
         if (!backoff.isDue()) {
-            return backoff.left();
+            return backoff.remaining();
         }
         try {
             if (notice.appliesTo(services.group().view())) {
@@ -118,7 +118,7 @@ public final class GroupLeave {
         } catch (IOException e) {
             LOG.debug("Cannot deliver the leave notice to group {}", notice.group(), e);
         }
-        return backoff.failed();
+        return backoff.recordFailure();
     }
 
     /**

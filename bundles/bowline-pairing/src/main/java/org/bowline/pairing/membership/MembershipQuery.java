@@ -54,11 +54,11 @@ public final class MembershipQuery {
         if (connected || !disconnected && view.feed() != FeedState.REFUSED) {
             disconnected = !connected;
             backoff.reset();
-            return connected ? CHECK_INTERVAL : backoff.failed();
+            return connected ? CHECK_INTERVAL : backoff.recordFailure();
         }
         disconnected = true;
         if (!backoff.isDue()) {
-            return backoff.left();
+            return backoff.remaining();
         }
         for (HostId host : targets(view)) {
             Optional<MembershipStatus> status = query(view, host);
@@ -66,7 +66,7 @@ public final class MembershipQuery {
                 break;
             }
         }
-        return backoff.failed();
+        return backoff.recordFailure();
     }
 
     /**
@@ -103,7 +103,7 @@ public final class MembershipQuery {
     /** Whether this leader has no other members or can reach at least one of them. */
     private boolean hasContact(GroupView view) {
         GroupsInPresence groups = services.groups();
-        return view.alone()
+        return view.hasSingleMember()
                 || view.members().stream()
                         .map(Member::id)
                         .anyMatch(host -> !host.equals(view.self()) && groups.reachable(host));

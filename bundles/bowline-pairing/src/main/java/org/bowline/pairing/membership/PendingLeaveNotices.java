@@ -52,7 +52,8 @@ public final class PendingLeaveNotices {
 
     private static List<LeaveNotice> read(StateFile file) {
         try {
-            return file.readOrDrop(bytes -> Json.MAPPER.readValue(bytes, LIST)).orElse(List.of());
+            return file.readOrDelete(bytes -> Json.MAPPER.readValue(bytes, LIST))
+                    .orElse(List.of());
         } catch (IOException e) {
             LOG.warn("Cannot read the pending leave notices; former groups may still list this host", e);
             return List.of();

@@ -85,7 +85,7 @@ public final class TakeoverAnnouncer {
             announcements.clear();
             return next;
         }
-        return ReconcileLoop.sooner(next, lead(services.group().view()));
+        return ReconcileLoop.min(next, lead(services.group().view()));
     }
 
     private Duration lead(GroupView view) {
@@ -112,14 +112,14 @@ public final class TakeoverAnnouncer {
             if (backoff.isDue() && services.nanos().getAsLong() < end) {
                 announce(host, takeover, backoff);
             }
-            next = ReconcileLoop.sooner(backoff.left(), next);
+            next = ReconcileLoop.min(backoff.remaining(), next);
         }
         return next;
     }
 
     /** Announces the takeover to one host. Backs off for longer if the host's refusal is not temporary. */
     private void announce(HostId host, Takeover takeover, Backoff backoff) {
-        backoff.failed();
+        backoff.recordFailure();
         try {
             PairingCall.toMember(services, host).send("takeover", new PairingMessages.TakeoverNotice(takeover));
         } catch (RefusedException e) {
@@ -177,7 +177,7 @@ public final class TakeoverAnnouncer {
         supporters.keySet().retainAll(others);
         boolean leaderFollows = supporters.keySet().stream().anyMatch(view.voters()::contains);
         boolean noQuorum = view.leaderLost()
-                .filter(lost -> lost.compareTo(Group.LOST) >= 0)
+                .filter(lost -> lost.compareTo(Group.LEADER_LOST_TIMEOUT) >= 0)
                 .isPresent();
         boolean wasDown =
                 services.group().wasDownFor(challenge.by()) && (view.voters().size() == 1 || noQuorum);
@@ -229,7 +229,7 @@ public final class TakeoverAnnouncer {
         Group group = services.group();
         GroupView before = group.view();
         try {
-            group.consider(takeover, from);
+            group.onTakeover(takeover, from);
         } catch (RefusedException e) {
             boolean member = before.member(from).isPresent();
             boolean temporary = e.refusal() == Refusal.LEADER_REACHABLE; // a retry may succeed shortly
@@ -273,7 +273,7 @@ public final class TakeoverAnnouncer {
         Optional<Duration> lost = view.leaderLost();
         return !view.voter()
                 && (view.voters().contains(from)
-                        || lost.filter(since -> since.compareTo(Group.LOST) >= 0)
+                        || lost.filter(since -> since.compareTo(Group.LEADER_LOST_TIMEOUT) >= 0)
                                 .isPresent());
     }
 }

@@ -35,7 +35,7 @@ public final class LinkEligibility {
     }
 
     public boolean isConfirmed() {
-        return group().known()
+        return group().hasState()
                 && facts.get(PairingSliceValue.joining(services.self())).isEmpty();
     }
 
@@ -64,7 +64,7 @@ public final class LinkEligibility {
                 && leadsCluster().orElse(false)
                 && group().challenge().isEmpty()
                 && leading().isEmpty()
-                && (!group().alone() || unlinkable().isEmpty());
+                && (!group().hasSingleMember() || unlinkable().isEmpty());
     }
 
     public boolean leads() {
@@ -127,7 +127,8 @@ public final class LinkEligibility {
         }
         if (view.voter() && view.voters().size() == 1) {
             return reason(
-                    Refusal.NOT_FOLLOWER, view.alone() ? "This host is standalone" : "This host is already the leader");
+                    Refusal.NOT_FOLLOWER,
+                    view.hasSingleMember() ? "This host is standalone" : "This host is already the leader");
         }
         if (lost.isEmpty()) {
             return view.voter()
@@ -136,12 +137,13 @@ public final class LinkEligibility {
                             "The " + view.voters().size() + " control-plane nodes still have a quorum")
                     : reason(Refusal.LEADER_REACHABLE, leaderName() + " is reachable");
         }
-        return lost.get().compareTo(Group.LOST) >= 0
+        return lost.get().compareTo(Group.LEADER_LOST_TIMEOUT) >= 0
                 ? Optional.empty()
                 : reason(
                         Refusal.LEADER_REACHABLE,
                         "%s has been unreachable for %d s; a takeover is allowed after %d s"
-                                .formatted(leaderName(), lost.get().toSeconds(), Group.LOST.toSeconds()));
+                                .formatted(
+                                        leaderName(), lost.get().toSeconds(), Group.LEADER_LOST_TIMEOUT.toSeconds()));
     }
 
     /**
@@ -185,7 +187,9 @@ public final class LinkEligibility {
         GroupView view = group();
         String name = member.facts().name();
         return view.voters().contains(member.id())
-                ? reason(Refusal.NOT_FOLLOWER, view.alone() ? name + " is standalone" : name + " is the leader")
+                ? reason(
+                        Refusal.NOT_FOLLOWER,
+                        view.hasSingleMember() ? name + " is standalone" : name + " is the leader")
                 : Optional.empty();
     }
 
@@ -245,7 +249,7 @@ public final class LinkEligibility {
         if (follows() || othersLead) {
             return reason(Refusal.ALREADY_FOLLOWER, "This host is linked to " + leaderName());
         }
-        return group().alone()
+        return group().hasSingleMember()
                 ? Optional.empty()
                 : reason(Refusal.HAS_FOLLOWERS, "Other hosts are linked to this host");
     }

@@ -27,7 +27,7 @@ public final class LinkRules {
         List<Check> checks = new ArrayList<>();
         checks.add(check(
                 "Same deployment mode",
-                both(word(leader.deploymentMode()), word(joining.deploymentMode())),
+                both(label(leader.deploymentMode()), label(joining.deploymentMode())),
                 leader.deploymentMode() == joining.deploymentMode(),
                 Refusal.DEPLOYMENT_MODE_DIFFERS));
         if (leader.deploymentMode() == DeploymentMode.AGENT) {
@@ -107,7 +107,7 @@ public final class LinkRules {
         return leader.equals(joining) ? leader : "leader " + leader + ", joining host " + joining;
     }
 
-    private static String word(DeploymentMode mode) {
+    private static String label(DeploymentMode mode) {
         return mode.name().toLowerCase(Locale.ROOT);
     }
 

@@ -34,7 +34,7 @@ public record PairingServices(
         BooleanSupplier online) {
     /** Returns the group that each host last reported. */
     public GroupsInPresence groups() {
-        return new GroupsInPresence(presence.heard());
+        return new GroupsInPresence(presence.reports());
     }
 
     public HostId self() {

@@ -26,7 +26,7 @@ public record PairingToken(
     public static final int OTP_LENGTH = 16;
 
     /** The lifetime of a token in seconds. */
-    public static final int LIFE = 120;
+    public static final int LIFETIME_SECONDS = 120;
 
     /** The placeholder group id of a reusable token. It is never valid in a pasted token. */
     public static final String ANY_GROUP = "any";

@@ -63,7 +63,7 @@ public final class TokenCodec {
                 .put("id", token.id())
                 .put("key", token.issuer().value());
         root.put("otp", Base64.getUrlEncoder().withoutPadding().encodeToString(token.otp()));
-        root.put("life", PairingToken.LIFE);
+        root.put("life", PairingToken.LIFETIME_SECONDS);
         return Base64.getEncoder().encodeToString(root.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -103,7 +103,7 @@ public final class TokenIssuer {
      */
     public synchronized IssuedToken toPaste(Supplier<PairingToken> template) {
         IssuedToken issued = current(template);
-        return left(issued).compareTo(MIN_REMAINING) < 0 ? issue(template.get()) : issued;
+        return remaining(issued).compareTo(MIN_REMAINING) < 0 ? issue(template.get()) : issued;
     }
 
     private boolean matches(PairingToken token, PairingToken template) {
@@ -153,11 +153,11 @@ public final class TokenIssuer {
     }
 
     /** Returns the token's remaining lifetime. */
-    public Duration left(IssuedToken issued) {
+    public Duration remaining(IssuedToken issued) {
         Duration byNanos = Duration.ofNanos(nanos.getAsLong() - issued.issuedNanos());
         Duration byWall = Duration.between(issued.issuedAt(), clock.instant());
         Duration age = byNanos.compareTo(byWall) > 0 ? byNanos : byWall;
-        Duration left = Duration.ofSeconds(PairingToken.LIFE).minus(age);
+        Duration left = Duration.ofSeconds(PairingToken.LIFETIME_SECONDS).minus(age);
         return left.isNegative() ? Duration.ZERO : left;
     }
 
@@ -174,7 +174,7 @@ public final class TokenIssuer {
     }
 
     private void sweep() {
-        invalidateIf(issued -> left(issued).isZero(), State.EXPIRED);
+        invalidateIf(issued -> remaining(issued).isZero(), State.EXPIRED);
         long now = nanos.getAsLong();
         known.values()
                 .removeIf(issued ->

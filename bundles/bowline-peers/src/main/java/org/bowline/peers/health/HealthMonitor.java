@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.HealthReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
@@ -56,7 +56,7 @@ public final class HealthMonitor {
     /** Runs all checks once and publishes the result. */
     void round() {
         try {
-            presence.say(HealthReport.KEY, encode(report()));
+            presence.publish(HealthReport.KEY, encode(report()));
         } catch (RuntimeException e) {
             LOG.warn("Cannot run the health checks; retrying in the next round", e);
         }
@@ -66,9 +66,9 @@ public final class HealthMonitor {
         List<String> reasons = new ArrayList<>();
         List<String> fixes = new ArrayList<>();
         for (HealthCheck check : checks) {
-            complaint(check).ifPresent(complaint -> {
-                reasons.add(complaint.reason());
-                fixes.add(complaint.fix());
+            problem(check).ifPresent(problem -> {
+                reasons.add(problem.reason());
+                fixes.add(problem.fix());
             });
         }
         if (reasons.isEmpty()) {
@@ -87,12 +87,12 @@ public final class HealthMonitor {
         return json;
     }
 
-    private static Optional<Complaint> complaint(HealthCheck check) {
+    private static Optional<Problem> problem(HealthCheck check) {
         try {
-            return check.complaint();
+            return check.problem();
         } catch (RuntimeException e) {
             LOG.warn("Health check {} threw an exception; reporting this host as Unhealthy", check.name(), e);
-            return Optional.of(new Complaint(
+            return Optional.of(new Problem(
                     "The health check " + check.name() + " could not run", "See this host's log for details"));
         }
     }

@@ -62,7 +62,7 @@ public final class ResourceMonitor {
     @Deactivate
     void stop() {
         timer.shutdownNow();
-        presence.say(HostResources.KEY, new byte[0]);
+        presence.publish(HostResources.KEY, new byte[0]);
     }
 
     /** Measures once. If that fails, the published values are removed, so that they are shown as unknown. */
@@ -70,14 +70,14 @@ public final class ResourceMonitor {
         try {
             HostResources current = measure();
             if (published.map(previous -> differs(previous, current)).orElse(true)) {
-                presence.sayProgress(HostResources.KEY, Json.bytes(current));
+                presence.publishProgress(HostResources.KEY, Json.bytes(current));
                 published = Optional.of(current);
             }
             failing = false;
         } catch (IOException | RuntimeException e) {
             if (!failing) {
                 LOG.warn("Cannot measure this host's CPU, memory and disk usage: {}", e.toString());
-                presence.say(HostResources.KEY, new byte[0]);
+                presence.publish(HostResources.KEY, new byte[0]);
             }
             published = Optional.empty();
             failing = true;

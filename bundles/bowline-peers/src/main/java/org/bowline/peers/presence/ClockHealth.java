@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Presence;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -40,11 +40,11 @@ public final class ClockHealth implements HealthCheck {
     }
 
     @Override
-    public Optional<Complaint> complaint() {
-        return Optional.ofNullable(presence.heard().get(identity.id()))
+    public Optional<Problem> problem() {
+        return Optional.ofNullable(presence.reports().get(identity.id()))
                 .flatMap(ClockDifference::of)
                 .filter(difference -> Math.abs(difference.seconds()) >= MAX_SKEW)
-                .map(difference -> new Complaint(
+                .map(difference -> new Problem(
                         "This host's clock is "
                                 + difference.text()
                                 + " of the leader's; programs may reject"

@@ -16,7 +16,7 @@ import org.bowline.api.identity.HostId;
  */
 final class CopyDetector {
     /** How often each boot id must reappear, since the last message of a stopped agent may arrive late. */
-    private static final int RETURNS = 2;
+    private static final int MIN_REAPPEARANCES = 2;
 
     private static final int MAX_BOOT_IDS = 8; // boot ids remembered per host
 
@@ -35,7 +35,7 @@ final class CopyDetector {
     }
 
     /** Records that an instance of the host has sent a message on a new channel. */
-    void met(HostId host, String boot) {
+    void recordInstance(HostId host, String boot) {
         if (has(host, boot)) {
             return;
         }
@@ -45,7 +45,7 @@ final class CopyDetector {
         starts.returns.put(boot, before == null ? 0 : returned ? before + 1 : before);
         starts.last = boot;
         List<String> running = starts.returns.entrySet().stream()
-                .filter(start -> start.getValue() >= RETURNS)
+                .filter(start -> start.getValue() >= MIN_REAPPEARANCES)
                 .map(Map.Entry::getKey)
                 .toList();
         if (running.size() > 1) {

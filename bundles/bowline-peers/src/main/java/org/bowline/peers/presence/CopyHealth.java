@@ -25,14 +25,14 @@ public final class CopyHealth implements HealthCheck {
     }
 
     @Override
-    public Optional<Complaint> complaint() {
+    public Optional<Problem> problem() {
         return presence.copy().map(CopyHealth::complaint);
     }
 
-    private static Complaint complaint(String at) {
+    private static Problem complaint(String at) {
         String reason = at.isEmpty()
                 ? "Another machine is using this host's key in the group, because a disk was copied"
                 : "A copy of this host with the same key is running at " + at;
-        return new Complaint(reason, "Run bin/bowline link:new-identity on the copy");
+        return new Problem(reason, "Run bin/bowline link:new-identity on the copy");
     }
 }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bowline.peers.presence.PresenceTable.News;
+import org.bowline.peers.presence.PresenceTable.Changes;
 
 /**
  * The messages of one round. Most peers are at the same revision, so each message is encoded once and shared. Not
@@ -55,7 +55,7 @@ final class HeartbeatBatch {
     }
 
     private Batch build(long since) {
-        News news = table.news(since);
+        Changes news = table.changesSince(since);
         List<byte[]> frames = new ArrayList<>();
         List<PresenceMessage.Entry> entries = new ArrayList<>();
         int size = 0;

@@ -61,7 +61,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private final PresenceDiallers diallers;
     private volatile long flushedAt = System.nanoTime() - TimeUnit.SECONDS.toNanos(1);
     private volatile boolean onlyMember;
-    private boolean wasAlone; // at the last heartbeat; ticker thread only
+    private boolean wasStandalone; // at the last heartbeat; ticker thread only
     private ClockDifference clock = new ClockDifference(0); // ticker thread only
     private Subscription trustWatch = () -> {};
 
@@ -100,7 +100,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         trustWatch = trust.watch(this::trustChanged);
         trustChanged();
         long beat = timing.beat().toMillis();
-        ticker.scheduleWithFixedDelay(this::beatUnlessAlone, beat, beat, TimeUnit.MILLISECONDS);
+        ticker.scheduleWithFixedDelay(this::beatUnlessStandalone, beat, beat, TimeUnit.MILLISECONDS);
     }
 
     @Deactivate
@@ -112,17 +112,17 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     }
 
     @Override
-    public void say(String key, byte[] value) {
+    public void publish(String key, byte[] value) {
         check(key, value);
-        if (table.say(key, value)) {
+        if (table.publish(key, value)) {
             changed();
         }
     }
 
     @Override
-    public void sayProgress(String key, byte[] value) {
+    public void publishProgress(String key, byte[] value) {
         check(key, value);
-        if (table.sayProgress(key, value)) {
+        if (table.publishProgress(key, value)) {
             progressed();
         }
     }
@@ -138,8 +138,8 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     }
 
     @Override
-    public Map<HostId, PresenceReport> heard() {
-        return table.heard();
+    public Map<HostId, PresenceReport> reports() {
+        return table.reports();
     }
 
     @Override
@@ -154,13 +154,13 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     }
 
     @Override
-    public void arrange(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
-        if (table.isArranged(dial, leaders, detector)) {
+    public void configurePeers(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
+        if (table.isConfigured(dial, leaders, detector)) {
             return;
         }
-        Set<HostId> promoted = table.arrange(dial, leaders, detector);
+        Set<HostId> promoted = table.configurePeers(dial, leaders, detector);
         links.closeAll(link -> promoted.contains(link.state.peer));
-        dialWanted();
+        dialDesiredHosts();
         changed();
     }
 
@@ -243,32 +243,32 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         flushedAt = System.nanoTime();
         try {
             send(false);
-            listeners.wake();
+            listeners.notifyListeners();
         } catch (RuntimeException e) {
             LOG.warn("Cannot send presence updates; retrying on the next change", e);
         }
     }
 
     /** A host that becomes standalone runs one last heartbeat to clear its reports about other hosts. */
-    private void beatUnlessAlone() {
+    private void beatUnlessStandalone() {
         boolean alone = onlyMember && links.open().isEmpty();
-        if (!alone || !wasAlone) {
+        if (!alone || !wasStandalone) {
             beat();
         }
-        wasAlone = alone;
+        wasStandalone = alone;
     }
 
     private void beat() {
         try {
             registry.withdraw(table.isReplaced());
             boolean updated = table.beat() | progressPending.getAndSet(false);
-            updated |= table.say(COPIES, copies());
-            updated |= table.say(ClockDifference.KEY, clock());
+            updated |= table.publish(COPIES, copies());
+            updated |= table.publish(ClockDifference.KEY, clock());
             if (updated) {
                 changed();
             }
             links.closeAll(link -> link.stuck(timing.stuck()));
-            dialWanted();
+            dialDesiredHosts();
             send(true);
         } catch (RuntimeException | Error e) { // for example, no thread can be created
             LOG.warn("Cannot send a heartbeat; retrying at the next interval", e);
@@ -288,10 +288,10 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
 
     /** Returns the address of a running copy of this host, or an empty string if this host is the copy. */
     Optional<String> copy() {
-        if (table.isDoubted()) {
+        if (table.isSuspectedCopy()) {
             return Optional.of("");
         }
-        return table.believed(COPIES).stream()
+        return table.trustedValues(COPIES).stream()
                 .flatMap(value -> new String(value, StandardCharsets.US_ASCII).lines())
                 .filter(line -> line.startsWith(self + " "))
                 .map(line -> line.substring(HostId.LENGTH + 1))
@@ -304,7 +304,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         if (Math.abs(ahead - clock.seconds()) > 1) {
             clock = new ClockDifference(ahead);
         }
-        String text = Math.abs(clock.seconds()) < ClockDifference.TOLD ? "" : "" + clock.seconds();
+        String text = Math.abs(clock.seconds()) < ClockDifference.MIN_REPORTED_SECONDS ? "" : "" + clock.seconds();
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -331,10 +331,10 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         ticker.execute(() -> send(link, new HeartbeatBatch(table, codec, false)));
     }
 
-    private void dialWanted() {
+    private void dialDesiredHosts() {
         synchronized (diallers) { // so that the newest decision is applied last
-            Set<HostId> wanted = table.wanted(links.answered());
-            diallers.want(wanted, table.urgent(wanted));
+            Set<HostId> desired = table.desiredPeers(links.inboundHosts());
+            diallers.setDesired(desired, table.urgent(desired));
         }
     }
 }

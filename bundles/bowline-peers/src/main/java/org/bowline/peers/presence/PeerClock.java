@@ -35,7 +35,7 @@ final class PeerClock {
     }
 
     /** Returns a copy of the message with this host's time and an echo of the peer's last timestamp. */
-    PresenceMessage answer(PresenceMessage message, long wall, long now) {
+    PresenceMessage stamp(PresenceMessage message, long wall, long now) {
         long held = peerTime == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(now - receivedAt);
         return message.at(wall, peerTime, held);
     }

@@ -56,7 +56,7 @@ final class PresenceChannels {
     }
 
     /** Returns the hosts that have an inbound channel to this host. */
-    Set<HostId> answered() {
+    Set<HostId> inboundHosts() {
         return open.stream()
                 .filter(link -> link.accepted)
                 .map(link -> link.state.peer)

@@ -62,13 +62,13 @@ final class PresenceDiallers {
      *
      * @param urgent the subset to connect to without delay
      */
-    synchronized void want(Set<HostId> wanted, Set<HostId> urgent) {
+    synchronized void setDesired(Set<HostId> desired, Set<HostId> urgent) {
         if (stopped) {
             return;
         }
-        all.values().stream().filter(one -> !wanted.contains(one.peer)).forEach(this::end);
-        all.keySet().retainAll(wanted);
-        for (HostId peer : wanted) {
+        all.values().stream().filter(one -> !desired.contains(one.peer)).forEach(this::end);
+        all.keySet().retainAll(desired);
+        for (HostId peer : desired) {
             PresenceDialler dialler = all.computeIfAbsent(peer, this::added);
             boolean becameUrgent = urgent.contains(peer) && !dialler.urgent;
             dialler.urgent = urgent.contains(peer);

@@ -151,7 +151,7 @@ final class PresenceRecords {
     /** Marks hosts as unreachable if their heartbeats have timed out. */
     void detectFailures(long now) {
         for (PresenceRecord record : byId.values()) {
-            boolean lost = record.reachable && policy.silent(record.id, record.lastSeen, now);
+            boolean lost = record.reachable && policy.hasTimedOut(record.id, record.lastSeen, now);
             if (lost && !policy.isDecidedByLeader(record.id)) {
                 record.steady = 0;
                 reachable(record, false);
@@ -168,7 +168,7 @@ final class PresenceRecords {
 
     /** A host is reachable if any failure detector receives its heartbeats. */
     private void acceptFrom(PresenceRecord record, boolean seenByOther, long now) {
-        boolean fresh = !policy.silent(record.id, record.lastSeen, now);
+        boolean fresh = !policy.hasTimedOut(record.id, record.lastSeen, now);
         if (seenByOther && fresh && !isSeenDirectly(record, now)) {
             reachable(record, true);
         }

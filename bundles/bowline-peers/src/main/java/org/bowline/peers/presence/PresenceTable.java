@@ -32,7 +32,7 @@ final class PresenceTable {
      * @param upTo the revision that the changes lead to
      * @param progress whether only this host's progress changed
      */
-    record News(long upTo, List<PresenceMessage.Entry> entries, boolean progress) {}
+    record Changes(long upTo, List<PresenceMessage.Entry> entries, boolean progress) {}
 
     /** If the original of two machines with the same key is unreachable for this long, the copy replaces it. */
     private static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
@@ -68,13 +68,13 @@ final class PresenceTable {
     }
 
     /** Sets one of this host's values. Returns whether it changed. */
-    synchronized boolean say(String key, byte[] value) {
-        boolean news = sayProgress(key, value);
+    synchronized boolean publish(String key, byte[] value) {
+        boolean news = publishProgress(key, value);
         urgentRevision = news ? ownRevision : urgentRevision;
         return news;
     }
 
-    synchronized boolean sayProgress(String key, byte[] value) {
+    synchronized boolean publishProgress(String key, byte[] value) {
         byte[] before = own.all().getOrDefault(key, new byte[0]);
         if (Arrays.equals(before, value)) {
             return false;
@@ -95,7 +95,7 @@ final class PresenceTable {
         return true;
     }
 
-    synchronized Map<HostId, PresenceReport> heard() {
+    synchronized Map<HostId, PresenceReport> reports() {
         long now = clock.getAsLong();
         Map<HostId, PresenceReport> heard = new TreeMap<>();
         for (PresenceRecord record : records.all()) {
@@ -109,8 +109,8 @@ final class PresenceTable {
     }
 
     /** Whether this arrangement is already in effect. */
-    synchronized boolean isArranged(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
-        return policy.isArranged(dial, leaders, detector);
+    synchronized boolean isConfigured(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
+        return policy.isConfigured(dial, leaders, detector);
     }
 
     /**
@@ -118,11 +118,11 @@ final class PresenceTable {
      *
      * @return the new leaders, whose channels must be reopened because their earlier reports on others were ignored
      */
-    synchronized Set<HostId> arrange(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
+    synchronized Set<HostId> configurePeers(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
         boolean wasDetector = isDetector();
         Set<HostId> promoted = new HashSet<>(leaders);
         promoted.removeIf(policy::isLeader);
-        policy.arrange(dial, leaders, detector, clock.getAsLong());
+        policy.configurePeers(dial, leaders, detector, clock.getAsLong());
         for (ChannelState state : states) {
             if (detector && !wasDetector) {
                 state.sentUpTo = 0; // resend all hosts to the peer
@@ -202,9 +202,9 @@ final class PresenceTable {
             if (record != null && state.copy && now - record.lastSeen > REPLACE_AFTER.toNanos()) {
                 copies.forget(state.peer);
             } else if (record != null) {
-                copies.met(state.peer, record.boot); // this boot id may be known only from another leader
+                copies.recordInstance(state.peer, record.boot); // this boot id may be known only from another leader
             }
-            copies.met(state.peer, message.boot());
+            copies.recordInstance(state.peer, message.boot());
             state.copy = copies.has(state.peer, message.boot());
         }
         return state.copy;
@@ -236,15 +236,15 @@ final class PresenceTable {
     synchronized boolean isReplaced() {
         long heard = states.stream().map(state -> state.peer).distinct().count();
         long required = isDetector() ? Math.max(2, heard / 2 + 1) : 1;
-        return withdrawn || doubters() >= required;
+        return withdrawn || countCopyReports() >= required;
     }
 
     /** Whether any peer has been reporting for some time that this host is a copy. */
-    synchronized boolean isDoubted() {
-        return withdrawn || doubters() > 0;
+    synchronized boolean isSuspectedCopy() {
+        return withdrawn || countCopyReports() > 0;
     }
 
-    private long doubters() {
+    private long countCopyReports() {
         long now = clock.getAsLong();
         return replaced.values().stream()
                 .filter(since -> now - since > timing.silence().toNanos())
@@ -252,7 +252,7 @@ final class PresenceTable {
     }
 
     /** Returns the values for the key from the reachable hosts whose reports about this host are trusted. */
-    synchronized List<byte[]> believed(String key) {
+    synchronized List<byte[]> trustedValues(String key) {
         return records.all().stream()
                 .filter(record -> record.reachable && trustsReportsFrom(record.id))
                 .flatMap(record -> Stream.ofNullable(record.values.all().get(key)))
@@ -291,13 +291,13 @@ final class PresenceTable {
     }
 
     /** Returns the hosts to connect to, given the hosts that already have an inbound channel. */
-    synchronized Set<HostId> wanted(Set<HostId> answered) {
-        return policy.wanted(self, members, answered, clock.getAsLong());
+    synchronized Set<HostId> desiredPeers(Set<HostId> inbound) {
+        return policy.desiredPeers(self, members, inbound, clock.getAsLong());
     }
 
     /** Returns the subset of hosts to connect to immediately, regardless of the concurrency limit. */
-    synchronized Set<HostId> urgent(Set<HostId> wanted) {
-        return policy.urgent(wanted, members);
+    synchronized Set<HostId> urgent(Set<HostId> desired) {
+        return policy.urgent(desired, members);
     }
 
     synchronized boolean isDetector() {
@@ -320,7 +320,7 @@ final class PresenceTable {
 
     /** Returns the clock offset that the leader reports for itself, in ms. */
     private long ahead(HostId leader) {
-        return Optional.ofNullable(heard().get(leader))
+        return Optional.ofNullable(reports().get(leader))
                 .flatMap(ClockDifference::of)
                 .map(difference -> difference.seconds() * 1000)
                 .orElse(0L);
@@ -334,7 +334,7 @@ final class PresenceTable {
     /** Creates the heartbeat for a peer. */
     synchronized PresenceMessage beat(ChannelState state) {
         PresenceMessage message = message(List.of(), isOtherDetector(state.peer) ? fresh() : List.of());
-        return state.clock.answer(message, wall.getAsLong(), clock.getAsLong());
+        return state.clock.stamp(message, wall.getAsLong(), clock.getAsLong());
     }
 
     /** Returns the revision up to which all changes have been sent to the peer. */
@@ -350,7 +350,7 @@ final class PresenceTable {
     }
 
     /** Returns the changes after the revision that this host is responsible for reporting. */
-    synchronized News news(long since) {
+    synchronized Changes changesSince(long since) {
         long now = clock.getAsLong();
         List<PresenceMessage.Entry> entries = new ArrayList<>();
         if (ownRevision > since) {
@@ -363,7 +363,7 @@ final class PresenceTable {
                 }
             }
         }
-        return new News(records.revision(), entries, !isDetector() && urgentRevision <= since);
+        return new Changes(records.revision(), entries, !isDetector() && urgentRevision <= since);
     }
 
     /** Returns the hosts that this host has recently seen, for another failure detector. */

@@ -36,7 +36,7 @@ final class ReachabilityPolicy {
     private Set<HostId> dial = Set.of();
     private Set<HostId> leaders = Set.of(); // their reports on other hosts are accepted
     private Set<HostId> chosen = Set.of(); // the last explicit selection, as opposed to all members
-    private long arrangedAt;
+    private long configuredAt;
     private boolean detector;
     private boolean dialsAll;
     private Mode mode = Mode.LOST;
@@ -50,7 +50,7 @@ final class ReachabilityPolicy {
     ReachabilityPolicy(HeartbeatTiming timing, Collection<ChannelState> states, long now) {
         this.timing = timing;
         this.states = states;
-        arrangedAt = now;
+        configuredAt = now;
         leaderSeenAt = now;
         settledAt = now;
         awakeSince = now;
@@ -66,10 +66,10 @@ final class ReachabilityPolicy {
         return leaders.contains(host);
     }
 
-    void arrange(Set<HostId> nextDial, Set<HostId> nextLeaders, boolean nextDetector, long now) {
+    void configurePeers(Set<HostId> nextDial, Set<HostId> nextLeaders, boolean nextDetector, long now) {
         dial = Set.copyOf(nextDial);
         leaders = Set.copyOf(nextLeaders);
-        arrangedAt = now;
+        configuredAt = now;
         if (nextDetector || dial.size() <= SMALL_GROUP) {
             chosen = dial;
         }
@@ -80,7 +80,7 @@ final class ReachabilityPolicy {
         settle(now);
     }
 
-    boolean isArranged(Set<HostId> otherDial, Set<HostId> otherLeaders, boolean otherDetector) {
+    boolean isConfigured(Set<HostId> otherDial, Set<HostId> otherLeaders, boolean otherDetector) {
         return dial.equals(otherDial) && leaders.equals(otherLeaders) && detector == otherDetector;
     }
 
@@ -137,7 +137,7 @@ final class ReachabilityPolicy {
     }
 
     /** Whether a host that was last seen at the given time has timed out. */
-    boolean silent(HostId host, long lastSeen, long now) {
+    boolean hasTimedOut(HostId host, long lastSeen, long now) {
         long since = Math.max(lastSeen, awakeSince);
         if (!(mode == Mode.ALONE && isLeader(host))) {
             since = Math.max(since, settledAt);
@@ -149,32 +149,32 @@ final class ReachabilityPolicy {
      * Returns the hosts to connect to, always including those that the group selected. For any other pair, one channel
      * is enough: the host with the lower id connects, and the other does so only if no channel arrives.
      *
-     * @param answered the hosts that have an inbound channel to this host
+     * @param inbound the hosts that have an inbound channel to this host
      */
-    Set<HostId> wanted(HostId self, Set<HostId> members, Set<HostId> answered, long now) {
-        Set<HostId> wanted = new HashSet<>();
+    Set<HostId> desiredPeers(HostId self, Set<HostId> members, Set<HostId> inbound, long now) {
+        Set<HostId> desired = new HashSet<>();
         for (HostId host : dial) {
-            if (isUrgent(host, members) || dials(self, host, answered, now - arrangedAt, members)) {
-                wanted.add(host);
+            if (isUrgent(host, members) || dials(self, host, inbound, now - configuredAt, members)) {
+                desired.add(host);
             }
         }
         for (HostId member : dialsAll ? members : Set.<HostId>of()) {
-            if (dials(self, member, answered, now - aloneSince, members)) {
-                wanted.add(member);
+            if (dials(self, member, inbound, now - aloneSince, members)) {
+                desired.add(member);
             }
         }
-        wanted.remove(self);
-        return wanted;
+        desired.remove(self);
+        return desired;
     }
 
-    private boolean dials(HostId self, HostId host, Set<HostId> answered, long waited, Set<HostId> members) {
+    private boolean dials(HostId self, HostId host, Set<HostId> inbound, long waited, Set<HostId> members) {
         long limit = timing.missed() * (members.size() <= SMALL_GROUP ? 1 : 2); // large groups take longer
-        return self.compareTo(host) < 0 || waited > limit && !answered.contains(host);
+        return self.compareTo(host) < 0 || waited > limit && !inbound.contains(host);
     }
 
     /** Returns the subset of hosts to connect to immediately, regardless of the concurrency limit. */
-    Set<HostId> urgent(Set<HostId> wanted, Set<HostId> members) {
-        return wanted.stream()
+    Set<HostId> urgent(Set<HostId> desired, Set<HostId> members) {
+        return desired.stream()
                 .filter(host -> members.size() <= SMALL_GROUP || isUrgent(host, members))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -18,14 +18,14 @@ class DamagedFilesHealthTest {
         DamagedFilesHealth check = new DamagedFilesHealth(TestHost.linkable("edge-1", data));
         StateFile users = new StateFile(data.resolve("ui/users.json"));
         users.write(new byte[3]);
-        assertThat(check.complaint()).isEmpty();
+        assertThat(check.problem()).isEmpty();
 
         users.readOrSetAside(bytes -> {
             throw new IllegalArgumentException("zeros");
         });
 
-        assertThat(check.complaint().orElseThrow().reason()).contains("ui/users.json.damaged");
+        assertThat(check.problem().orElseThrow().reason()).contains("ui/users.json.damaged");
         Files.delete(data.resolve("ui/users.json.damaged"));
-        assertThat(check.complaint()).isEmpty();
+        assertThat(check.problem()).isEmpty();
     }
 }

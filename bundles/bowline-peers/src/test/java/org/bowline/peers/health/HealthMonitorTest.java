@@ -26,7 +26,7 @@ class HealthMonitorTest {
         monitor.round();
 
         assertThat(published()).isEqualTo(HealthReport.HEALTHY);
-        assertThat(presence.heard().get(self).text(HealthReport.KEY))
+        assertThat(presence.reports().get(self).text(HealthReport.KEY))
                 .contains("{\"state\":\"healthy\",\"reason\":\"\",\"fix\":\"\"}");
     }
 
@@ -52,7 +52,7 @@ class HealthMonitorTest {
             }
 
             @Override
-            public Optional<Complaint> complaint() {
+            public Optional<Problem> problem() {
                 throw new IllegalStateException("simulated failure");
             }
         });
@@ -70,20 +70,20 @@ class HealthMonitorTest {
         monitor.round();
 
         assertThat(published().reason()).startsWith("€€").endsWith("…");
-        assertThat(presence.heard().get(self).values().get(HealthReport.KEY))
+        assertThat(presence.reports().get(self).values().get(HealthReport.KEY))
                 .hasSizeLessThanOrEqualTo(Presence.MAX_VALUE);
     }
 
     private HealthReport published() throws IOException {
         return new JsonMapper()
-                .readValue(presence.heard().get(self).values().get(HealthReport.KEY), HealthReport.class);
+                .readValue(presence.reports().get(self).values().get(HealthReport.KEY), HealthReport.class);
     }
 
-    private static Optional<HealthCheck.Complaint> complaint(String reason, String fix) {
-        return Optional.of(new HealthCheck.Complaint(reason, fix));
+    private static Optional<HealthCheck.Problem> complaint(String reason, String fix) {
+        return Optional.of(new HealthCheck.Problem(reason, fix));
     }
 
-    private static HealthCheck check(String name, Optional<HealthCheck.Complaint> complaint) {
+    private static HealthCheck check(String name, Optional<HealthCheck.Problem> problem) {
         return new HealthCheck() {
             @Override
             public String name() {
@@ -91,8 +91,8 @@ class HealthMonitorTest {
             }
 
             @Override
-            public Optional<Complaint> complaint() {
-                return complaint;
+            public Optional<Problem> problem() {
+                return problem;
             }
         };
     }

@@ -64,7 +64,7 @@ class ResourceMonitorTest {
     }
 
     private Optional<HostResources> published() {
-        return presence.heard()
+        return presence.reports()
                 .get(self)
                 .text(HostResources.KEY)
                 .flatMap(text -> Json.parse(text, HostResources.class));

@@ -23,20 +23,20 @@ class CopiedHostTest {
             Node.link(a, b);
             HeartbeatPresence leader = start(a, "leader");
             a.serve(leader);
-            leader.arrange(Set.of(), Set.of(), true);
+            leader.configurePeers(Set.of(), Set.of(), true);
             HeartbeatPresence first = start(b, "first");
-            first.arrange(Set.of(a.id()), Set.of(a.id()), false);
+            first.configurePeers(Set.of(a.id()), Set.of(a.id()), false);
             await().until(() -> heard(leader, b).equals(Optional.of("first")));
 
             HeartbeatPresence copy = start(b, "copy");
-            copy.arrange(Set.of(a.id()), Set.of(a.id()), false);
+            copy.configurePeers(Set.of(a.id()), Set.of(a.id()), false);
 
             await().until(() -> copy.copy().equals(Optional.of("")));
             await().until(() -> first.copy().filter(at -> !at.isEmpty()).isPresent());
             await().until(() -> heard(leader, b).equals(Optional.of("first")));
             copy.stop();
             await().until(() -> first.copy().isEmpty());
-            assertThat(leader.heard().get(b.id()).reachable()).isTrue();
+            assertThat(leader.reports().get(b.id()).reachable()).isTrue();
             first.stop();
             leader.stop();
         }
@@ -50,14 +50,14 @@ class CopiedHostTest {
             Node.link(a, b);
             HeartbeatPresence copy = start(b, "copy");
             copy.withdraw();
-            copy.arrange(Set.of(a.id()), Set.of(a.id()), false);
+            copy.configurePeers(Set.of(a.id()), Set.of(a.id()), false);
             HeartbeatPresence leader = start(a, "leader");
             a.serve(leader);
-            leader.arrange(Set.of(), Set.of(), true);
+            leader.configurePeers(Set.of(), Set.of(), true);
             await().until(() -> !leader.links.open().isEmpty());
 
             HeartbeatPresence first = start(b, "first");
-            first.arrange(Set.of(a.id()), Set.of(a.id()), false);
+            first.configurePeers(Set.of(a.id()), Set.of(a.id()), false);
 
             await().until(() -> heard(leader, b).equals(Optional.of("first")));
             await().until(() -> first.copy().filter(at -> !at.isEmpty()).isPresent());
@@ -72,12 +72,12 @@ class CopiedHostTest {
     private static HeartbeatPresence start(Node node, String boot) {
         HeartbeatPresence presence =
                 new HeartbeatPresence(node.peers(), node.trust, node.id(), boot, FAST, node.registry);
-        presence.say("content", boot.getBytes(UTF_8));
+        presence.publish("content", boot.getBytes(UTF_8));
         presence.start();
         return presence;
     }
 
     private static Optional<String> heard(HeartbeatPresence by, Node of) {
-        return Optional.ofNullable(by.heard().get(of.id())).flatMap(report -> report.text("content"));
+        return Optional.ofNullable(by.reports().get(of.id())).flatMap(report -> report.text("content"));
     }
 }

@@ -60,7 +60,7 @@ class CopyDetectorTest {
 
     private void met(String... boots) {
         for (String boot : boots) {
-            copies.met(HOST, boot);
+            copies.recordInstance(HOST, boot);
         }
     }
 }

@@ -80,15 +80,15 @@ class DeltaTest {
 
     @Test
     void aDeltaIsIgnoredIfItsBaseWasIgnored() throws IOException {
-        listener.table.arrange(Set.of(), Set.of(), false);
+        listener.table.configurePeers(Set.of(), Set.of(), false);
         speaker.say("facts", "many");
         deliver();
-        listener.table.arrange(Set.of(LEADER), Set.of(LEADER), false);
+        listener.table.configurePeers(Set.of(LEADER), Set.of(LEADER), false);
 
         speaker.say("content", "1");
         deliver();
 
-        assertThat(listener.table.heard()).doesNotContainKey(SPEAKER);
+        assertThat(listener.table.reports()).doesNotContainKey(SPEAKER);
     }
 
     @Test
@@ -108,12 +108,12 @@ class DeltaTest {
     void aMessageIsProgressOnlyIfNothingElseChanged() throws IOException {
         deliver();
 
-        speaker.table.sayProgress("content", bytes("1"));
+        speaker.table.publishProgress("content", bytes("1"));
         up.deliver();
         assertThat(up.last.progress()).isTrue();
 
         speaker.say("health", "bad");
-        speaker.table.sayProgress("content", bytes("2"));
+        speaker.table.publishProgress("content", bytes("2"));
         up.deliver();
         assertThat(up.last.progress()).isFalse();
     }
@@ -137,7 +137,7 @@ class DeltaTest {
 
         int reports = followers / secondsBetweenReports;
         for (Line line : lines.subList(0, reports)) {
-            line.from.table.sayProgress("content", progress(digest, random));
+            line.from.table.publishProgress("content", progress(digest, random));
             line.deliver();
         }
         int size = down.deliver();
@@ -177,16 +177,16 @@ class DeltaTest {
             this.id = id;
             table = new PresenceTable(id, UUID.randomUUID().toString(), HeartbeatTiming.DEFAULT, () -> 1, () -> 1);
             Set<HostId> leaders = id.equals(LEADER) ? Set.of() : Set.of(LEADER);
-            table.arrange(leaders, leaders, id.equals(LEADER));
+            table.configurePeers(leaders, leaders, id.equals(LEADER));
             table.members(members);
         }
 
         void say(String key, String value) {
-            table.say(key, bytes(value));
+            table.publish(key, bytes(value));
         }
 
         Map<String, byte[]> received() {
-            return table.heard().get(SPEAKER).values();
+            return table.reports().get(SPEAKER).values();
         }
     }
 

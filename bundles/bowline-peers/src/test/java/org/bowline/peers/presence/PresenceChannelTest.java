@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
+import org.bowline.peers.FailingThreadFactory;
 import org.bowline.peers.Node;
-import org.bowline.peers.Shortage;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ class PresenceChannelTest {
 
             AtomicInteger flushes = new AtomicInteger();
             presence.watch(flushes::incrementAndGet);
-            presence.say("content", "news".getBytes(UTF_8));
+            presence.publish("content", "news".getBytes(UTF_8));
             await().until(() -> flushes.get() > 0); // the flush found the channel busy
             assertThat(channel.writes).hasValue(1);
             channel.allowed.release();
@@ -90,7 +90,7 @@ class PresenceChannelTest {
     @Test
     void heartbeatsContinueAfterAThreadShortage() {
         HeartbeatTiming quick = new HeartbeatTiming(Duration.ofMillis(10), Duration.ofHours(5), 3, MOMENT, MOMENT);
-        Shortage shortage = new Shortage(2);
+        FailingThreadFactory shortage = new FailingThreadFactory(2);
         OpenChannel next = new OpenChannel(peer);
         try (Node node = new Node(new LoopbackNetwork())) {
             HeartbeatPresence presence =

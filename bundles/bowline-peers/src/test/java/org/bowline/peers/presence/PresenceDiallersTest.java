@@ -17,7 +17,7 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
-import org.bowline.peers.Shortage;
+import org.bowline.peers.FailingThreadFactory;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -71,7 +71,7 @@ class PresenceDiallersTest {
 
     @Test
     void limitsConcurrentAttemptsAndUsesNoThreadsForWaitingHosts() {
-        diallers.want(hosts(HOST_COUNT), Set.of());
+        diallers.setDesired(hosts(HOST_COUNT), Set.of());
 
         await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
         peers.failures.release(50);
@@ -84,7 +84,7 @@ class PresenceDiallersTest {
 
     @Test
     void aSuccessfulAttemptFreesItsSlot() {
-        diallers.want(hosts(40), Set.of());
+        diallers.setDesired(hosts(40), Set.of());
 
         peers.answers.release(40);
 
@@ -95,11 +95,11 @@ class PresenceDiallersTest {
     @Test
     void anUrgentHostBypassesTheLimit() {
         Set<HostId> hosts = hosts(40);
-        diallers.want(hosts, Set.of());
+        diallers.setDesired(hosts, Set.of());
         await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
 
         hosts.add(HOST);
-        diallers.want(hosts, Set.of(HOST));
+        diallers.setDesired(hosts, Set.of(HOST));
 
         await().until(() -> peers.dialled.contains(HOST));
     }
@@ -107,14 +107,14 @@ class PresenceDiallersTest {
     @Test
     void aHostThatBecomesUrgentBypassesTheLimit() {
         Set<HostId> hosts = hosts(40);
-        diallers.want(hosts, Set.of());
+        diallers.setDesired(hosts, Set.of());
         await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
         HostId waiting = hosts.stream()
                 .filter(host -> !peers.dialled.contains(host))
                 .findAny()
                 .orElseThrow();
 
-        diallers.want(hosts, Set.of(waiting));
+        diallers.setDesired(hosts, Set.of(waiting));
 
         await().until(() -> peers.dialled.contains(waiting));
         await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS + 1);
@@ -124,10 +124,10 @@ class PresenceDiallersTest {
     void aHostThatBecomesUrgentAsItsPauseEndsIsDialledOnce() throws Exception {
         Thread ticking = timer.submit(Thread::currentThread).get();
         synchronized (diallers) {
-            diallers.want(Set.of(HOST), Set.of());
+            diallers.setDesired(Set.of(HOST), Set.of());
             await().until(() -> ticking.getState() == Thread.State.BLOCKED);
 
-            diallers.want(Set.of(HOST), Set.of(HOST));
+            diallers.setDesired(Set.of(HOST), Set.of(HOST));
         }
         timer.submit(() -> {}).get(); // wait for the blocked task to finish
 
@@ -137,10 +137,10 @@ class PresenceDiallersTest {
     @Test
     void aHostThatIsNoLongerNeededIsNotDialled() {
         Set<HostId> hosts = hosts(40);
-        diallers.want(hosts, Set.of());
+        diallers.setDesired(hosts, Set.of());
         await().until(() -> peers.trying.get() == PresenceDiallers.MAX_CONCURRENT_DIALS);
 
-        diallers.want(Set.of(HOST), Set.of());
+        diallers.setDesired(Set.of(HOST), Set.of());
         peers.answers.release(PresenceDiallers.MAX_CONCURRENT_DIALS);
 
         await().until(() -> peers.dialled.contains(HOST));
@@ -151,19 +151,19 @@ class PresenceDiallersTest {
     @Test
     void aChannelThatIsNoLongerNeededIsClosed() {
         peers.answers.release();
-        diallers.want(Set.of(HOST), Set.of(HOST));
+        diallers.setDesired(Set.of(HOST), Set.of(HOST));
         await().until(() -> connected.contains(HOST));
 
-        diallers.want(Set.of(), Set.of());
+        diallers.setDesired(Set.of(), Set.of());
 
         await().until(connected::isEmpty);
     }
 
     @Test
     void retriesAfterAThreadShortage() {
-        diallers.threads.setThreadFactory(new Shortage(1));
+        diallers.threads.setThreadFactory(new FailingThreadFactory(1));
 
-        diallers.want(Set.of(HOST), Set.of(HOST));
+        diallers.setDesired(Set.of(HOST), Set.of(HOST));
 
         await().until(() -> peers.dialled.contains(HOST));
     }
@@ -173,7 +173,7 @@ class PresenceDiallersTest {
         peers.failures.release(2);
         peers.answers.release(3);
 
-        diallers.want(Set.of(HOST), Set.of());
+        diallers.setDesired(Set.of(HOST), Set.of());
 
         await().until(() -> connected.contains(HOST));
         assertThat(peers.dialled).hasSize(3);

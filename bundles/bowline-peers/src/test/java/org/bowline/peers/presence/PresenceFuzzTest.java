@@ -43,7 +43,7 @@ class PresenceFuzzTest {
 
     private Object heard(byte[] frames) throws IOException {
         presence.handle(new ScriptedChannel(other.id(), new ByteArrayInputStream(frames)));
-        return presence.heard();
+        return presence.reports();
     }
 
     @Test

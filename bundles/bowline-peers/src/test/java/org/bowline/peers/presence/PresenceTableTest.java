@@ -35,24 +35,24 @@ class PresenceTableTest {
     @Test
     void fiveSecondsWithoutAMessageMakeAHostUnreachable() throws IOException {
         PresenceTable leader = table(A);
-        leader.arrange(Set.of(), Set.of(), true);
+        leader.configurePeers(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
         ChannelState state = leader.join(F);
         beats(10, follower, leader);
         deliver(follower, leader, state);
 
         beats(5, leader);
-        assertThat(leader.heard().get(F).reachable()).isTrue();
+        assertThat(leader.reports().get(F).reachable()).isTrue();
         beats(1, leader);
 
-        assertThat(leader.heard().get(F).reachable()).isFalse();
-        assertThat(leader.heard().get(F).age()).isEqualTo(Duration.ofSeconds(6));
+        assertThat(leader.reports().get(F).reachable()).isFalse();
+        assertThat(leader.reports().get(F).age()).isEqualTo(Duration.ofSeconds(6));
     }
 
     @Test
     void threeConsecutiveHeartbeatsMakeAHostReachableAgain() throws IOException {
         PresenceTable leader = table(A);
-        leader.arrange(Set.of(), Set.of(), true);
+        leader.configurePeers(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
         ChannelState state = leader.join(F);
         deliver(follower, leader, state);
@@ -62,19 +62,19 @@ class PresenceTableTest {
             beats(4, leader, follower);
             deliver(follower, leader, state);
             deliver(follower, leader, state); // a repeated heartbeat counts only once
-            assertThat(leader.heard().get(F).reachable()).isFalse();
+            assertThat(leader.reports().get(F).reachable()).isFalse();
         }
         for (int steady = 2; steady <= 3; steady++) {
             beats(1, leader, follower);
             deliver(follower, leader, state);
-            assertThat(leader.heard().get(F).reachable()).isEqualTo(steady == 3);
+            assertThat(leader.reports().get(F).reachable()).isEqualTo(steady == 3);
         }
     }
 
     @Test
     void aPausedHostDoesNotMarkOthersUnreachable() throws IOException {
         PresenceTable leader = table(A);
-        leader.arrange(Set.of(), Set.of(), true);
+        leader.configurePeers(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
         ChannelState state = leader.join(F);
         deliver(follower, leader, state);
@@ -82,20 +82,20 @@ class PresenceTableTest {
         clock.addAndGet(Duration.ofMinutes(10).toNanos());
         leader.beat();
 
-        assertThat(leader.heard().get(F).reachable()).isTrue();
+        assertThat(leader.reports().get(F).reachable()).isTrue();
         beats(6, leader);
-        assertThat(leader.heard().get(F).reachable()).isFalse();
+        assertThat(leader.reports().get(F).reachable()).isFalse();
     }
 
     @Test
     void onlyALeaderMayReportOnOtherHosts() throws IOException {
         PresenceTable here = table(A);
-        here.arrange(Set.of(B), Set.of(B), true);
+        here.configurePeers(Set.of(B), Set.of(B), true);
         ChannelState follower = here.join(F);
         ChannelState peer = here.join(B);
 
         here.receive(follower, message(F, entry(F, "f", 1, "own"), entry(G, "g", 1, "forged")));
-        assertThat(here.heard()).doesNotContainKey(G);
+        assertThat(here.reports()).doesNotContainKey(G);
 
         here.receive(peer, message(B, entry(G, "g", 1, "true")));
         here.receive(follower, message(F, entry(G, "g", 2, "forged")));
@@ -106,7 +106,7 @@ class PresenceTableTest {
     @Test
     void aFollowerThatALeaderDialsReportsOnlyOnItself() throws IOException {
         PresenceTable here = table(A);
-        here.arrange(Set.of(F), Set.of(), true);
+        here.configurePeers(Set.of(F), Set.of(), true);
         ChannelState sought = here.join(F);
 
         here.receive(sought, message(F, entry(F, "f", 1, "own"), entry(G, "g", 1, "forged")));
@@ -115,33 +115,33 @@ class PresenceTableTest {
                 new PresenceMessage("f", 2, List.of(), List.of(new PresenceMessage.Fresh(B, "boot of " + B, 9, 0))));
 
         assertThat(content(here, F)).isEqualTo("own");
-        assertThat(here.heard()).doesNotContainKeys(G, B);
+        assertThat(here.reports()).doesNotContainKeys(G, B);
         assertThat(here.isOtherDetector(F)).isFalse();
     }
 
     @Test
     void reportsOnOthersAreIgnoredWhileTheLeaderIsLost() throws IOException {
         PresenceTable here = table(F);
-        here.arrange(Set.of(A), Set.of(A), false);
+        here.configurePeers(Set.of(A), Set.of(A), false);
         here.receive(here.join(A), message(A, entry(G, "g", 1, "true")));
         beats(15, here);
-        here.arrange(Set.of(A, B, G), Set.of(A), false);
+        here.configurePeers(Set.of(A, B, G), Set.of(A), false);
 
         ChannelState peer = here.join(B);
         here.receive(peer, message(B, entry(B, "boot of " + B, 1, "own"), entry(G, "g", 2, "forged")));
 
         assertThat(content(here, B)).isEqualTo("own");
         assertThat(content(here, G)).isEqualTo("true");
-        assertThat(here.heard().get(G).reachable()).isFalse();
-        assertThat(here.wanted(Set.of())).contains(A, B, G); // still without a leader
+        assertThat(here.reports().get(G).reachable()).isFalse();
+        assertThat(here.desiredPeers(Set.of())).contains(A, B, G); // still without a leader
     }
 
     @Test
     void theClockOffsetIsIndependentOfLatency() throws IOException {
         PresenceTable leader = table(A);
-        leader.arrange(Set.of(), Set.of(), true);
+        leader.configurePeers(Set.of(), Set.of(), true);
         PresenceTable follower = table(F);
-        follower.arrange(Set.of(A), Set.of(A), false);
+        follower.configurePeers(Set.of(A), Set.of(A), false);
         ChannelState there = leader.join(F);
         ChannelState here = follower.join(A);
         clockOffsets.put(F, 7_200_000L);
@@ -161,19 +161,19 @@ class PresenceTableTest {
     @Test
     void aPeerCannotOverwriteThisHostsValues() throws IOException {
         PresenceTable here = table(F);
-        here.arrange(Set.of(A), Set.of(A), false);
-        here.say("content", "mine".getBytes(UTF_8));
+        here.configurePeers(Set.of(A), Set.of(A), false);
+        here.publish("content", "mine".getBytes(UTF_8));
 
         here.receive(here.join(A), message(A, entry(F, "f", 99, "forged")));
 
         assertThat(content(here, F)).isEqualTo("mine");
-        assertThat(here.heard().get(F).bootId()).isEqualTo("boot of " + F);
+        assertThat(here.reports().get(F).bootId()).isEqualTo("boot of " + F);
     }
 
     @Test
     void aLeadersNewerReportWins() throws IOException {
         PresenceTable here = table(F);
-        here.arrange(Set.of(A), Set.of(A), false);
+        here.configurePeers(Set.of(A), Set.of(A), false);
         ChannelState leader = here.join(A);
 
         here.receive(leader, message(A, entry(G, "g", 2, "newer")));
@@ -188,24 +188,24 @@ class PresenceTableTest {
     void aHostIsShownOnlyOnceItIsAMember() throws IOException {
         PresenceTable here = table(F);
         here.members(Set.of(A, F));
-        here.arrange(Set.of(A), Set.of(A), false);
+        here.configurePeers(Set.of(A), Set.of(A), false);
         here.receive(here.join(A), message(A, entry(G, "g", 1, "early")));
-        assertThat(here.heard()).doesNotContainKey(G);
+        assertThat(here.reports()).doesNotContainKey(G);
 
         assertThat(here.members(Set.of(A, F, G))).isTrue();
         assertThat(content(here, G)).isEqualTo("early");
 
         assertThat(here.members(Set.of(A, F))).isTrue();
         assertThat(here.members(Set.of(A, F, G))).isFalse();
-        assertThat(here.heard()).doesNotContainKey(G);
+        assertThat(here.reports()).doesNotContainKey(G);
     }
 
     @Test
     void twoLeadersDoNotKeepADeadHostAliveByEcho() throws IOException {
         PresenceTable here = table(A);
         PresenceTable there = table(B);
-        here.arrange(Set.of(B), Set.of(B), true);
-        there.arrange(Set.of(A), Set.of(A), true);
+        here.configurePeers(Set.of(B), Set.of(B), true);
+        there.configurePeers(Set.of(A), Set.of(A), true);
         ChannelState ofThere = here.join(B);
         ChannelState ofHere = there.join(A);
         PresenceTable follower = table(F);
@@ -215,27 +215,27 @@ class PresenceTableTest {
             beats(1, here, there);
             deliver(here, there, ofHere);
             deliver(there, here, ofThere);
-            assertThat(there.heard().get(F).reachable()).isEqualTo(second < 5);
+            assertThat(there.reports().get(F).reachable()).isEqualTo(second < 5);
         }
-        assertThat(here.heard().get(F).reachable()).isFalse();
+        assertThat(here.reports().get(F).reachable()).isFalse();
     }
 
     @Test
     void aHostConnectsToAllMembersUntilItsLeaderReturns() throws IOException {
         PresenceTable here = table(F);
-        here.arrange(Set.of(A), Set.of(A), false);
+        here.configurePeers(Set.of(A), Set.of(A), false);
         ChannelState leader = here.join(A);
         here.receive(leader, message(A));
-        assertThat(here.wanted(Set.of())).containsExactly(A);
+        assertThat(here.desiredPeers(Set.of())).containsExactly(A);
 
         beats(9, here);
-        assertThat(here.wanted(Set.of())).containsExactlyInAnyOrder(A, B, G);
+        assertThat(here.desiredPeers(Set.of())).containsExactlyInAnyOrder(A, B, G);
 
         for (int beat = 1; beat <= 3; beat++) {
-            assertThat(here.wanted(Set.of())).contains(A, B, G);
+            assertThat(here.desiredPeers(Set.of())).contains(A, B, G);
             here.receive(leader, new PresenceMessage("boot of " + A, beat, List.of(), List.of()));
         }
-        assertThat(here.wanted(Set.of())).containsExactly(A);
+        assertThat(here.desiredPeers(Set.of())).containsExactly(A);
     }
 
     @Test
@@ -248,13 +248,13 @@ class PresenceTableTest {
         higher.members(Set.of(low, high));
 
         beats(6, lower, higher);
-        assertThat(lower.wanted(Set.of())).containsExactly(high);
-        assertThat(higher.wanted(Set.of())).isEmpty();
+        assertThat(lower.desiredPeers(Set.of())).containsExactly(high);
+        assertThat(higher.desiredPeers(Set.of())).isEmpty();
 
         beats(3, lower, higher);
-        assertThat(higher.wanted(Set.of())).containsExactly(low);
-        assertThat(higher.wanted(Set.of(low))).isEmpty();
-        assertThat(lower.wanted(Set.of(high))).containsExactly(high);
+        assertThat(higher.desiredPeers(Set.of())).containsExactly(low);
+        assertThat(higher.desiredPeers(Set.of(low))).isEmpty();
+        assertThat(lower.desiredPeers(Set.of(high))).containsExactly(high);
     }
 
     @Test
@@ -264,16 +264,16 @@ class PresenceTableTest {
         HostId self = largeGroup.last(); // highest id, so all other hosts connect to it
         PresenceTable here = table(self);
         here.members(largeGroup);
-        here.arrange(Set.of(leader), Set.of(leader), false);
+        here.configurePeers(Set.of(leader), Set.of(leader), false);
 
         largeGroup.remove(self);
-        here.arrange(largeGroup, Set.of(leader), false);
+        here.configurePeers(largeGroup, Set.of(leader), false);
 
-        assertThat(here.wanted(Set.of())).containsExactly(leader);
+        assertThat(here.desiredPeers(Set.of())).containsExactly(leader);
         assertThat(here.urgent(largeGroup)).containsExactly(leader);
         beats(6, here);
         HostId answered = largeGroup.last();
-        assertThat(here.wanted(Set.of(answered)))
+        assertThat(here.desiredPeers(Set.of(answered)))
                 .hasSize(largeGroup.size() - 1)
                 .contains(leader)
                 .doesNotContain(answered);
@@ -286,12 +286,12 @@ class PresenceTableTest {
         HostId self = largeGroup.pollLast();
         PresenceTable here = table(self);
         here.members(largeGroup);
-        here.arrange(largeGroup, Set.of(), false);
+        here.configurePeers(largeGroup, Set.of(), false);
         assertThat(here.urgent(largeGroup)).isEmpty();
 
-        here.arrange(Set.of(largeGroup.last()), Set.of(largeGroup.last()), false);
+        here.configurePeers(Set.of(largeGroup.last()), Set.of(largeGroup.last()), false);
 
-        assertThat(here.wanted(Set.of())).containsExactly(largeGroup.last());
+        assertThat(here.desiredPeers(Set.of())).containsExactly(largeGroup.last());
         assertThat(here.urgent(largeGroup)).containsExactly(largeGroup.last());
     }
 
@@ -300,10 +300,10 @@ class PresenceTableTest {
         HostId high = F.compareTo(G) < 0 ? G : F;
         PresenceTable here = table(high);
 
-        here.arrange(Set.of(A, B, high.equals(F) ? G : F), Set.of(), false);
+        here.configurePeers(Set.of(A, B, high.equals(F) ? G : F), Set.of(), false);
 
-        assertThat(here.wanted(Set.of())).hasSize(3);
-        assertThat(here.urgent(here.wanted(Set.of()))).hasSize(3);
+        assertThat(here.desiredPeers(Set.of())).hasSize(3);
+        assertThat(here.urgent(here.desiredPeers(Set.of()))).hasSize(3);
     }
 
     @Test
@@ -316,7 +316,7 @@ class PresenceTableTest {
 
         assertThatThrownBy(() -> here.receive(old, new PresenceMessage("old", 2, List.of(), List.of())))
                 .isInstanceOf(IOException.class);
-        assertThat(here.heard().get(F).bootId()).isEqualTo("young");
+        assertThat(here.reports().get(F).bootId()).isEqualTo("young");
     }
 
     /** Creates a group that is just too large to count as small, even without one host. */
@@ -346,11 +346,11 @@ class PresenceTableTest {
     }
 
     private static void deliver(PresenceTable from, PresenceTable to, ChannelState state) throws IOException {
-        to.receive(state, from.message(from.news(0).entries(), from.fresh()));
+        to.receive(state, from.message(from.changesSince(0).entries(), from.fresh()));
     }
 
     private static String content(PresenceTable table, HostId host) {
-        Map<HostId, PresenceReport> heard = table.heard();
+        Map<HostId, PresenceReport> heard = table.reports();
         assertThat(new HashSet<>(heard.keySet())).contains(host);
         return heard.get(host).text("content").orElse("");
     }

@@ -61,10 +61,10 @@ class PresenceTest {
                 assertThat(host.contentOf(leader)).contains("l");
                 assertThat(host.contentOf(one)).contains("1");
                 assertThat(host.contentOf(other)).contains("2");
-                assertThat(host.presence.heard()).hasSize(3);
+                assertThat(host.presence.reports()).hasSize(3);
             }
         });
-        assertThat(other.presence.heard().get(one.id()).bootId()).isEqualTo(one.boot);
+        assertThat(other.presence.reports().get(one.id()).bootId()).isEqualTo(one.boot);
     }
 
     @Test
@@ -91,7 +91,7 @@ class PresenceTest {
         List<Optional<String>> observed = new CopyOnWriteArrayList<>();
         leader.presence.watch(() -> observed.add(leader.contentOf(one)));
 
-        one.presence.sayProgress("content", "40 %".getBytes(UTF_8));
+        one.presence.publishProgress("content", "40 %".getBytes(UTF_8));
 
         await().until(() -> other.contentOf(one).isPresent() && observed.contains(Optional.of("40 %")));
     }
@@ -121,7 +121,7 @@ class PresenceTest {
 
         await().until(() -> !leader.reaches(one) && !other.reaches(one));
         await().untilAsserted( // earlier messages may arrive late
-                        () -> assertThat(leader.presence.heard().get(one.id()).age())
+                        () -> assertThat(leader.presence.reports().get(one.id()).age())
                                 .isGreaterThan(FAST.silence()));
         await().until( // so may heartbeats from before the partition
                         () -> leader.reaches(other)
@@ -167,8 +167,8 @@ class PresenceTest {
         await().until(() -> one.reaches(other) && other.reaches(one));
 
         network.isolate(leader.id());
-        one.presence.arrange(Set.of(leader.id(), other.id()), Set.of(leader.id()), false);
-        other.presence.arrange(Set.of(leader.id(), one.id()), Set.of(leader.id()), false);
+        one.presence.configurePeers(Set.of(leader.id(), other.id()), Set.of(leader.id()), false);
+        other.presence.configurePeers(Set.of(leader.id(), one.id()), Set.of(leader.id()), false);
 
         one.publish("content", "alone");
         await().until(() -> other.contentOf(one).equals(Optional.of("alone")));
@@ -176,8 +176,8 @@ class PresenceTest {
         await().until(() -> one.reaches(other) && other.reaches(one));
 
         network.heal();
-        one.presence.arrange(Set.of(leader.id()), Set.of(leader.id()), false);
-        other.presence.arrange(Set.of(leader.id()), Set.of(leader.id()), false);
+        one.presence.configurePeers(Set.of(leader.id()), Set.of(leader.id()), false);
+        other.presence.configurePeers(Set.of(leader.id()), Set.of(leader.id()), false);
         await().until(() -> one.reaches(leader) && other.reaches(leader));
         await().until(() -> one.reaches(other) && other.reaches(one));
     }
@@ -189,10 +189,10 @@ class PresenceTest {
         PresenceHost one = newHost(FAST);
         PresenceHost other = newHost(FAST);
         link();
-        here.presence.arrange(Set.of(there.id()), Set.of(there.id()), true);
-        there.presence.arrange(Set.of(here.id()), Set.of(here.id()), true);
-        one.presence.arrange(Set.of(here.id()), Set.of(here.id()), false);
-        other.presence.arrange(Set.of(there.id()), Set.of(there.id()), false);
+        here.presence.configurePeers(Set.of(there.id()), Set.of(there.id()), true);
+        there.presence.configurePeers(Set.of(here.id()), Set.of(here.id()), true);
+        one.presence.configurePeers(Set.of(here.id()), Set.of(here.id()), false);
+        other.presence.configurePeers(Set.of(there.id()), Set.of(there.id()), false);
 
         one.publish("content", "1");
         await().until(() -> other.contentOf(one).equals(Optional.of("1")));
@@ -217,8 +217,8 @@ class PresenceTest {
         other.node.trusts(leader.node, other.node);
 
         await().untilAsserted(() -> {
-            assertThat(leader.presence.heard()).doesNotContainKey(one.id());
-            assertThat(other.presence.heard()).doesNotContainKey(one.id());
+            assertThat(leader.presence.reports()).doesNotContainKey(one.id());
+            assertThat(other.presence.reports()).doesNotContainKey(one.id());
         });
     }
 
@@ -232,9 +232,9 @@ class PresenceTest {
         await().until(() -> one.reaches(other) && one.reaches(successor));
         network.isolate(leader.id());
 
-        successor.presence.arrange(Set.of(), Set.of(), true);
-        one.presence.arrange(Set.of(successor.id()), Set.of(successor.id()), false);
-        other.presence.arrange(Set.of(successor.id()), Set.of(successor.id()), false);
+        successor.presence.configurePeers(Set.of(), Set.of(), true);
+        one.presence.configurePeers(Set.of(successor.id()), Set.of(successor.id()), false);
+        other.presence.configurePeers(Set.of(successor.id()), Set.of(successor.id()), false);
         one.publish("content", "new");
 
         await().until(() -> other.contentOf(one).equals(Optional.of("new")));
@@ -254,11 +254,11 @@ class PresenceTest {
 
         PresenceHost again = one.restarted();
         hosts.add(again);
-        again.presence.arrange(Set.of(leader.id()), Set.of(leader.id()), false);
+        again.presence.configurePeers(Set.of(leader.id()), Set.of(leader.id()), false);
         again.publish("content", "second run");
 
         await().untilAsserted(() -> {
-            PresenceReport report = other.presence.heard().get(one.id());
+            PresenceReport report = other.presence.reports().get(one.id());
             assertThat(report.bootId()).isEqualTo(again.boot);
             assertThat(report.text("content")).contains("second run");
             assertThat(report.text("health")).isEmpty();
@@ -286,7 +286,7 @@ class PresenceTest {
     void oversizedValuesAndExtraKeysAreRefused() {
         PresenceHost alone = newHost(FAST);
 
-        assertThatThrownBy(() -> alone.presence.say("content", new byte[1025]))
+        assertThatThrownBy(() -> alone.presence.publish("content", new byte[1025]))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1025");
         for (int i = 0; i < PresenceMessageCodec.MAX_KEYS; i++) {
@@ -300,8 +300,8 @@ class PresenceTest {
     /** Links all hosts and arranges them as a leader with followers. */
     private void lead(PresenceHost leader, PresenceHost... followers) {
         link();
-        leader.presence.arrange(Set.of(), Set.of(), true);
-        Stream.of(followers).forEach(f -> f.presence.arrange(Set.of(leader.id()), Set.of(leader.id()), false));
+        leader.presence.configurePeers(Set.of(), Set.of(), true);
+        Stream.of(followers).forEach(f -> f.presence.configurePeers(Set.of(leader.id()), Set.of(leader.id()), false));
     }
 
     private void link() {
@@ -328,7 +328,7 @@ class PresenceTest {
 
     private static String bootOf(Node node, TestHost host) {
         return new HeartbeatPresence(node.peers(), node.trust, node.identity, host, node.registry)
-                .heard()
+                .reports()
                 .get(node.id())
                 .bootId();
     }
@@ -359,15 +359,15 @@ class PresenceTest {
         }
 
         void publish(String key, String value) {
-            presence.say(key, value.getBytes(UTF_8));
+            presence.publish(key, value.getBytes(UTF_8));
         }
 
         Optional<String> contentOf(PresenceHost other) {
-            return Optional.ofNullable(presence.heard().get(other.id())).flatMap(report -> report.text("content"));
+            return Optional.ofNullable(presence.reports().get(other.id())).flatMap(report -> report.text("content"));
         }
 
         boolean reaches(PresenceHost other) {
-            Map<HostId, PresenceReport> heard = presence.heard();
+            Map<HostId, PresenceReport> heard = presence.reports();
             return heard.containsKey(other.id()) && heard.get(other.id()).reachable();
         }
 

@@ -17,7 +17,7 @@ public final class PowerCommands {
         final int carryOut(CommandOutput out, Power.Action action, String verb) throws Exception {
             Power power = service(Power.class);
             Power.Plan plan = power.plan();
-            return carryOut(
+            return confirmAndRun(
                     out, new Plan(plan, plan.warnings(), plan.refused()), verb + " " + plan.host() + "?", () -> {
                         power.schedule(action, plan.host(), out.actor());
                         return plan.host() + " will go down in " + plan.delaySeconds() + " seconds.";

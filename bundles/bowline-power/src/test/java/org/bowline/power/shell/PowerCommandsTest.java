@@ -49,17 +49,17 @@ class PowerCommandsTest {
 
         assertThat(shell.run("host:reboot", "--dry-run").out()).contains("only leader");
         assertThat(shell.run("host:reboot").code()).isEqualTo(2);
-        assertThat(audit.acts()).isEmpty();
+        assertThat(audit.events()).isEmpty();
 
         assertThat(shell.run("host:reboot", "-y").code()).isZero();
         assertThat(shell.run("host:poweroff", "-y").code()).isZero();
 
-        assertThat(audit.acts()).extracting(AuditEvent::action).containsExactly("host.reboot", "host.poweroff");
+        assertThat(audit.events()).extracting(AuditEvent::action).containsExactly("host.reboot", "host.poweroff");
     }
 
     @Test
     void aRefusedPlanIsNotCarriedOut() throws Exception {
         assertThat(shell(false).run("host:poweroff", "-y").code()).isEqualTo(5);
-        assertThat(audit.acts()).isEmpty();
+        assertThat(audit.events()).isEmpty();
     }
 }

@@ -57,7 +57,7 @@ public final class RegistryCommand extends DetailCommand {
                 print(out, mirror, () -> mirror.text().lines().forEach(line -> out.line("%s", line)));
             }
         }
-        return view.problem().isEmpty() ? OK : PARTLY;
+        return view.problem().isEmpty() ? OK : PARTIAL_FAILURE;
     }
 
     private static void show(CommandOutput out, ImageRegistry.View view) {

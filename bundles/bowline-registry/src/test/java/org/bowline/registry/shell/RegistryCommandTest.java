@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.registry.api.ImageRegistry;
 import org.bowline.testkit.CommandRunner;
-import org.bowline.testkit.CommandRunner.Ran;
+import org.bowline.testkit.CommandRunner.Result;
 import org.junit.jupiter.api.Test;
 
 class RegistryCommandTest {
@@ -48,9 +48,9 @@ class RegistryCommandTest {
     void aRegistryThatIsDownIsReported() throws Exception {
         problem = Optional.of("The port is taken.");
 
-        Ran ran = shell.run("content:registry");
+        Result result = shell.run("content:registry");
 
-        assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.error()).contains("The port is taken.");
+        assertThat(result.code()).isEqualTo(9);
+        assertThat(result.error()).contains("The port is taken.");
     }
 }

@@ -29,7 +29,7 @@ public final class ApiTokenCheck implements TokenCheck {
                 String detail = "The API token %s has the role %s, which cannot pull images";
                 throw new RefusedException(
                         Refusal.FORBIDDEN,
-                        detail.formatted(found.name(), found.role().word()));
+                        detail.formatted(found.name(), found.role().label()));
             }
             return true;
         } catch (RefusedException e) {

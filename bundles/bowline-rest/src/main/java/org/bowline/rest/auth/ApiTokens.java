@@ -56,7 +56,7 @@ final class ApiTokens {
             if (parts.length != 3) {
                 throw new IllegalArgumentException("An API token must have the form: name role sha256");
             }
-            return new ApiToken(parts[0], Role.ofWord(parts[1]), parts[2], Optional.empty());
+            return new ApiToken(parts[0], Role.parse(parts[1]), parts[2], Optional.empty());
         }
     }
 

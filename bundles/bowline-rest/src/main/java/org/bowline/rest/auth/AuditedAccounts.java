@@ -100,14 +100,14 @@ public final class AuditedAccounts implements Accounts {
                 .map(token -> new TokenRow(
                         token.id(),
                         token.name(),
-                        token.role().word(),
+                        token.role().label(),
                         token.expiresAt(),
                         access.tokens.isProvisioned(token)))
                 .toList();
     }
 
     @Override
-    public NewToken makeToken(String name, String role, OptionalInt days, Actor actor) throws IOException {
+    public NewToken createToken(String name, String role, OptionalInt days, Actor actor) throws IOException {
         try {
             NewToken created = newToken(name, role(role), days);
             String detail = "API token " + SignInAudit.clean(name) + ", " + role;
@@ -129,7 +129,7 @@ public final class AuditedAccounts implements Accounts {
                 .findFirst();
         try {
             String text = access.tokens.create(name, role, expiresAt);
-            return new NewToken(access.tokens.check(text).id(), name, role.word(), expiresAt, text);
+            return new NewToken(access.tokens.check(text).id(), name, role.label(), expiresAt, text);
         } catch (IllegalArgumentException e) {
             throw Exchange.invalid(String.valueOf(e.getMessage()));
         }
@@ -149,7 +149,7 @@ public final class AuditedAccounts implements Accounts {
     }
 
     private String roleOf(String name) {
-        return access.users.find(name).map(user -> user.role().word()).orElse("");
+        return access.users.find(name).map(user -> user.role().label()).orElse("");
     }
 
     private static Role userRole(String word) throws RefusedException {
@@ -162,7 +162,7 @@ public final class AuditedAccounts implements Accounts {
 
     private static Role role(String word) throws RefusedException {
         try {
-            return Role.ofWord(word);
+            return Role.parse(word);
         } catch (IllegalArgumentException e) {
             throw new RefusedException(Refusal.ROLE_UNKNOWN, "There is no role named " + SignInAudit.clean(word), e);
         }

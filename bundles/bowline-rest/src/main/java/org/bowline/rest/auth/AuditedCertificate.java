@@ -19,7 +19,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.rest.SiteCertificate;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.ReconcileLoop;
@@ -108,8 +108,8 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
     }
 
     @Override
-    public Optional<Complaint> complaint() {
-        return problem.map(reason -> new Complaint(
+    public Optional<Problem> problem() {
+        return problem.map(reason -> new Problem(
                 "The certificate in etc/tls was not installed. " + reason.title() + ": " + reason.detail(),
                 reason.fix()));
     }
@@ -146,7 +146,7 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
 
     private static String read(Path file) throws RefusedException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MOST_PEM), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(MAX_PEM_LENGTH), StandardCharsets.UTF_8);
         } catch (IOException e) {
             String reason =
                     e instanceof NoSuchFileException ? " is missing" : " is not a file that the agent's user can read";

@@ -55,7 +55,7 @@ final class GroupUsers {
 
     GroupUsers(Path directory) throws IOException {
         this.file = new StateFile(directory.resolve("group-users.json"));
-        this.copy = file.readOrDrop(bytes -> ApiJson.MAPPER.readValue(bytes, Copy.class))
+        this.copy = file.readOrDelete(bytes -> ApiJson.MAPPER.readValue(bytes, Copy.class))
                 .orElse(new Copy("", 0, List.of()));
         this.written = copy;
     }
@@ -82,7 +82,7 @@ final class GroupUsers {
         // Replaying the log after a restart passes through older states, which may contain users who have since been
         // removed.
         boolean older = agreed.group().equals(copy.group()) && agreed.revision() < copy.revision();
-        boolean settled = view.known() && now.view().id().equals(view.id());
+        boolean settled = view.hasState() && now.view().id().equals(view.id());
         return settled && !older ? Optional.of(agreed) : Optional.empty();
     }
 
@@ -106,12 +106,12 @@ final class GroupUsers {
         }
         RefusedException.throwIf(now.view().cannotChange(Instant.now()));
         Slice<UserList> slice = now.slice(Accounts.SLICE, UserList.class);
-        Attempt.untilFresh(() -> {
+        Attempt.retryOnConflict(() -> {
             Optional<Entry<UserList>> read = slice.get(KEY);
             List<User> next = edit.apply(users(read));
             // Other hosts may have no admin of their own.
             if (next.stream().noneMatch(User::isAdmin)
-                    && !(next.isEmpty() && now.view().alone())) {
+                    && !(next.isEmpty() && now.view().hasSingleMember())) {
                 throw new RefusedException(Refusal.ADMIN_NEEDED, "At least one of the group's users must be an admin");
             }
             Precondition precondition =

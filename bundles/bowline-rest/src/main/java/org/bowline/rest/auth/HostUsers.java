@@ -18,7 +18,7 @@ final class HostUsers {
 
     private final StateFile file;
     private final StateFile passwordFile;
-    private final StateFile keptFile;
+    private final StateFile retainedFile;
     private final Optional<User> inConfiguration;
     private volatile Optional<User> provisioned;
     private volatile List<User> stored;
@@ -26,7 +26,7 @@ final class HostUsers {
     HostUsers(Path directory, Optional<User> inConfiguration) throws IOException {
         this.file = new StateFile(directory.resolve("users.json"));
         this.passwordFile = new StateFile(directory.resolve("admin-password.json"));
-        this.keptFile = new StateFile(directory.resolve("kept-admins.json"));
+        this.retainedFile = new StateFile(directory.resolve("kept-admins.json"));
         this.inConfiguration = inConfiguration;
         this.stored = file.readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)))
                 .orElse(List.of());
@@ -58,14 +58,15 @@ final class HostUsers {
     }
 
     /** Adds the admins of a former group to this host's users, and records where they came from. */
-    void keep(List<User> admins) throws IOException {
-        keptFile.write(ApiJson.bytes(admins));
+    void retain(List<User> admins) throws IOException {
+        retainedFile.write(ApiJson.bytes(admins));
         store(Stream.concat(stored.stream(), admins.stream()).toList());
     }
 
-    /** Returns the stored users, excluding admins {@link #keep kept} from a former group and not modified since. */
-    List<User> withoutKept() throws IOException {
-        List<User> kept = keptFile.readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)))
+    /** Returns the stored users, excluding admins {@link #retain kept} from a former group and not modified since. */
+    List<User> withoutRetained() throws IOException {
+        List<User> kept = retainedFile
+                .readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)))
                 .orElse(List.of());
         return stored.stream().filter(user -> !kept.contains(user)).toList();
     }

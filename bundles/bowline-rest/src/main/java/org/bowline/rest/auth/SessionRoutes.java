@@ -48,7 +48,7 @@ public final class SessionRoutes implements Routes {
     private record SessionView(String id, String user, String role, String csrf) {
         static SessionView of(Sessions.Session session) {
             return new SessionView(
-                    session.id(), session.user.name(), session.user.role().word(), session.csrf);
+                    session.id(), session.user.name(), session.user.role().label(), session.csrf);
         }
     }
 
@@ -84,7 +84,7 @@ public final class SessionRoutes implements Routes {
                 session instanceof Sessions.Session own
                         ? SessionView.of(own)
                         : new SessionView(
-                                "", exchange.actor().name(), exchange.role().word(), ""));
+                                "", exchange.actor().name(), exchange.role().label(), ""));
     }
 
     private void begin(Exchange exchange) throws IOException {

@@ -37,7 +37,7 @@ final class SetupCode {
 
     /** Loads or generates the code, and logs it. */
     private void show() throws IOException {
-        Optional<String> stored = file.readOrDrop(SetupCode::parse);
+        Optional<String> stored = file.readOrDelete(SetupCode::parse);
         String shown = stored.orElseGet(RandomSecrets::readable);
         if (stored.isEmpty()) {
             file.write((shown + "\n").getBytes(StandardCharsets.US_ASCII));

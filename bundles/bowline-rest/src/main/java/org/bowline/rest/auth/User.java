@@ -38,6 +38,6 @@ record User(String name, Role role, String hash) {
     /** Omits the password hash. */
     @Override
     public String toString() {
-        return "user " + name + ", " + role.word();
+        return "user " + name + ", " + role.label();
     }
 }

@@ -79,7 +79,7 @@ final class Users {
     private UserRow row(User user) {
         UserScope scope = scope(user.name());
         boolean hides = scope != UserScope.GROUP && has(shared.copy().users(), user.name());
-        return new UserRow(user.name(), user.role().word(), scope, hides);
+        return new UserRow(user.name(), user.role().label(), scope, hides);
     }
 
     /**
@@ -160,11 +160,11 @@ final class Users {
             kept = all().values().stream().filter(User::isAdmin).toList();
         }
         if (!kept.isEmpty()) {
-            local.keep(kept);
+            local.retain(kept);
         }
         shared.save(next);
         if (next.users().stream().anyMatch(User::isAdmin) && !next.group().equals(before.group())) {
-            dropKept(next.users());
+            removeRetained(next.users());
         }
         setup.needed(!any());
         return kept.stream().map(User::name).toList();
@@ -174,8 +174,8 @@ final class Users {
      * Removes the admins kept from a former group. Otherwise they would hide group users with the same names, and could
      * still sign in after being removed from the group.
      */
-    private void dropKept(List<User> ofGroup) throws IOException {
-        List<User> rest = local.withoutKept();
+    private void removeRetained(List<User> ofGroup) throws IOException {
+        List<User> rest = local.withoutRetained();
         if (!rest.equals(local.stored()) && hasAdmin(rest, ofGroup)) {
             local.store(rest);
         }

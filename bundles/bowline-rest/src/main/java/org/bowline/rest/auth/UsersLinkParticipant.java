@@ -27,12 +27,12 @@ public final class UsersLinkParticipant implements LinkParticipant {
     }
 
     @Override
-    public List<String> brings() {
+    public List<String> contributions() {
         return List.of();
     }
 
     @Override
-    public List<String> givesWay() {
+    public List<String> overridden() {
         return access.groupUsers.copy().users().stream()
                 .map(user -> "User of the group: " + user.name())
                 .toList();

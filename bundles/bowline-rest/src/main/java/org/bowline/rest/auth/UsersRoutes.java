@@ -122,7 +122,7 @@ public final class UsersRoutes implements Routes {
 
     private void addToken(Exchange exchange) throws IOException {
         TokenRequest request = exchange.body(TokenRequest.class);
-        exchange.respond(201, accounts.makeToken(request.name(), request.role(), request.days(), exchange.actor()));
+        exchange.respond(201, accounts.createToken(request.name(), request.role(), request.days(), exchange.actor()));
     }
 
     private void revokeToken(Exchange exchange) throws IOException {

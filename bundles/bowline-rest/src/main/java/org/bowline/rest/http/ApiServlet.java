@@ -53,7 +53,7 @@ public final class ApiServlet extends HttpServlet {
     private final RouteTable table;
 
     @Reference(
-            target = StartupProblem.INSTALLER,
+            target = StartupProblem.INSTALLER_FILTER,
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     public volatile @Nullable Supplier<?> installer;
@@ -146,7 +146,7 @@ public final class ApiServlet extends HttpServlet {
             allowed.add(match.route().method());
         }
         // During an update, a module may be uninstalled while its successor is not yet installed.
-        if (table.isUnavailable(path) || allowed.isEmpty() && StartupProblem.isUpdate(installer)) {
+        if (table.isUnavailable(path) || allowed.isEmpty() && StartupProblem.isUpdating(installer)) {
             throw StartupProblem.refusal(installer, "The module that serves " + path);
         }
         if (allowed.isEmpty()) {

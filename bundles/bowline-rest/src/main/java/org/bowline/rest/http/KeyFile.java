@@ -35,12 +35,12 @@ record KeyFile(Path path, String password) {
     static KeyFile of(HostId host, ServerKey key, Path directory) throws IOException {
         StateFile keys = new StateFile(directory.resolve(host + ".p12"));
         StateFile secret = new StateFile(directory.resolve(host + ".password"));
-        Optional<String> stored = secret.readOrDrop(KeyFile::password);
+        Optional<String> stored = secret.readOrDelete(KeyFile::password);
         String password = stored.orElseGet(KeyFile::newPassword);
         if (stored.isEmpty()) {
             secret.write(password.getBytes(StandardCharsets.US_ASCII));
         }
-        if (!keys.readOrDrop(bytes -> chain(bytes, password)).equals(Optional.of(key.chain()))) {
+        if (!keys.readOrDelete(bytes -> chain(bytes, password)).equals(Optional.of(key.chain()))) {
             keys.write(pkcs12(key, password.toCharArray()));
         }
         return new KeyFile(keys.path(), password);

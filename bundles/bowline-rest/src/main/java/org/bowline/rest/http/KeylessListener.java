@@ -37,7 +37,7 @@ public final class KeylessListener {
     volatile Identity identity;
 
     @Reference(
-            target = StartupProblem.INSTALLER,
+            target = StartupProblem.INSTALLER_FILTER,
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -71,7 +71,7 @@ public final class KeylessListener {
         if (identity != null) {
             return ReconcileLoop.IDLE;
         }
-        if (StartupProblem.trouble(installer).isEmpty()) {
+        if (StartupProblem.description(installer).isEmpty()) {
             return POLL_INTERVAL; // the agent is starting, or the identity module is being replaced
         }
         try {

@@ -59,7 +59,7 @@ public final class OpenApi {
         operation
                 .put("operationId", id.replace("}", "").replaceAll("\\W", "_"))
                 .put("summary", route.summary())
-                .put("x-bowline-role", route.role().word());
+                .put("x-bowline-role", route.role().label());
         if (route.role() == Role.ANYONE) {
             operation.putArray("security");
         }

@@ -42,8 +42,8 @@ public final class ServerKeyParser {
      *     includes the key
      */
     public static ServerKey parse(String pem) throws RefusedException {
-        if (pem.length() > SiteCertificate.MOST_PEM) {
-            throw badCertificate("The PEM text is longer than " + SiteCertificate.MOST_PEM + " characters");
+        if (pem.length() > SiteCertificate.MAX_PEM_LENGTH) {
+            throw badCertificate("The PEM text is longer than " + SiteCertificate.MAX_PEM_LENGTH + " characters");
         }
         List<MatchResult> blocks = BLOCK.matcher(pem).results().toList();
         try {

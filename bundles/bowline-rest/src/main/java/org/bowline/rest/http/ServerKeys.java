@@ -38,7 +38,7 @@ public final class ServerKeys {
 
     /** Returns the key that is currently in use. */
     public ServerKey current() {
-        return site.orElseGet(this::ofHost);
+        return site.orElseGet(this::hostKey);
     }
 
     /**
@@ -65,7 +65,7 @@ public final class ServerKeys {
 
     /** Removes the site's key and reverts to the host's own key. */
     public synchronized void remove() throws IOException {
-        serve(ofHost());
+        serve(hostKey());
         file.delete();
         site = Optional.empty();
     }
@@ -80,7 +80,7 @@ public final class ServerKeys {
         jetty.reloadKeyFile();
     }
 
-    private ServerKey ofHost() {
+    private ServerKey hostKey() {
         return new ServerKey(identity.privateKey(), List.of(identity.certificate()));
     }
 }

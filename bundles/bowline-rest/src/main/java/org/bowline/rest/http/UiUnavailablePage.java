@@ -48,7 +48,7 @@ public final class UiUnavailablePage extends HttpServlet {
     private static final String RELOAD_SCRIPT = "setTimeout(() => location.reload(), 1000);\n";
 
     @Reference(
-            target = StartupProblem.INSTALLER,
+            target = StartupProblem.INSTALLER_FILTER,
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -74,12 +74,12 @@ public final class UiUnavailablePage extends HttpServlet {
     }
 
     private String reason() {
-        String trouble = StartupProblem.trouble(installer);
-        if (!trouble.isEmpty()) {
+        String problem = StartupProblem.description(installer);
+        if (!problem.isEmpty()) {
             return "A part of the agent cannot start: "
-                    + trouble.replace("&", "&amp;").replace("<", "&lt;");
+                    + problem.replace("&", "&amp;").replace("<", "&lt;");
         }
-        return StartupProblem.isUpdate(installer)
+        return StartupProblem.isUpdating(installer)
                 ? "The Local UI is being updated."
                 : "The agent is starting, or the Local UI is not installed. You can use bin/bowline instead.";
     }

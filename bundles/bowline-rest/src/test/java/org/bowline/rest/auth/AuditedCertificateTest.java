@@ -40,17 +40,17 @@ class AuditedCertificateTest {
     @Test
     void invalidFilesKeepTheOldCertificateAndAreAuditedOnce() throws IOException {
         put("cert.pem", "edge.crt");
-        assertThat(certificate.complaint().orElseThrow().reason()).contains("key.pem is missing");
+        assertThat(certificate.problem().orElseThrow().reason()).contains("key.pem is missing");
         put("key.pem", "edge.key");
 
         put("cert.pem", "renewed.crt");
         assertThat(certificate.view().subject()).isEqualTo("CN=edge");
-        assertThat(certificate.complaint().orElseThrow().reason()).contains("does not belong");
+        assertThat(certificate.problem().orElseThrow().reason()).contains("does not belong");
 
         put("key.pem", "renewed.key");
         assertThat(certificate.view().subject()).isEqualTo("CN=renewed");
-        assertThat(certificate.complaint()).isEmpty();
-        assertThat(audit.acts())
+        assertThat(certificate.problem()).isEmpty();
+        assertThat(audit.events())
                 .extracting(AuditEvent::cause)
                 .containsExactly("certificate-unreadable", "", "certificate-key-invalid", "");
     }

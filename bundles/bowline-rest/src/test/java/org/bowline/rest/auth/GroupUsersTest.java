@@ -118,7 +118,7 @@ class GroupUsersTest {
 
         follower.access.groupUsers.use(follower.group);
         for (long revision : new long[] {0, follower.group.view().revision()}) {
-            follower.group.starve(OptionalLong.of(revision));
+            follower.group.simulateMissingState(OptionalLong.of(revision));
             follower.follow();
             assertThat(follower.canSignIn("bob")).isTrue();
         }
@@ -182,7 +182,7 @@ class GroupUsersTest {
     @Test
     void aJoiningHostBringsNoUsers() throws IOException {
         follower.accounts.addUser("eve", "admin", true, PASSWORD, ROOT);
-        assertThat(new UsersLinkParticipant(follower.access).givesWay()).containsExactly("User of the group: eve");
+        assertThat(new UsersLinkParticipant(follower.access).overridden()).containsExactly("User of the group: eve");
 
         follower.link();
         follower.follow();

@@ -127,7 +127,7 @@ public final class ContentFileDriver implements SystemDriver {
     private Duration round() {
         boolean force = retry;
         retry = false;
-        Input input = new Input(desired, catalog.items(), store.held());
+        Input input = new Input(desired, catalog.items(), store.digests());
         if (force || !input.equals(reconciled) || System.nanoTime() - nextCheck >= 0) {
             reconciled = null; // stays null if this round throws
             checkingSince = OptionalLong.of(System.nanoTime());
@@ -171,7 +171,7 @@ public final class ContentFileDriver implements SystemDriver {
     private void report(Status next) {
         if (!next.equals(status)) {
             status = next;
-            listeners.wake();
+            listeners.notifyListeners();
         }
     }
 }

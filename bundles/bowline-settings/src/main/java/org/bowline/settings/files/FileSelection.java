@@ -34,7 +34,7 @@ final class FileSelection {
         patterns = values.all("names").stream().map(FileSelection::pattern).toList();
         BinaryOperator<CatalogItem> newer = BinaryOperator.maxBy(Comparator.comparing(CatalogItem::revision));
         items.stream()
-                .flatMap(item -> item.named().stream())
+                .flatMap(item -> item.splitByName().stream())
                 .filter(item -> isSelected(prefix + item.name()))
                 .forEach(item -> byPath.merge(prefix + item.name(), item, newer));
     }

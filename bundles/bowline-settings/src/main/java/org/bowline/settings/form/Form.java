@@ -161,7 +161,7 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
         boolean multiline =
                 field.max().filter(limit -> limit > MULTILINE_THRESHOLD).isPresent();
         String text = multiline ? value.replaceAll("[\n\r\t]", " ") : value;
-        OptionalInt unseen = DisplayName.unseen(text);
+        OptionalInt unseen = DisplayName.firstInvisible(text);
         if (unseen.isPresent()) {
             throw invalid(
                     "%s contains the invisible character U+%04X; remove it".formatted(field.name(), unseen.getAsInt()));

@@ -59,7 +59,7 @@ public final class Forms {
                 invalid.put(service, service.getClass().getName() + " is invalid: " + e.getMessage());
             }
         }
-        listeners.wake();
+        listeners.notifyListeners();
     }
 
     /** Removes a form. Its stored values are kept. */
@@ -71,7 +71,7 @@ public final class Forms {
                 removed.put(form.pid(), nanoTime.getAsLong());
             }
         }
-        listeners.wake();
+        listeners.notifyListeners();
     }
 
     /** Registers a listener that is called after a form is added or removed. */

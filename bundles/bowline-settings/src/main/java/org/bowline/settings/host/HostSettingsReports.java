@@ -12,7 +12,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
-import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.base.process.HostManagement;
@@ -32,7 +32,7 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
         GroupView view = group.view();
         Set<HostId> reachable = new HashSet<>();
         Map<HostId, SettingsReport> reports = new HashMap<>();
-        presence.heard().forEach((host, status) -> {
+        presence.reports().forEach((host, status) -> {
             if (status.reachable()) {
                 reachable.add(host);
             }
@@ -54,7 +54,7 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
      *
      * @param revision the current revision of the setting
      */
-    public List<OnHost> with(Form form, long revision) {
+    public List<HostStatus> with(Form form, long revision) {
         return view.members().stream()
                 .filter(member -> form.scope() == Scope.GROUP || member.id().equals(view.self()))
                 .sorted(Comparator.comparing(member -> member.facts().name()))
@@ -63,19 +63,19 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
     }
 
     /** Returns the hosts that report that they cannot apply the given operating system setting, sorted by name. */
-    public List<OnHost> unableToApply(String pid) {
-        List<OnHost> hosts = new ArrayList<>();
+    public List<HostStatus> unableToApply(String pid) {
+        List<HostStatus> hosts = new ArrayList<>();
         for (Member member : view.members()) {
             SettingsReport report = reports.get(member.id());
             if (report != null && !report.reach().allows(pid)) {
                 hosts.add(notApplied(member, report.reach()));
             }
         }
-        hosts.sort(Comparator.comparing(OnHost::name));
+        hosts.sort(Comparator.comparing(HostStatus::name));
         return hosts;
     }
 
-    private OnHost state(Member member, Form form, long revision) {
+    private HostStatus state(Member member, Form form, long revision) {
         if (revision == 0) {
             return on(member, State.APPLIED, "", "");
         }
@@ -89,7 +89,7 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
         return on(member, State.PENDING, reason, "");
     }
 
-    private static OnHost reported(Member member, SettingsReport report, String pid) {
+    private static HostStatus reported(Member member, SettingsReport report, String pid) {
         if (report.failed().containsKey(pid)) {
             return on(
                     member,
@@ -106,7 +106,7 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
         return notApplied(member, report.reach());
     }
 
-    private static OnHost notApplied(Member member, Reach reach) {
+    private static HostStatus notApplied(Member member, Reach reach) {
         if (reach == Reach.UNKNOWN) {
             String reason =
                     "Bowline cannot apply this setting on " + member.facts().osId() + ".";
@@ -118,7 +118,7 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
         return on(member, State.KEPT, reason, HostManagement.FIX);
     }
 
-    private static OnHost on(Member member, State state, String reason, String fix) {
-        return new OnHost(member.id(), member.facts().name(), state, reason, fix);
+    private static HostStatus on(Member member, State state, String reason, String fix) {
+        return new HostStatus(member.id(), member.facts().name(), state, reason, fix);
     }
 }

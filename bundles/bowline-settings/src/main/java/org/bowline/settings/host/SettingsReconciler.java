@@ -95,7 +95,7 @@ public final class SettingsReconciler {
                 ThisHost.PID, (values, force) -> host.rename(values.one("name")));
         this.system = system;
         this.file = new StateFile(folder.resolve("group.json"));
-        this.applied = file.readOrDrop(bytes -> Json.read(bytes, AppliedSettings.class))
+        this.applied = file.readOrDelete(bytes -> Json.read(bytes, AppliedSettings.class))
                 .orElse(AppliedSettings.NOTHING);
     }
 
@@ -111,7 +111,7 @@ public final class SettingsReconciler {
     /** Runs one round and returns the delay until the next. */
     public Duration round() {
         GroupView view = group.view();
-        if (!view.known()) {
+        if (!view.hasState()) {
             return CHECK_INTERVAL; // the thread is woken when the group's state arrives
         }
         try {
@@ -134,10 +134,10 @@ public final class SettingsReconciler {
      */
     private void keepSettingsOfLastGroup(GroupView view) throws IOException {
         boolean left = view.voter()
-                && view.alone()
+                && view.hasSingleMember()
                 && !applied.group().isEmpty()
                 && !applied.group().equals(view.id())
-                && !cameFrom(view, applied.group());
+                && !descendsFrom(view, applied.group());
         if (!left) {
             return;
         }
@@ -150,7 +150,7 @@ public final class SettingsReconciler {
         }
     }
 
-    private static boolean cameFrom(GroupView view, String before) {
+    private static boolean descendsFrom(GroupView view, String before) {
         return view.origin().stream()
                 .flatMap(takeover -> takeover.ancestors().stream())
                 .anyMatch(ancestor -> ancestor.group().equals(before));
@@ -179,7 +179,7 @@ public final class SettingsReconciler {
         Reach reach = system.reach();
         SettingsReport report =
                 new SettingsReport(view.id(), revision, reach, outcome.kept, outcome.pending, outcome.failed);
-        presence.say(SettingsReport.KEY, report.bytes());
+        presence.publish(SettingsReport.KEY, report.bytes());
         AppliedSettings next =
                 new AppliedSettings(view.id(), outcome.values, outcome.failed.keySet(), Set.of(), outcome.written);
         if (!next.equals(applied)) {

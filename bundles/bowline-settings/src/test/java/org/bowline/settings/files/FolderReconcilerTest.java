@@ -73,7 +73,7 @@ class FolderReconcilerTest {
 
     private List<String> reconcile(ContentFileWriter writer) throws IOException {
         return new FolderReconciler(root, writer, data.resolve("files.json"))
-                .reconcile(new FileSelection(values, items, store.held()), () -> {});
+                .reconcile(new FileSelection(values, items, store.digests()), () -> {});
     }
 
     /** Lists all files as {@code path=contents}. */
@@ -184,7 +184,7 @@ class FolderReconcilerTest {
     void aFailedFileKeepsItsOldVersionAndDoesNotBlockOthers() throws IOException {
         add("damaged", "old");
         reconcile();
-        store.spoil(add("damaged", "new").digest(), new byte[3]);
+        store.corrupt(add("damaged", "new").digest(), new byte[3]);
         list("huge", store.put(new byte[1]), 1L << 50);
         add("last", "fine");
 
@@ -268,7 +268,7 @@ class FolderReconcilerTest {
         CatalogItem item = add("a", "one");
         reconcile();
         swapDisk();
-        store.spoil(item.digest(), new byte[3]);
+        store.corrupt(item.digest(), new byte[3]);
         for (int attempt = 0; attempt < 20; attempt++) {
             assertThat(reconcile()).hasSize(1);
         }

@@ -95,7 +95,7 @@ public final class ClusterChangeCommands {
         private void addTo(Map<HostId, NodeRole> nodes, List<String> names, NodeRole role) throws Exception {
             for (String name : String.join(",", names).split(",")) {
                 boolean named = !name.isBlank(); // ignore extra commas
-                if (named && nodes.put(hosts().named(name.strip()).id(), role) != null) {
+                if (named && nodes.put(hosts().resolve(name.strip()).id(), role) != null) {
                     throw new UsageException(name.strip() + " is listed twice. A host can have only one role.");
                 }
             }
@@ -109,7 +109,7 @@ public final class ClusterChangeCommands {
         List<String> words;
 
         final HostRow node() throws Exception {
-            return hosts().named(required(words, "host"));
+            return hosts().resolve(required(words, "host"));
         }
     }
 
@@ -138,7 +138,7 @@ public final class ClusterChangeCommands {
         protected final int run(CommandOutput out) throws Exception {
             String name = required(words, "name");
             ClusterView view = service(Clusters.class).view();
-            ClusterView.Choice choice = Providers.find(view, services().find(Catalog.class), provider);
+            ClusterView.ProviderOption choice = Providers.find(view, services().find(Catalog.class), provider);
             Map<HostId, NodeRole> nodes = nodes();
             if (nodes.isEmpty()) {
                 nodes.put(hosts().self().id(), NodeRole.CONTROL_PLANE);
@@ -160,7 +160,7 @@ public final class ClusterChangeCommands {
             description = "Shows what cluster:create would do. Exits with 5 if a requirement is not met.")
     public static final class PlanClusterCommand extends CreateClusterCommand {
         @Override
-        protected boolean isDry() {
+        protected boolean isDryRun() {
             return true;
         }
     }
@@ -216,11 +216,11 @@ public final class ClusterChangeCommands {
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            HostRow old = hosts().named(required(words, "host"));
+            HostRow old = hosts().resolve(required(words, "host"));
             if (by.isEmpty()) {
                 throw new UsageException("Use --by to specify the host that replaces " + old.name() + ".");
             }
-            HostRow next = hosts().named(by);
+            HostRow next = hosts().resolve(by);
             return submit(
                     out,
                     new ClusterChange.Replace(old.id(), next.id()),
@@ -295,7 +295,7 @@ public final class ClusterChangeCommands {
     public static final class DeleteClusterCommand extends ClusterChangeCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            Optional<ClusterView.Running> cluster =
+            Optional<ClusterView.Details> cluster =
                     service(Clusters.class).view().cluster();
             return submit(
                     out,

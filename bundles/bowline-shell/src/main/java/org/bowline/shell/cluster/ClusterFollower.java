@@ -39,7 +39,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
         }
         if (view.cluster().get().state() == ClusterView.State.UPGRADE_STOPPED) {
             out.warn(STOPPED);
-            return BowlineCommand.PARTLY;
+            return BowlineCommand.PARTIAL_FAILURE;
         }
         int nodes = view.cluster().get().nodes().size();
         out.progress("%s has %d node%s.", view.cluster().get().name(), nodes, nodes == 1 ? "" : "s");
@@ -60,7 +60,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
                 "The cluster was deleted, but these hosts are unreachable and not Ready yet: %s."
                         + " They will leave the cluster when they reconnect.",
                 unreachable);
-        return BowlineCommand.PARTLY;
+        return BowlineCommand.PARTIAL_FAILURE;
     }
 
     private boolean isSettled() {
@@ -73,7 +73,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
                         node.name(),
                         state(node),
                         node.reason().isEmpty() ? "" : ": " + node.reason()));
-        return view.rests();
+        return view.settled();
     }
 
     /** Returns the exit code for this view: 9 if a node is unreachable or has failed. */
@@ -81,7 +81,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
         boolean healthy = view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
                 .allMatch(node -> node.state() == NodeState.RUNNING || isChanging(node));
-        return healthy ? BowlineCommand.OK : BowlineCommand.PARTLY;
+        return healthy ? BowlineCommand.OK : BowlineCommand.PARTIAL_FAILURE;
     }
 
     static ColouredText state(Node node) {

@@ -57,7 +57,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         Clusters clusters = service(Clusters.class);
         int waited = limit.isZero() ? OK : new ClusterFollower(out, clusters, this::hostNames).follow(limit);
         ClusterView view = clusters.view();
-        if (isForPeople()) {
+        if (isHumanReadable()) {
             printSummary(out, view);
         }
         table(out, view);
@@ -72,7 +72,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    private static void printSummary(CommandOutput out, ClusterView.Running cluster) {
+    private static void printSummary(CommandOutput out, ClusterView.Details cluster) {
         boolean running = cluster.state() == ClusterView.State.RUNNING;
         out.line(
                 "%s: %s, %s, since %s",
@@ -108,7 +108,7 @@ public final class ClusterStatusCommand extends ListingCommand {
                 .column("state", Row::state)
                 .column("problem", Row::problem)
                 .wide("facts", row -> row.node().map(Node::facts))
-                .wide("remove", row -> row.node().map(node -> CommandOutput.allowed(node.cannotRemove())))
+                .wide("remove", row -> row.node().map(node -> CommandOutput.describePermission(node.cannotRemove())))
                 .wide("id", Row::id);
         print(out, view, table, rows, "No hosts found.");
     }

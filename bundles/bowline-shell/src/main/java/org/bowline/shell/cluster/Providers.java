@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterView;
-import org.bowline.api.cluster.ClusterView.Choice;
+import org.bowline.api.cluster.ClusterView.ProviderOption;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.Digest;
 import org.bowline.shell.content.ContentLookup;
@@ -20,12 +20,12 @@ final class Providers {
      *
      * @param catalog resolves names; empty while the content module is unavailable
      */
-    static Choice find(ClusterView view, Optional<Catalog> catalog, String query)
+    static ProviderOption find(ClusterView view, Optional<Catalog> catalog, String query)
             throws RefusedException, UsageException {
         if (query.isEmpty()) {
             throw new UsageException("Specify what the cluster runs with --provider: " + all(view) + ".");
         }
-        for (Choice choice : view.providers()) {
+        for (ProviderOption choice : view.providers()) {
             if (choice.content().isEmpty() && choice.driver().equals(query)) {
                 return choice;
             }

@@ -45,7 +45,7 @@ public final class Completers {
             String typed = Objects.requireNonNullElse(line.getCursorArgument(), "");
             String before = typed.substring(0, typed.lastIndexOf(',') + 1);
             List<String> named = Arrays.asList(before.split(","));
-            return ask(Clusters.class, clusters -> clusters.view().hosts())
+            return query(Clusters.class, clusters -> clusters.view().hosts())
                     .filter(host -> host.unfit().isEmpty() && !named.contains(host.name()))
                     .map(host -> before + host.name());
         }
@@ -56,7 +56,7 @@ public final class Completers {
     public static final class UserName extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Accounts.class, Accounts::users).map(Accounts.UserRow::name);
+            return query(Accounts.class, Accounts::users).map(Accounts.UserRow::name);
         }
     }
 
@@ -65,7 +65,7 @@ public final class Completers {
     public static final class SessionId extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Accounts.class, Accounts::sessions).map(Accounts.SessionRow::id);
+            return query(Accounts.class, Accounts::sessions).map(Accounts.SessionRow::id);
         }
     }
 
@@ -74,7 +74,7 @@ public final class Completers {
     public static final class TokenId extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Accounts.class, Accounts::tokens).map(Accounts.TokenRow::id);
+            return query(Accounts.class, Accounts::tokens).map(Accounts.TokenRow::id);
         }
     }
 
@@ -83,7 +83,7 @@ public final class Completers {
     public static final class NodeName extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(
+            return query(
                             Clusters.class,
                             clusters -> clusters.view().cluster().stream().toList())
                     .flatMap(cluster -> cluster.nodes().stream())
@@ -96,8 +96,9 @@ public final class Completers {
     public static final class Provider extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            List<ClusterView.Choice> choices =
-                    ask(Clusters.class, clusters -> clusters.view().providers()).toList();
+            List<ClusterView.ProviderOption> choices = query(
+                            Clusters.class, clusters -> clusters.view().providers())
+                    .toList();
             return namesOrDigests(
                     line,
                     choices.stream()
@@ -106,7 +107,7 @@ public final class Completers {
         }
 
         private Stream<String> names(Digest digest) {
-            return ask(Catalog.class, catalog -> catalog.item(digest).stream().toList())
+            return query(Catalog.class, catalog -> catalog.item(digest).stream().toList())
                     .map(CatalogItem::name);
         }
     }
@@ -116,10 +117,10 @@ public final class Completers {
     public static final class Content extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            List<CatalogItem> items = ask(Catalog.class, Catalog::items).toList();
+            List<CatalogItem> items = query(Catalog.class, Catalog::items).toList();
             return namesOrDigests(
                     line,
-                    items.stream().flatMap(item -> item.named().stream()).map(CatalogItem::name),
+                    items.stream().flatMap(item -> item.splitByName().stream()).map(CatalogItem::name),
                     items.stream().map(CatalogItem::digest));
         }
     }
@@ -129,7 +130,7 @@ public final class Completers {
     public static final class SetAsideId extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Group.class, Group::aside).map(SetAsideChanges::id);
+            return query(Group.class, Group::setAsideChanges).map(SetAsideChanges::id);
         }
     }
 
@@ -138,7 +139,7 @@ public final class Completers {
     public static final class Transport extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Transports.class, Transports::offered);
+            return query(Transports.class, Transports::offered);
         }
     }
 
@@ -147,7 +148,7 @@ public final class Completers {
     public static final class OperationId extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Operations.class, Operations::operations).map(Operation::id);
+            return query(Operations.class, Operations::operations).map(Operation::id);
         }
     }
 
@@ -156,7 +157,7 @@ public final class Completers {
     public static final class ChangeId extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Settings.class, Settings::journal)
+            return query(Settings.class, Settings::journal)
                     .filter(change -> change.cannotRevert().isEmpty())
                     .map(SettingChange::id);
         }
@@ -167,7 +168,7 @@ public final class Completers {
     public static final class SettingOrField extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            List<Setting> all = ask(Settings.class, Settings::all).toList();
+            List<Setting> all = query(Settings.class, Settings::all).toList();
             List<String> before = List.of(line.getArguments()).subList(0, Math.max(0, line.getCursorArgumentIndex()));
             List<String> fields = all.stream()
                     .filter(setting -> before.contains(setting.pid()))
@@ -185,7 +186,7 @@ public final class Completers {
         @Override
         protected Stream<String> words(CommandLine line) {
             List<ReleaseView> releases =
-                    ask(Updates.class, updates -> updates.view().releases()).toList();
+                    query(Updates.class, updates -> updates.view().releases()).toList();
             int at = line.getCursorArgumentIndex();
             String before = at > 0 ? line.getArguments()[at - 1] : "";
             List<String> versions = releases.stream()

@@ -23,7 +23,7 @@ public abstract class WaitingCommand extends ConfirmedCommand {
             CommandOutput out, Plan plan, String question, Callable<String> action, Follower follower)
             throws Exception {
         Duration limit = waitTime(wait);
-        int code = carryOut(out, plan, question, action);
-        return code != OK || isDry() || limit.isZero() ? code : follower.follow(limit);
+        int code = confirmAndRun(out, plan, question, action);
+        return code != OK || isDryRun() || limit.isZero() ? code : follower.follow(limit);
     }
 }

@@ -84,7 +84,7 @@ public final class ContentAddCommand extends DetailCommand {
         if (dry) {
             return dryRun(out, itemName, folder.size(), summary + ", would be added to the folder " + itemName + "/.");
         }
-        Uploads.Unpacked unpacked;
+        Uploads.UnpackResult unpacked;
         try (InputStream bytes = new ProgressInput(folder.open(), itemName, folder.size(), out)) {
             unpacked = service(Uploads.class).unpack(bytes, out.actor());
         }
@@ -101,7 +101,7 @@ public final class ContentAddCommand extends DetailCommand {
         uploads.cancel(
                 uploads.create(itemName, OptionalLong.of(size), out.actor()).id());
         warnOfShortages(out, size);
-        if (isForPeople()) {
+        if (isHumanReadable()) {
             out.line(plan);
         }
         return OK;
@@ -109,14 +109,14 @@ public final class ContentAddCommand extends DetailCommand {
 
     private int addFile(CommandOutput out, Path path, long size, Callable<InputStream> open) throws Exception {
         String itemName = name == null ? path.getFileName().toString() : name;
-        Uploads.Announced file = new Uploads.Announced(itemName, OptionalLong.of(size), expected());
+        Uploads.FileMetadata file = new Uploads.FileMetadata(itemName, OptionalLong.of(size), expected());
         if (dry) {
             return dryRun(out, itemName, size, CommandOutput.size(size) + " would be added as " + itemName + ".");
         }
         Uploads uploads = service(Uploads.class);
-        Uploads.Taken taken;
+        Uploads.UploadResult taken;
         try (InputStream bytes = new ProgressInput(open.call(), itemName, size, out)) {
-            taken = uploads.take(file, 0, bytes, out.actor());
+            taken = uploads.upload(file, 0, bytes, out.actor());
         }
         CatalogItem item = taken.item();
         if (!item.images().isEmpty() && item.size() != size) {

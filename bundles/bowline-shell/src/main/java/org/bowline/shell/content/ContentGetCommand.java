@@ -132,7 +132,7 @@ public final class ContentGetCommand extends BowlineCommand {
                 written++;
             } catch (IOException e) {
                 out.warn("Cannot write " + file.getKey() + ": " + reason(e));
-                return written == 0 ? REFUSED : PARTLY;
+                return written == 0 ? REFUSED : PARTIAL_FAILURE;
             }
         }
         String size = CommandOutput.size(

@@ -43,7 +43,7 @@ public final class ContentInfoCommand extends DetailCommand {
         List<Images.ImageSharing> sharing = sharing(item);
         all.put("sharing", sharing);
         print(out, all, () -> {
-            show(out, item, hosts, SyncedCount.of(catalog.holdings(), item.digest(), hostNames()));
+            show(out, item, hosts, SyncedCount.of(catalog.statusByHost(), item.digest(), hostNames()));
             item.images().forEach(image -> show(out, image, sharing));
             if (!item.note().isEmpty()) {
                 out.line("Note      %s", item.note());

@@ -23,7 +23,7 @@ public final class ContentListCommand extends ListingCommand {
         Catalog catalog = service(Catalog.class);
         LinkedHosts hosts = hostNames();
         List<ContentItem> items = ContentItem.all(catalog);
-        var holdings = catalog.holdings();
+        var holdings = catalog.statusByHost();
         Table<ContentItem> table = new Table<ContentItem>()
                 .column("name", ContentItem::name)
                 .column("revision", ContentItem::revision)

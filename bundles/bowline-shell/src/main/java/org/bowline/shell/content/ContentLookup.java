@@ -30,7 +30,7 @@ public final class ContentLookup {
         return byDigest.stream()
                 .findFirst()
                 .or(() -> items.stream()
-                        .flatMap(item -> item.named().stream())
+                        .flatMap(item -> item.splitByName().stream())
                         .filter(item -> item.name().equals(query))
                         .max(Comparator.comparing(CatalogItem::revision)))
                 .orElseThrow(() -> unknown(catalog, query));
@@ -47,7 +47,7 @@ public final class ContentLookup {
 
     private static List<CatalogItem> inside(Catalog catalog, String folder) {
         return catalog.items().stream()
-                .flatMap(item -> item.named().stream())
+                .flatMap(item -> item.splitByName().stream())
                 .filter(item -> item.name().startsWith(folder))
                 .toList();
     }

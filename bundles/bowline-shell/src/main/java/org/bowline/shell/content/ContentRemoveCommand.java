@@ -65,21 +65,22 @@ public final class ContentRemoveCommand extends BowlineCommand {
                 files.size(),
                 files.size() == 1 ? "file" : "files",
                 CommandOutput.size(files.stream().mapToLong(CatalogItem::size).sum()),
-                catalog.holdings().size());
-        return confirmed(out, folder, () -> catalog.retireFolder(folder, out.actor()));
+                catalog.statusByHost().size());
+        return confirmed(out, folder, () -> catalog.removeFolder(folder, out.actor()));
     }
 
     private int remove(CommandOutput out, Catalog catalog, CatalogItem item) throws Exception {
-        int names = catalog.item(item.digest()).map(all -> all.named().size()).orElse(1);
+        int names =
+                catalog.item(item.digest()).map(all -> all.splitByName().size()).orElse(1);
         out.line(
                 "%s (revision %d, %s, %s) will be removed from %d hosts%s.",
                 item.name(),
                 item.revision(),
                 CommandOutput.size(item.size()),
                 item.digest(),
-                catalog.holdings().size(),
+                catalog.statusByHost().size(),
                 names > 1 ? ", but its data is kept under its other names" : "");
-        return confirmed(out, item.name(), () -> catalog.retire(item.digest(), Optional.of(item.name()), out.actor()));
+        return confirmed(out, item.name(), () -> catalog.remove(item.digest(), Optional.of(item.name()), out.actor()));
     }
 
     private int confirmed(CommandOutput out, String what, Removal removal) throws Exception {
@@ -96,14 +97,14 @@ public final class ContentRemoveCommand extends BowlineCommand {
     private CatalogItem one(Catalog catalog, String content) throws Exception {
         CatalogItem item = ContentLookup.find(catalog, content);
         long same = catalog.items().stream()
-                .flatMap(other -> other.named().stream())
+                .flatMap(other -> other.splitByName().stream())
                 .filter(other -> other.name().equals(content))
                 .count();
         if (same > 1) {
             throw new UsageException(
                     content + " has " + same + " revisions. Specify one by its digest; see content:list.");
         }
-        List<CatalogItem> named = item.named(); // more than one only if the item was found by its digest
+        List<CatalogItem> named = item.splitByName(); // more than one only if the item was found by its digest
         return named.stream()
                 .filter(one -> name == null ? named.size() == 1 : one.name().equals(name))
                 .findFirst()

@@ -63,7 +63,7 @@ public final class ContentSyncCommand extends ListingCommand {
                 .wide("digest", SyncRow::digest)
                 .wide("id", SyncRow::host);
         print(out, table, SyncRow.of(catalog, only), "There is no content.");
-        var holdings = catalog.holdings();
+        var holdings = catalog.statusByHost();
         hosts.rows().stream()
                 .filter(host -> !holdings.containsKey(host.id()))
                 .forEach(host -> out.warn(host.name() + " has not reported its content yet."));
@@ -72,7 +72,7 @@ public final class ContentSyncCommand extends ListingCommand {
 
     private boolean isSynced(Catalog catalog, Optional<Digest> only) {
         LinkedHosts hosts = hostNames();
-        var holdings = catalog.holdings();
+        var holdings = catalog.statusByHost();
         return catalog.items().stream()
                 .map(CatalogItem::digest)
                 .filter(digest -> only.isEmpty() || only.get().equals(digest))

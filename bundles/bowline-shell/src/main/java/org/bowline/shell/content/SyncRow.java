@@ -16,7 +16,7 @@ import org.bowline.spi.shell.ColouredText;
 record SyncRow(HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {
     /** Returns the rows of all hosts in catalog order, for all content or for one item. */
     static List<SyncRow> of(Catalog catalog, Optional<Digest> only) {
-        Map<HostId, Map<Digest, HostContentStatus>> holdings = new TreeMap<>(catalog.holdings());
+        Map<HostId, Map<Digest, HostContentStatus>> holdings = new TreeMap<>(catalog.statusByHost());
         return catalog.items().stream()
                 .map(CatalogItem::digest)
                 .filter(digest -> only.isEmpty() || only.get().equals(digest))

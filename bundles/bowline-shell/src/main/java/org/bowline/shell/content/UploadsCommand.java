@@ -49,7 +49,7 @@ public final class UploadsCommand extends ListingCommand {
             Upload upload = one(uploads, drop);
             uploads.cancel(upload.id());
             services().record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));
-            if (isForPeople()) {
+            if (isHumanReadable()) {
                 out.line("Cancelled the upload of %s.", upload.name());
             }
             return OK;

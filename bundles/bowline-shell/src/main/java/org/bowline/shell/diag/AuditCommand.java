@@ -47,7 +47,7 @@ public final class AuditCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        int lines = number("--limit", maxEntries, 1, AuditSearch.PAGE);
+        int lines = number("--limit", maxEntries, 1, AuditSearch.MAX_PAGE_SIZE);
         Optional<Instant> limit = time(before);
         AuditSearch search = new AuditSearch(
                 all, Optional.empty(), Optional.ofNullable(action), Optional.ofNullable(actor), Optional.empty());
@@ -61,7 +61,7 @@ public final class AuditCommand extends ListingCommand {
         }
         page.missing()
                 .forEach((host, cause) -> out.warn("Cannot read the audit log of " + names.name(host) + ": " + cause));
-        return page.missing().isEmpty() ? OK : PARTLY;
+        return page.missing().isEmpty() ? OK : PARTIAL_FAILURE;
     }
 
     private static Optional<Instant> time(@Nullable String text) throws UsageException {

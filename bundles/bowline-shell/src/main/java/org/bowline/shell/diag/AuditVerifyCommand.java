@@ -48,6 +48,6 @@ public final class AuditVerifyCommand extends ListingCommand {
                 .wide("head", AuditVerifyResult::head)
                 .wide("host-id", AuditVerifyResult::host);
         print(out, table, results, "No hosts found.");
-        return results.stream().allMatch(AuditVerifyResult::intact) ? OK : PARTLY;
+        return results.stream().allMatch(AuditVerifyResult::intact) ? OK : PARTIAL_FAILURE;
     }
 }

@@ -32,15 +32,15 @@ public final class PingCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        HostRow row = hosts().named(required(words, "host"));
+        HostRow row = hosts().resolve(required(words, "host"));
         ReachabilityCheck check = service(Pairing.class).check(row.id());
-        Table<ReachabilityCheck.Try> table = new Table<ReachabilityCheck.Try>()
-                .column("address", ReachabilityCheck.Try::endpoint)
-                .column("answer", PingCommand::answer)
-                .column("ms", ReachabilityCheck.Try::millis)
-                .column("problem", ReachabilityCheck.Try::failed);
+        Table<ReachabilityCheck.ConnectionAttempt> table = new Table<ReachabilityCheck.ConnectionAttempt>()
+                .column("address", ReachabilityCheck.ConnectionAttempt::endpoint)
+                .column("answer", PingCommand::describe)
+                .column("ms", ReachabilityCheck.ConnectionAttempt::millis)
+                .column("problem", ReachabilityCheck.ConnectionAttempt::failed);
         print(out, check, table, check.tries(), "The host has no known address.");
-        if (isForPeople() && !check.standing().isEmpty()) {
+        if (isHumanReadable() && !check.standing().isEmpty()) {
             out.line(check.standing());
         }
         if (check.tries().stream().noneMatch(PingCommand::responded)) {
@@ -52,11 +52,11 @@ public final class PingCommand extends ListingCommand {
         return OK;
     }
 
-    private static boolean responded(ReachabilityCheck.Try attempt) {
+    private static boolean responded(ReachabilityCheck.ConnectionAttempt attempt) {
         return attempt.failed().isEmpty();
     }
 
-    private static ColouredText answer(ReachabilityCheck.Try attempt) {
+    private static ColouredText describe(ReachabilityCheck.ConnectionAttempt attempt) {
         return ColouredText.state(responded(attempt), responded(attempt), false);
     }
 }

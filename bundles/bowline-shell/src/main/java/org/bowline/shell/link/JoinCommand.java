@@ -31,7 +31,8 @@ public final class JoinCommand extends BowlineCommand {
     /** The refusals that occur when only the first lines of a token have been read. */
     private static final Set<Refusal> INCOMPLETE = Set.of(Refusal.TOKEN_NOT_BASE64, Refusal.TOKEN_NOT_JSON);
 
-    private static final String MORE = "The token is incomplete. Paste the rest, or press Enter to cancel: ";
+    private static final String INCOMPLETE_PROMPT =
+            "The token is incomplete. Paste the rest, or press Enter to cancel: ";
 
     /** A token and the leader's preview of the link. */
     private record Checked(String token, LinkPreview preview) {
@@ -62,11 +63,11 @@ public final class JoinCommand extends BowlineCommand {
     protected int run(CommandOutput out) throws Exception {
         String token = String.join(" ", words); // the shell may have split the token into several words
         Duration limit = waitTime(wait);
-        if (!yes && !dry && !out.answers()) {
+        if (!yes && !dry && !out.isInteractive()) {
             throw new UsageException("Cannot ask for confirmation without a terminal. Add -y to confirm.");
         }
         Pairing pairing = service(Pairing.class);
-        Checked checked = token.isEmpty() ? ask(out, pairing) : new Checked(token, pairing.preview(token));
+        Checked checked = token.isEmpty() ? promptForToken(out, pairing) : new Checked(token, pairing.preview(token));
         LinkPreview preview = checked.preview();
         describe(out, preview);
         RefusedException.throwIf(preview.checks().stream()
@@ -87,13 +88,13 @@ public final class JoinCommand extends BowlineCommand {
     }
 
     /** Prompts for the token, and keeps prompting while the pasted text is incomplete. */
-    private static Checked ask(CommandOutput out, Pairing pairing) throws Exception {
-        String pasted = out.ask("Token: ");
+    private static Checked promptForToken(CommandOutput out, Pairing pairing) throws Exception {
+        String pasted = out.prompt("Token: ");
         while (true) {
             try {
                 return new Checked(pasted, pairing.preview(pasted));
             } catch (RefusedException e) {
-                String more = INCOMPLETE.contains(e.refusal()) ? more(out) : "";
+                String more = INCOMPLETE.contains(e.refusal()) ? readMore(out) : "";
                 if (more.isEmpty()) {
                     throw e;
                 }
@@ -106,9 +107,9 @@ public final class JoinCommand extends BowlineCommand {
      * Reads the next line. In a terminal an empty line cancels. In a pipe one empty line is skipped, because
      * {@code link:token} prints one before the token.
      */
-    private static String more(CommandOutput out) throws IOException {
-        String line = out.ask(MORE);
-        return line.isEmpty() && !out.answers() ? out.ask(MORE) : line;
+    private static String readMore(CommandOutput out) throws IOException {
+        String line = out.prompt(INCOMPLETE_PROMPT);
+        return line.isEmpty() && !out.isInteractive() ? out.prompt(INCOMPLETE_PROMPT) : line;
     }
 
     private static void describe(CommandOutput out, LinkPreview preview) {
@@ -159,10 +160,10 @@ public final class JoinCommand extends BowlineCommand {
     /** Prints each finished step once, and returns whether the operation has finished. */
     private static boolean ended(CommandOutput out, LinkView.Operation current, Set<String> printed) {
         for (LinkView.Step step : current.steps()) {
-            if (step.status().over() && printed.add(step.title())) {
+            if (step.status().finished() && printed.add(step.title())) {
                 out.line("  %s %s", mark(step.status() == Status.COMPLETED), step.title());
             }
         }
-        return current.status().over();
+        return current.status().finished();
     }
 }

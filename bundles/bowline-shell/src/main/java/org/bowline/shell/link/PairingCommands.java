@@ -38,7 +38,7 @@ public final class PairingCommands {
             List<String> lines = new ArrayList<>();
             plan.changes().forEach(change -> lines.add(change.host() + ": " + change.what()));
             plan.stays().forEach(line -> lines.add("Unchanged: " + line));
-            return carryOut(out, new Plan(plan, lines, plan.refused()), question, work);
+            return confirmAndRun(out, new Plan(plan, lines, plan.refused()), question, work);
         }
     }
 
@@ -134,7 +134,7 @@ public final class PairingCommands {
                 throw new UsageException("Specify the host to forget.");
             }
             Pairing pairing = service(Pairing.class);
-            HostRow row = query == null ? null : hosts().named(query);
+            HostRow row = query == null ? null : hosts().resolve(query);
             if (row == null || row.self() && !forget) {
                 return carryOut(out, ActionPlan.Action.UNLINK, Optional.empty(), "Unlink this host?", () -> {
                     pairing.unlink(out.actor());

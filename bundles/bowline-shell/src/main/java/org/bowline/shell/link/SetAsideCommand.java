@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 @Command(scope = "link", name = "aside", description = "Lists the changes that this host set aside after a takeover.")
 public final class SetAsideCommand extends ListingCommand {
     private static final SetAsideChanges.Item NOTHING =
-            new SetAsideChanges.Item(SetAsideChanges.What.PUT, "", "", null, 0, null, null, null);
+            new SetAsideChanges.Item(SetAsideChanges.Type.PUT, "", "", null, 0, null, null, null);
 
     /** A set-aside change. The item is {@link #NOTHING} if the record contains no changes. */
     private record Row(SetAsideChanges aside, SetAsideChanges.Item item) {
@@ -69,7 +69,7 @@ public final class SetAsideCommand extends ListingCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        List<SetAsideChanges> all = service(Group.class).aside();
+        List<SetAsideChanges> all = service(Group.class).setAsideChanges();
         if (drop == null) {
             list(out, all);
             return OK;
@@ -84,7 +84,7 @@ public final class SetAsideCommand extends ListingCommand {
             return OK;
         }
         out.confirm(yes, "Delete the set-aside changes " + dropped.id() + "?");
-        service(Group.class).dropAside(dropped.id());
+        service(Group.class).deleteSetAsideChanges(dropped.id());
         String what = dropped.items().size() + " changes of group " + dropped.group();
         services().record(AuditEvent.done(out.actor(), "group.drop-aside", dropped.id(), what));
         return OK;

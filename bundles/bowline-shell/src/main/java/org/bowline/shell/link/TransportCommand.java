@@ -42,7 +42,7 @@ public final class TransportCommand extends ListingCommand {
             prefer(transports, preferred, out.actor());
         }
         Transports.View view = transports.view();
-        if (isForPeople()) {
+        if (isHumanReadable()) {
             out.line("This host prefers %s and offers %s.", view.preferred(), String.join(" and ", view.offered()));
         }
         LinkedHosts names = hostNames();

@@ -170,7 +170,7 @@ public final class OperationCommands {
             return switch (last.status()) {
                 case COMPLETED -> OK;
                 case FAILED -> REFUSED;
-                default -> PARTLY;
+                default -> PARTIAL_FAILURE;
             };
         }
 

@@ -36,7 +36,7 @@ final class OperationFollower {
 
     /** Whether to stop waiting: the operation has finished, needs a decision, or no longer exists. */
     boolean isSettled() {
-        return current.over() || current.status() == Status.PAUSED || isMissing();
+        return current.finished() || current.status() == Status.PAUSED || isMissing();
     }
 
     private boolean isMissing() {

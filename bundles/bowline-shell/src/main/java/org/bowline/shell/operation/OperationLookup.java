@@ -16,7 +16,7 @@ record OperationLookup(ServiceLookup services) {
     record Found(Operations module, Operation operation) {}
 
     Stream<Found> all() {
-        return services.ask(
+        return services.query(
                         Operations.class,
                         module -> module.operations().stream()
                                 .map(operation -> new Found(module, operation))

@@ -36,7 +36,7 @@ interface ClientSession extends ShellClient {
     }
 
     @Override
-    default boolean answers() {
+    default boolean isInteractive() {
         return hello().input();
     }
 

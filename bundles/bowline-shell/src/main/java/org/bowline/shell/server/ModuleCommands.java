@@ -77,7 +77,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
         boolean stopped = Stream.of(services.bundles().getBundles())
                 .anyMatch(bundle -> bundle.getState() != Bundle.ACTIVE
                         && bundle.getHeaders("").get("Karaf-Commands") != null);
-        return stopped || StartupProblem.isUpdate(services.installer());
+        return stopped || StartupProblem.isUpdating(services.installer());
     }
 
     /** Makes the session report an unknown command as unavailable while its module may be stopped or being replaced. */

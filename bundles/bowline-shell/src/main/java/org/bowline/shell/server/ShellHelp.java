@@ -112,7 +112,7 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
         System.out.println("Run \"help COMMAND\" for a command's options.");
         System.out.println(
                 client.remote()
-                        ? "Only the commands that the role " + client.role().word() + " allows are listed."
+                        ? "Only the commands that the role " + client.role().label() + " allows are listed."
                         : "Run \"help --all\" to also list Karaf's commands.");
         System.out.println("Run \"bowline --help\" for the commands that build and sign releases.");
     }

@@ -172,7 +172,7 @@ public final class ShellServer implements RemoteShell {
                 user,
                 "The API token " + user + " from " + source,
                 true,
-                Role.ofWord(role),
+                Role.parse(role),
                 forbidden::set,
                 commands.services());
         ClientConnection connection = new ClientConnection(

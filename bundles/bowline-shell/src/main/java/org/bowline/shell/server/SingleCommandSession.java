@@ -207,7 +207,7 @@ final class SingleCommandSession implements ClientSession {
     }
 
     @Override
-    public boolean answers() {
+    public boolean isInteractive() {
         return hello.input() && !sendsFile;
     }
 

@@ -51,7 +51,7 @@ public final class CertificateCommand extends DetailCommand {
         if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
             throw new UsageException("Specify only one of: files, --stdin or --remove.");
         }
-        if (piped && out.answers()) {
+        if (piped && out.isInteractive()) {
             throw new UsageException(
                     "--stdin needs piped input: cat chain.pem key.pem | bowline site:certificate --stdin");
         }
@@ -81,7 +81,7 @@ public final class CertificateCommand extends DetailCommand {
 
     /** Reads one byte more than the limit, so that oversized input is rejected rather than truncated. */
     private static String text(InputStream in) throws IOException {
-        return new String(in.readNBytes(SiteCertificate.MOST_PEM + 1), StandardCharsets.UTF_8);
+        return new String(in.readNBytes(SiteCertificate.MAX_PEM_LENGTH + 1), StandardCharsets.UTF_8);
     }
 
     private static void describe(CommandOutput out, SiteCertificate.View view) {

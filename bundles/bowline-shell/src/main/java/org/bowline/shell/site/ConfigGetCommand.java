@@ -7,7 +7,7 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Field;
-import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.Completers;
@@ -52,7 +52,7 @@ public final class ConfigGetCommand extends ListingCommand {
             return OK;
         }
         Setting setting = SettingTexts.find(all, pid);
-        if (isForPeople()) {
+        if (isHumanReadable()) {
             show(out, setting);
         } else {
             print(out, setting, TABLE, List.of(setting), "");
@@ -79,7 +79,7 @@ public final class ConfigGetCommand extends ListingCommand {
             out.line("  %s=%s", field.id(), values);
             out.line("      %s: %s", field.name(), field.fixed().orElse(field.help()));
         }
-        for (OnHost host : setting.hosts()) {
+        for (HostStatus host : setting.hosts()) {
             String problem = host.reason().isEmpty() ? "" : ": " + host.reason() + " " + host.fix();
             out.line("%s %s%s", host.name(), host.state(), problem.stripTrailing());
         }

@@ -84,7 +84,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
                 setting.fields().stream().filter(one -> one.id().equals(field)).findFirst();
         boolean many = form.filter(Setting.Field::many).isPresent();
         if (text.equals("-")) {
-            return List.of(out.askSecret(field + ": "));
+            return List.of(out.promptSecret(field + ": "));
         }
         if (text.startsWith("@")) {
             String all = text(text);

@@ -23,7 +23,7 @@ abstract class SettingChangeCommand extends WaitingCommand {
             return appliedNowhere ? "The setting was saved, but it is not applied on any host." : result;
         };
         int code = carryOut(out, shown, question, change, limit -> follow(out, plan.pid(), limit));
-        return code == OK && appliedNowhere && !isDry() ? PARTLY : code;
+        return code == OK && appliedNowhere && !isDryRun() ? PARTIAL_FAILURE : code;
     }
 
     private int follow(CommandOutput out, String pid, Duration limit) throws Exception {
@@ -36,7 +36,7 @@ abstract class SettingChangeCommand extends WaitingCommand {
         failed.forEach(out::warn);
         hosts(settings, pid, Setting.State.PENDING).forEach(out::warn);
         hosts(settings, pid, Setting.State.KEPT).forEach(out::warn);
-        return failed.isEmpty() ? settled ? OK : TIMEOUT : PARTLY;
+        return failed.isEmpty() ? settled ? OK : TIMEOUT : PARTIAL_FAILURE;
     }
 
     /** Returns the hosts on which the setting is in the given state, each with its reason. */

@@ -37,12 +37,13 @@ public final class SettingHistoryCommands {
          *
          * @param hosts the state of the change on each host; empty if the setting has been changed again since
          */
-        private record Row(@JsonUnwrapped SettingChange change, List<Setting.OnHost> hosts) {}
+        private record Row(@JsonUnwrapped SettingChange change, List<Setting.HostStatus> hosts) {}
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             Settings settings = service(Settings.class);
-            Map<String, List<Setting.OnHost>> hosts = new HashMap<>(); // by PID; removed at the setting's newest change
+            Map<String, List<Setting.HostStatus>> hosts =
+                    new HashMap<>(); // by PID; removed at the setting's newest change
             settings.all().forEach(setting -> hosts.put(setting.pid(), setting.hosts()));
             List<Row> rows = new ArrayList<>();
             for (SettingChange change : settings.journal()) { // newest first
@@ -64,9 +65,9 @@ public final class SettingHistoryCommands {
         }
 
         /** Summarises how many hosts are in each state. */
-        private static String states(List<Setting.OnHost> hosts) {
+        private static String states(List<Setting.HostStatus> hosts) {
             return hosts.stream()
-                    .collect(Collectors.groupingBy(Setting.OnHost::state, TreeMap::new, Collectors.counting()))
+                    .collect(Collectors.groupingBy(Setting.HostStatus::state, TreeMap::new, Collectors.counting()))
                     .entrySet()
                     .stream()
                     .map(state -> CommandOutput.text(state.getKey()) + " " + state.getValue())

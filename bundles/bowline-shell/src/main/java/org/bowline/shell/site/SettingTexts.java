@@ -89,7 +89,7 @@ final class SettingTexts {
             lines.add("  No change: the setting already has these values.");
         }
         Map<String, List<String>> hostsByProblem = new LinkedHashMap<>();
-        for (Setting.OnHost host : plan.notApplied()) {
+        for (Setting.HostStatus host : plan.notApplied()) {
             hostsByProblem
                     .computeIfAbsent(host.reason() + " " + host.fix(), problem -> new ArrayList<>())
                     .add(host.name());

@@ -103,10 +103,10 @@ public final class ReleaseCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             UpdatesView view = service(Updates.class).view();
-            Table<UpdatesView.Ordered> table = new Table<UpdatesView.Ordered>()
-                    .column("number", UpdatesView.Ordered::number)
-                    .column("title", UpdatesView.Ordered::title)
-                    .column("at", UpdatesView.Ordered::at)
+            Table<UpdatesView.HistoryEntry> table = new Table<UpdatesView.HistoryEntry>()
+                    .column("number", UpdatesView.HistoryEntry::number)
+                    .column("title", UpdatesView.HistoryEntry::title)
+                    .column("at", UpdatesView.HistoryEntry::at)
                     .column("started-by", line -> line.orderedBy().name())
                     .column(
                             "signed-by",
@@ -115,7 +115,7 @@ public final class ReleaseCommands {
                                     .toList())
                     .column("outcome", line -> outcome(line, view))
                     .wide("via", line -> line.orderedBy().via())
-                    .wide("keys", UpdatesView.Ordered::signedBy);
+                    .wide("keys", UpdatesView.HistoryEntry::signedBy);
             print(out, table, view.history(), "There have been no rollouts yet.");
             return OK;
         }
@@ -130,7 +130,7 @@ public final class ReleaseCommands {
         }
 
         /** Only the newest rollout can lack an outcome. It may be running, paused or stopped. */
-        private static String outcome(UpdatesView.Ordered line, UpdatesView view) {
+        private static String outcome(UpdatesView.HistoryEntry line, UpdatesView view) {
             return line.outcome().isEmpty()
                     ? view.rollout()
                             .map(RolloutView::state)

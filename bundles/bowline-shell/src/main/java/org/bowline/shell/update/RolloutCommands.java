@@ -75,7 +75,7 @@ public final class RolloutCommands {
             Digest release = ReleaseLookup.find(updates, words).digest();
             Set<HostId> chosen = new HashSet<>();
             for (String host : first.isEmpty() ? new String[0] : first.split(",")) {
-                chosen.add(hosts().named(host).id());
+                chosen.add(hosts().resolve(host).id());
             }
             UpdatePlan plan = updates.plan(release, chosen);
             String question = "Roll out %s to %d hosts?"

@@ -25,26 +25,26 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
      * @return the exit code: 9 if the rollout stopped or did not reach every host, 5 if it failed or was rolled back
      */
     int follow(String id, Duration limit) throws InterruptedException {
-        if (!ConditionWait.until(updates::watch, () -> isOver(id), limit)) {
+        if (!ConditionWait.until(updates::watch, () -> isFinished(id), limit)) {
             out.warn("The rollout is still in progress. Check update:status.");
             return BowlineCommand.TIMEOUT;
         }
         Optional<RolloutView> last = newest().filter(rollout -> rollout.id().equals(id));
         if (last.isEmpty()) {
             out.warn("Rollout " + id + " was superseded by another rollout.");
-            return BowlineCommand.PARTLY;
+            return BowlineCommand.PARTIAL_FAILURE;
         }
         return outcome(last.get());
     }
 
     /** Returns the latest rollout; empty if there is none or the update module is being replaced. */
     Optional<RolloutView> newest() {
-        return services.ask(Updates.class, Updates::view)
+        return services.query(Updates.class, Updates::view)
                 .flatMap(view -> view.rollout().stream())
                 .findFirst();
     }
 
-    private boolean isOver(String id) {
+    private boolean isFinished(String id) {
         Optional<RolloutView> now = newest();
         if (now.isEmpty()) {
             return false;
@@ -73,7 +73,7 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
             default:
                 out.warn("The rollout has stopped." + reason
                         + "\nRun update:resume to continue, or update:rollback to undo it.");
-                return BowlineCommand.PARTLY;
+                return BowlineCommand.PARTIAL_FAILURE;
         }
     }
 
@@ -102,7 +102,7 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
         if (!unreachable.isEmpty()) {
             out.warn(unreachable + " will be updated after reconnecting.");
         }
-        return notUpdated.isEmpty() ? BowlineCommand.OK : BowlineCommand.PARTLY;
+        return notUpdated.isEmpty() ? BowlineCommand.OK : BowlineCommand.PARTIAL_FAILURE;
     }
 
     private static boolean failed(HostRollout lane) {

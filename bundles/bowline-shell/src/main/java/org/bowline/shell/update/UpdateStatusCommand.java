@@ -65,7 +65,7 @@ public final class UpdateStatusCommand extends ListingCommand {
         Updates updates = service(Updates.class);
         int code = limit.isZero() ? OK : follow(out, updates, limit);
         UpdatesView view = service(Updates.class).view();
-        if (isForPeople()) {
+        if (isHumanReadable()) {
             printSummary(out, view);
         }
         print(out, view, TABLE, rows(view), "No hosts found.");

@@ -72,7 +72,7 @@ public final class ApiTokenCommands {
             String name = required(words, "name");
             OptionalInt lifetime =
                     days.equals("never") ? OptionalInt.empty() : OptionalInt.of(number("--days", days, 1, 3660));
-            NewToken created = service(Accounts.class).makeToken(name, role, lifetime, out.actor());
+            NewToken created = service(Accounts.class).createToken(name, role, lifetime, out.actor());
             print(out, created, () -> {
                 String end =
                         created.expiresAt().map(time -> "expires at " + time).orElse("never expires");

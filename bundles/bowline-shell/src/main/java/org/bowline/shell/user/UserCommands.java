@@ -173,8 +173,8 @@ public final class UserCommands {
 
     /** Reads a new password. In a terminal the input is hidden, so the user has to type it twice. */
     private static char[] password(CommandOutput out, String name) throws IOException, UsageException {
-        String password = out.askSecret("New password for " + name + ": ");
-        if (!password.isEmpty() && out.answers() && !password.equals(out.askSecret("Repeat the password: "))) {
+        String password = out.promptSecret("New password for " + name + ": ");
+        if (!password.isEmpty() && out.isInteractive() && !password.equals(out.promptSecret("Repeat the password: "))) {
             throw new UsageException("The passwords do not match. Nothing was changed.");
         }
         return password.toCharArray();

@@ -26,7 +26,7 @@ import org.bowline.shell.server.TestShell;
 import org.bowline.shell.server.TestShell.Ran;
 import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.FakeClusters;
-import org.bowline.testkit.FakeClusters.Given;
+import org.bowline.testkit.FakeClusters.Request;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,15 +67,15 @@ class ClusterCommandsTest {
     }
 
     private List<ClusterChange> orders() {
-        return clusters.orders.stream().map(Given::change).toList();
+        return clusters.requests.stream().map(Request::change).toList();
     }
 
     @Test
     void statusWithoutAClusterListsProvidersAndFreeHosts() throws Exception {
-        Ran ran = run("cluster:status");
+        Ran result = run("cluster:status");
 
-        assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.out())
+        assertThat(result.code()).as(result.error()).isZero();
+        assertThat(result.out())
                 .startsWith("There is no cluster. Available providers: roles-only, etcd 3.4 (0d0d0d0d0d0d).\n")
                 .contains("alpha  192.0.2.1        free")
                 .contains("The host has not synced all content yet: gamma has 40 % of it.");
@@ -84,12 +84,12 @@ class ClusterCommandsTest {
     @Test
     void statusShowsEachNodeAndExitsWith9IfOneHasFailed() throws Exception {
         clusters.change(PAIR, LOCAL);
-        clusters.stands(State.RUNNING, NodeState.FAILED, "Port 2379 is taken");
+        clusters.setState(State.RUNNING, NodeState.FAILED, "Port 2379 is taken");
 
-        Ran ran = run("cluster:status -c host,role,state,problem");
+        Ran result = run("cluster:status -c host,role,state,problem");
 
-        assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.out()).startsWith("""
+        assertThat(result.code()).isEqualTo(9);
+        assertThat(result.out()).startsWith("""
                         demo: running, Roles only, since 2026-11-25T04:30:00Z
                         Leaders (all control-plane nodes): alpha
                         HOST   ROLE           STATE    PROBLEM
@@ -111,7 +111,7 @@ class ClusterCommandsTest {
         run("cluster:upgrade etcd.tar --workers-first -y");
         run("cluster:rollback -y");
         run("cluster:restart beta -y");
-        clusters.stands(State.UPGRADE_STOPPED, NodeState.FAILED, "It ended");
+        clusters.setState(State.UPGRADE_STOPPED, NodeState.FAILED, "It ended");
 
         assertThat(orders())
                 .containsExactly(
@@ -151,7 +151,7 @@ class ClusterCommandsTest {
         assertThat(bad.out())
                 .contains("Missing: gamma: The host has not synced all content yet: Only 40 % is synced.")
                 .contains("Missing: The number of control-plane nodes must be odd: There are 2.");
-        assertThat(clusters.orders).isEmpty();
+        assertThat(clusters.requests).isEmpty();
     }
 
     @Test
@@ -163,12 +163,12 @@ class ClusterCommandsTest {
         assertThat(asked.code()).isEqualTo(2);
         assertThat(asked.error()).contains("demo with 2 hosts?");
         assertThat(run(line + "roles-only --dry-run").code()).isZero();
-        assertThat(clusters.orders).isEmpty();
-        Ran ran = run(line + "roles-only -y");
+        assertThat(clusters.requests).isEmpty();
+        Ran result = run(line + "roles-only -y");
 
-        assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.out()).startsWith("alpha: Becomes control-plane\n").endsWith("cluster:status.\n");
-        assertThat(clusters.orders).containsExactly(new Given(PAIR, LOCAL));
+        assertThat(result.code()).as(result.error()).isZero();
+        assertThat(result.out()).startsWith("alpha: Becomes control-plane\n").endsWith("cluster:status.\n");
+        assertThat(clusters.requests).containsExactly(new Request(PAIR, LOCAL));
     }
 
     @Test
@@ -201,15 +201,15 @@ class ClusterCommandsTest {
     @Test
     void addRemoveReplaceAndDeleteNameTheirHosts() throws Exception {
         clusters.change(PAIR, LOCAL);
-        clusters.orders.clear();
+        clusters.requests.clear();
 
         for (String line : List.of(
                 "cluster:add --worker gamma, -y",
                 "cluster:remove beta -y",
                 "cluster:replace beta --by gamma -y",
                 "cluster:delete -y")) {
-            Ran ran = run(line);
-            assertThat(ran.code()).as(line + ran.error()).isZero();
+            Ran result = run(line);
+            assertThat(result.code()).as(line + result.error()).isZero();
         }
 
         assertThat(orders())
@@ -250,7 +250,7 @@ class ClusterCommandsTest {
         assertThat(run("cluster:replace beta").error()).contains("--by");
         assertThat(run("cluster:remove").code()).isEqualTo(2);
         assertThat(run("cluster:remove delta -y").code()).isEqualTo(4);
-        assertThat(clusters.orders).isEmpty();
+        assertThat(clusters.requests).isEmpty();
     }
 
     @Test
@@ -258,13 +258,13 @@ class ClusterCommandsTest {
         CompletableFuture<Ran> running = create("30");
         await().until(() -> !clusters.watchers.isEmpty());
 
-        clusters.stands(State.FORMING, NodeState.JOINING, "etcd starts");
+        clusters.setState(State.FORMING, NodeState.JOINING, "etcd starts");
         await().until(() -> !clusters.watchers.isEmpty());
-        clusters.stands(State.RUNNING, NodeState.RUNNING, "");
+        clusters.setState(State.RUNNING, NodeState.RUNNING, "");
 
-        Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.error()).contains("  beta running\n").endsWith("demo has 2 nodes.\n");
+        Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.code()).as(result.error()).isZero();
+        assertThat(result.error()).contains("  beta running\n").endsWith("demo has 2 nodes.\n");
         assertThat(clusters.watchers).isEmpty();
     }
 
@@ -281,11 +281,11 @@ class ClusterCommandsTest {
 
     @Test
     void waitExitsWith8OnTimeout() throws Exception {
-        Ran ran = create("1").get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        Ran result = create("1").get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
 
-        assertThat(ran.code()).isEqualTo(8);
-        assertThat(ran.error()).endsWith("cluster:status.\n");
-        clusters.ends();
+        assertThat(result.code()).isEqualTo(8);
+        assertThat(result.error()).endsWith("cluster:status.\n");
+        clusters.completeDeletion();
         assertThat(run("cluster:status --wait 5").error()).contains("its hosts are Ready");
     }
 
@@ -294,10 +294,10 @@ class ClusterCommandsTest {
         HostRow beta = FakePairing.row(FakeClusters.BETA, "beta", false, false);
         pairing.rows = List.of(pairing.rows.get(0), FakePairing.deleting(beta));
 
-        Ran ran = run("cluster:status --wait 5");
+        Ran result = run("cluster:status --wait 5");
 
-        assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.error()).contains("not Ready yet: beta.").doesNotContain("are Ready");
+        assertThat(result.code()).isEqualTo(9);
+        assertThat(result.error()).contains("not Ready yet: beta.").doesNotContain("are Ready");
     }
 
     @Test

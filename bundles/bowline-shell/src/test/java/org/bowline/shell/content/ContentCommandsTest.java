@@ -86,17 +86,18 @@ class ContentCommandsTest {
         assertThat(shell.run("", "content:info", "aaaaaa").out())
                 .contains("revision 1")
                 .contains("alpha  Synced");
-        Ran ran = shell.run("", "content:info", "nothing");
-        assertThat(ran.code()).isEqualTo(4);
-        assertThat(ran.error()).contains("nothing is not in the catalog");
+        Ran result = shell.run("", "content:info", "nothing");
+        assertThat(result.code()).isEqualTo(4);
+        assertThat(result.error()).contains("nothing is not in the catalog");
     }
 
     @Test
     void syncShowsEveryItemOnEveryHostAndRetries() throws Exception {
-        Ran ran = shell.run("", "content:sync", "--retry", "-o", "json");
+        Ran result = shell.run("", "content:sync", "--retry", "-o", "json");
 
-        assertThat(json(ran).get("items")).hasSize(4);
-        assertThat(json(ran).get("items").get(3).get("bytesPerSecond").asInt()).isEqualTo(1024);
+        assertThat(json(result).get("items")).hasSize(4);
+        assertThat(json(result).get("items").get(3).get("bytesPerSecond").asInt())
+                .isEqualTo(1024);
         assertThat(content.acts).containsExactly("retry");
         assertThat(shell.run("", "content:sync", "app.tar").out()).contains("Syncing 50 %");
     }
@@ -119,10 +120,10 @@ class ContentCommandsTest {
         rows.add(FakePairing.row(unreported, "gamma", false, false));
         pairing.rows = rows;
 
-        Ran ran = shell.run("", "content:sync", "aaaaaa", "--wait", "1");
+        Ran result = shell.run("", "content:sync", "aaaaaa", "--wait", "1");
 
-        assertThat(ran.code()).isEqualTo(8);
-        assertThat(ran.error()).startsWith("gamma has not reported");
+        assertThat(result.code()).isEqualTo(8);
+        assertThat(result.error()).startsWith("gamma has not reported");
         assertThat(shell.run("", "content:list", "-c", "synced", "--no-format").out())
                 .isEqualTo("2/3\n1/3\n");
     }
@@ -131,10 +132,10 @@ class ContentCommandsTest {
     void addReadsAFileOnTheAgentsMachine() throws Exception {
         Path file = Files.writeString(base.resolve("bundle.bin"), "12345");
 
-        Ran ran = shell.run("", "content:add", file.toString(), "--name", "big one");
+        Ran result = shell.run("", "content:add", file.toString(), "--name", "big one");
 
-        assertThat(ran.error()).isEmpty();
-        assertThat(ran.out()).startsWith("Added added, revision 1, 4.0 KiB, sha256:cc");
+        assertThat(result.error()).isEmpty();
+        assertThat(result.out()).startsWith("Added added, revision 1, 4.0 KiB, sha256:cc");
         assertThat(content.acts).containsExactly("added 5 bytes as big one");
     }
 
@@ -145,10 +146,10 @@ class ContentCommandsTest {
         Files.writeString(folder.resolve("a.txt"), "a");
 
         Ran dry = shell.run("", "content:add", folder.toString(), "--dry-run", "--name", "sea");
-        Ran ran = shell.run("", "content:add", folder.toString());
+        Ran result = shell.run("", "content:add", folder.toString());
 
         assertThat(dry.out()).isEqualTo("2 files, 3 B, would be added to the folder sea/.\n");
-        assertThat(ran.out()).isEqualTo("Added 2 files, 3 B, to the folder maps/.\n");
+        assertThat(result.out()).isEqualTo("Added 2 files, 3 B, to the folder maps/.\n");
         assertThat(content.acts).containsExactly("cancelled", "added a as maps/a.txt", "added bb as maps/north/b.txt");
     }
 
@@ -159,10 +160,10 @@ class ContentCommandsTest {
 
         Files.writeString(folder.resolve("a.txt"), "a");
         Files.createSymbolicLink(folder.resolve("gone"), base.resolve("nowhere"));
-        Ran ran = shell.run("", "content:add", folder.toString());
+        Ran result = shell.run("", "content:add", folder.toString());
 
-        assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.error()).contains("cannot read " + folder.resolve("gone"));
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.error()).contains("cannot read " + folder.resolve("gone"));
         assertThat(content.acts).isEmpty();
     }
 
@@ -185,10 +186,10 @@ class ContentCommandsTest {
         Path file = Files.writeString(base.resolve("bundle.bin"), "12345");
         content.full = true;
 
-        Ran ran = shell.run("", "content:add", file.toString());
+        Ran result = shell.run("", "content:add", file.toString());
 
-        assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).startsWith("The store is full: The upload needs 4 KiB more.");
+        assertThat(result.code()).isEqualTo(5);
+        assertThat(result.error()).startsWith("The store is full: The upload needs 4 KiB more.");
     }
 
     @Test
@@ -212,7 +213,7 @@ class ContentCommandsTest {
         assertThat(shell.run("", "content:uploads", "--drop", "u-1").code()).isZero();
 
         assertThat(content.acts).containsExactly("cancelled");
-        assertThat(audit.acts()).extracting(AuditEvent::action).contains("content.cancel");
+        assertThat(audit.events()).extracting(AuditEvent::action).contains("content.cancel");
         assertThat(shell.run("", "content:uploads").out()).contains("No uploads");
     }
 
@@ -308,8 +309,8 @@ class ContentCommandsTest {
         assertThat(content.acts).containsExactly("retire maps/ by local");
     }
 
-    private static JsonNode json(Ran ran) throws Exception {
-        assertThat(ran.code()).as(ran.error()).isZero();
-        return new ObjectMapper().readTree(ran.out());
+    private static JsonNode json(Ran result) throws Exception {
+        assertThat(result.code()).as(result.error()).isZero();
+        return new ObjectMapper().readTree(result.out());
     }
 }

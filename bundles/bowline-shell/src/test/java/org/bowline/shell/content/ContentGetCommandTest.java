@@ -79,7 +79,7 @@ class ContentGetCommandTest {
 
     @Test
     void damagedOrUnsyncedContentLeavesNoFileBehind() throws Exception {
-        store.spoil(content.items.get(0).digest(), new byte[] {'x'});
+        store.corrupt(content.items.get(0).digest(), new byte[] {'x'});
 
         assertThat(get("maps/a.txt", folder).error()).contains("Cannot write", "digest sha256:");
         assertThat(shell.run("", "content:get", "maps/a.txt").code()).isEqualTo(5);

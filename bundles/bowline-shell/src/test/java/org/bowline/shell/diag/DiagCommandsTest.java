@@ -26,9 +26,9 @@ class DiagCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("diag");
     private static final Actor ADA = new Actor("ada", "rest");
     private static final Actor BOB = new Actor("bob", "shell");
-    private static final ReachabilityCheck.Try REACHABLE =
-            new ReachabilityCheck.Try("192.0.2.2:5081", 3, Optional.empty());
-    private static final ReachabilityCheck.Try UNREACHABLE = new ReachabilityCheck.Try(
+    private static final ReachabilityCheck.ConnectionAttempt REACHABLE =
+            new ReachabilityCheck.ConnectionAttempt("192.0.2.2:5081", 3, Optional.empty());
+    private static final ReachabilityCheck.ConnectionAttempt UNREACHABLE = new ReachabilityCheck.ConnectionAttempt(
             "198.51.100.2:5081", 2000, Optional.of(new Reason(Refusal.PEER_UNREACHABLE, "Timed out.")));
 
     private final FakePairing pairing = new FakePairing();
@@ -57,10 +57,10 @@ class DiagCommandsTest {
     void pingReportsEachAddressAndSucceedsIfOneResponds() throws Exception {
         pairing.tries = List.of(UNREACHABLE, REACHABLE);
 
-        Ran ran = shell.run("", "diag:ping", "beta");
+        Ran result = shell.run("", "diag:ping", "beta");
 
-        assertThat(ran.code()).isZero();
-        assertThat(ran.out())
+        assertThat(result.code()).isZero();
+        assertThat(result.out())
                 .contains("198.51.100.2:5081  no      2000  The host cannot be reached: Timed out.")
                 .contains("192.0.2.2:5081     yes     3")
                 .endsWith("beta follows alpha.\n");
@@ -74,10 +74,10 @@ class DiagCommandsTest {
     void pingFailsIfNoAddressResponds() throws Exception {
         pairing.tries = List.of(UNREACHABLE);
 
-        Ran ran = shell.run("", "diag:ping", "beta");
+        Ran result = shell.run("", "diag:ping", "beta");
 
-        assertThat(ran.code()).isEqualTo(7);
-        assertThat(ran.error()).startsWith(Refusal.PEER_UNREACHABLE.title() + ": beta ");
+        assertThat(result.code()).isEqualTo(7);
+        assertThat(result.error()).startsWith(Refusal.PEER_UNREACHABLE.title() + ": beta ");
         assertThat(shell.run("", "diag:ping", "gamma").code()).isEqualTo(4);
         assertThat(shell.run("", "diag:ping").code()).isEqualTo(2);
     }
@@ -113,10 +113,10 @@ class DiagCommandsTest {
             audit.record(AuditEvent.done(ADA, "content.add", "more", "Added."));
         }
 
-        Ran ran = shell.run("", "diag:audit", "--all", "--action", "leader");
+        Ran result = shell.run("", "diag:audit", "--all", "--action", "leader");
 
-        assertThat(ran.out()).contains("found so far");
-        assertThat(ran.error()).endsWith("--before 2026-11-24T10:00:05Z\n");
+        assertThat(result.out()).contains("found so far");
+        assertThat(result.error()).endsWith("--before 2026-11-24T10:00:05Z\n");
         assertThat(shell.run("", "diag:audit", "--all", "--action", "leader", "--before", "2026-11-24T10:00:05Z")
                         .out())
                 .contains("leader.start");
@@ -136,11 +136,11 @@ class DiagCommandsTest {
     void aHostThatIsMissingFromTheMergedAuditIsNamed() throws Exception {
         audit.otherIsUnreachable = true;
 
-        Ran ran = shell.run("", "diag:audit", "--all");
+        Ran result = shell.run("", "diag:audit", "--all");
 
-        assertThat(ran.code()).isEqualTo(9);
-        assertThat(ran.out()).contains("content.add");
-        assertThat(ran.error()).endsWith("beta: no answer in 5 s\n");
+        assertThat(result.code()).isEqualTo(9);
+        assertThat(result.out()).contains("content.add");
+        assertThat(result.error()).endsWith("beta: no answer in 5 s\n");
         assertThat(shell.run("", "diag:audit").code()).isZero();
     }
 
@@ -182,10 +182,10 @@ class DiagCommandsTest {
     void verifyingAllHostsContinuesPastAnUnreachableHost() throws Exception {
         audit.otherIsUnreachable = true;
 
-        Ran ran = shell.run("", "diag:audit-verify", "--all", "-o", "json");
+        Ran result = shell.run("", "diag:audit-verify", "--all", "-o", "json");
 
-        assertThat(ran.code()).isEqualTo(9);
-        JsonNode results = new ObjectMapper().readTree(ran.out()).get("items");
+        assertThat(result.code()).isEqualTo(9);
+        JsonNode results = new ObjectMapper().readTree(result.out()).get("items");
         assertThat(results).hasSize(2);
         assertThat(results.at("/0/unread").asText()).isEmpty();
         assertThat(results.at("/1/unread").asText()).isEqualTo("The host cannot be reached: No answer in 5 s.");
@@ -201,10 +201,10 @@ class DiagCommandsTest {
         pairing.tries = List.of(REACHABLE);
 
         assertThat(shell.run("", "diag:ping", "beta").code()).isZero();
-        Ran ran = shell.run("", "diag:audit");
+        Ran result = shell.run("", "diag:audit");
 
-        assertThat(ran.code()).isEqualTo(7);
-        assertThat(ran.error()).contains("is starting");
+        assertThat(result.code()).isEqualTo(7);
+        assertThat(result.error()).contains("is starting");
     }
 
     @Test
@@ -243,8 +243,8 @@ class DiagCommandsTest {
         return shell.run("", words.toArray(String[]::new));
     }
 
-    private static JsonNode json(Ran ran) throws Exception {
-        assertThat(ran.code()).as(ran.error()).isZero();
-        return new ObjectMapper().readTree(ran.out());
+    private static JsonNode json(Ran result) throws Exception {
+        assertThat(result.code()).as(result.error()).isZero();
+        return new ObjectMapper().readTree(result.out());
     }
 }

@@ -33,7 +33,7 @@ final class FakeAudit implements Audit {
     }
 
     @Override
-    public AuditPage own(int limit, Optional<Instant> before) {
+    public AuditPage localPage(int limit, Optional<Instant> before) {
         List<AuditLine> older = lines.stream()
                 .filter(line -> before.isEmpty() || line.time().isBefore(before.get()))
                 .toList();
@@ -47,8 +47,8 @@ final class FakeAudit implements Audit {
     }
 
     @Override
-    public AuditPage merged(int limit, Optional<Instant> before) {
-        AuditPage own = own(limit, before);
+    public AuditPage mergedPage(int limit, Optional<Instant> before) {
+        AuditPage own = localPage(limit, before);
         return new AuditPage(
                 own.lines(),
                 own.before(),

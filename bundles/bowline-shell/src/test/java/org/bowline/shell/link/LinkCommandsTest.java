@@ -76,10 +76,10 @@ class LinkCommandsTest {
 
     @Test
     void anUnknownColumnIsAUsageErrorThatNamesTheColumns() throws Exception {
-        Ran ran = shell.run("", "link:hosts", "-c", "nme");
+        Ran result = shell.run("", "link:hosts", "-c", "nme");
 
-        assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.error()).contains("column nme. Available columns: address, name");
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.error()).contains("column nme. Available columns: address, name");
     }
 
     @Test
@@ -109,11 +109,11 @@ class LinkCommandsTest {
 
     @Test
     void joinReadsTheTokenFromStandardInputAndPrintsEachStep() throws Exception {
-        Ran ran = shell.run(FakePairing.TOKEN + "\n", "link:join", "--wait", "9", "-y");
+        Ran result = shell.run(FakePairing.TOKEN + "\n", "link:join", "--wait", "9", "-y");
 
-        assertThat(ran.error()).isEmpty();
-        assertThat(ran.code()).isZero();
-        assertThat(ran.out())
+        assertThat(result.error()).isEmpty();
+        assertThat(result.code()).isZero();
+        assertThat(result.out())
                 .contains("Leader beta")
                 .contains(": 1 content item")
                 .contains(": the name of 1 content item")
@@ -126,9 +126,9 @@ class LinkCommandsTest {
     void joinOnAFollowerOnlyReconnectsToItsLeader() throws Exception {
         pairing.follower = true;
 
-        Ran ran = shell.run(FakePairing.TOKEN + "\n", "link:join", "--wait", "9", "-y");
+        Ran result = shell.run(FakePairing.TOKEN + "\n", "link:join", "--wait", "9", "-y");
 
-        assertThat(ran.out()).contains("Reconnected to beta.").doesNotContain("Linked.");
+        assertThat(result.out()).contains("Reconnected to beta.").doesNotContain("Linked.");
     }
 
     @Test
@@ -143,10 +143,10 @@ class LinkCommandsTest {
 
     @Test
     void joinWithoutATerminalRequiresTheYesOption() throws Exception {
-        Ran ran = shell.run(FakePairing.TOKEN + "\n", "link:join");
+        Ran result = shell.run(FakePairing.TOKEN + "\n", "link:join");
 
-        assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.error()).contains("-y");
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.error()).contains("-y");
         assertThat(pairing.acts).isEmpty();
     }
 
@@ -155,10 +155,10 @@ class LinkCommandsTest {
         Reason other = new Reason(Refusal.OS_DIFFERS, "debian 12 here, ubuntu 24.04 there.");
         pairing.checks = List.of(new LinkPreview.Check("Same OS", "no", Optional.of(other)));
 
-        Ran ran = shell.run(FakePairing.TOKEN, "link:join", "-y");
+        Ran result = shell.run(FakePairing.TOKEN, "link:join", "-y");
 
-        assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).isEqualTo("""
+        assertThat(result.code()).isEqualTo(5);
+        assertThat(result.error()).isEqualTo("""
                         The hosts run different operating systems: debian 12 here, ubuntu 24.04 there.
                         In agent mode, link only hosts that have the same OS and version.
                         """);
@@ -167,10 +167,10 @@ class LinkCommandsTest {
 
     @Test
     void anInvalidTokenIsReportedOnceWithTheFix() throws Exception {
-        Ran ran = shell.run("garbage\n", "link:join", "-y");
+        Ran result = shell.run("garbage\n", "link:join", "-y");
 
-        assertThat(ran.code()).isEqualTo(6);
-        assertThat(ran.error()).isEqualTo("""
+        assertThat(result.code()).isEqualTo(6);
+        assertThat(result.error()).isEqualTo("""
                         The token is not valid base64: The text has 7 characters.
                         Copy the whole token again.
                         """);
@@ -181,10 +181,10 @@ class LinkCommandsTest {
     void statusNeverShowsTheToken() throws Exception {
         pairing.leading = true;
 
-        Ran ran = shell.run("", "link:status", "-o", "json");
+        Ran result = shell.run("", "link:status", "-o", "json");
 
-        assertThat(json(ran).get("leader").get("leading").asBoolean()).isTrue();
-        assertThat(ran.out()).doesNotContain(FakePairing.TOKEN);
+        assertThat(json(result).get("leader").get("leading").asBoolean()).isTrue();
+        assertThat(result.out()).doesNotContain(FakePairing.TOKEN);
         assertThat(shell.run("", "link:status").out()).startsWith("Leader, generating tokens.");
     }
 
@@ -229,9 +229,9 @@ class LinkCommandsTest {
         pairing.leading = true;
         pairing.challenge = Optional.of(new LeaderView.Challenge(FakePairing.OTHER, "beta", "192.0.2.2", 2, 1, 4));
 
-        Ran ran = shell.run("", "link:status");
+        Ran result = shell.run("", "link:status");
 
-        assertThat(ran.out())
+        assertThat(result.out())
                 .contains("beta (192.0.2.2)", "generation 2", "1 of 4")
                 .contains("link:follow")
                 .contains("link:takeover");
@@ -293,14 +293,14 @@ class LinkCommandsTest {
         shell = new TestShell(other);
         shell.install(COMMANDS);
 
-        Ran ran = shell.run("", "link:hosts");
+        Ran result = shell.run("", "link:hosts");
 
-        assertThat(ran.code()).isEqualTo(7);
-        assertThat(ran.error()).contains("is starting").contains("Try again in a few seconds.");
+        assertThat(result.code()).isEqualTo(7);
+        assertThat(result.error()).contains("is starting").contains("Try again in a few seconds.");
     }
 
-    private static JsonNode json(Ran ran) throws Exception {
-        assertThat(ran.code()).as(ran.error()).isZero();
-        return new ObjectMapper().readTree(ran.out());
+    private static JsonNode json(Ran result) throws Exception {
+        assertThat(result.code()).as(result.error()).isZero();
+        return new ObjectMapper().readTree(result.out());
     }
 }

@@ -37,21 +37,21 @@ class PlannedCommandsTest {
 
     @Test
     void takeoverShowsItsPlanAndChangesNothingWithoutConfirmation() throws Exception {
-        Ran ran = shell.run("", "link:takeover");
+        Ran result = shell.run("", "link:takeover");
 
-        assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.out()).isEqualTo("alpha: Is notified of TAKE_OVER.\nUnchanged: All content.\n");
-        assertThat(ran.error()).contains(" -y ");
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.out()).isEqualTo("alpha: Is notified of TAKE_OVER.\nUnchanged: All content.\n");
+        assertThat(result.error()).contains(" -y ");
         assertThat(shell.run("", "link:takeover", "--dry-run").code()).isZero();
         assertThat(pairing.acts).isEmpty();
     }
 
     @Test
     void takeoverRunsAsTheCaller() throws Exception {
-        Ran ran = shell.run("", "link:takeover", "-y");
+        Ran result = shell.run("", "link:takeover", "-y");
 
-        assertThat(ran.code()).isZero();
-        assertThat(ran.out()).contains("link:hosts");
+        assertThat(result.code()).isZero();
+        assertThat(result.out()).contains("link:hosts");
         assertThat(pairing.acts).containsExactly("take over by local");
     }
 
@@ -59,10 +59,10 @@ class PlannedCommandsTest {
     void aRefusedPlanIsNotExecutedAndSetsTheExitCode() throws Exception {
         pairing.cannotTakeOver = Optional.of(new Reason(Refusal.LEADER_REACHABLE, "beta answered 3 s ago."));
 
-        Ran ran = shell.run("", "link:takeover", "-y");
+        Ran result = shell.run("", "link:takeover", "-y");
 
-        assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).startsWith("The leader is still reachable: beta answered 3 s ago.\nTake over only");
+        assertThat(result.code()).isEqualTo(5);
+        assertThat(result.error()).startsWith("The leader is still reachable: beta answered 3 s ago.\nTake over only");
         assertThat(shell.run("", "link:takeover", "--dry-run").code()).isEqualTo(5);
         assertThat(pairing.acts).isEmpty();
     }
@@ -93,9 +93,9 @@ class PlannedCommandsTest {
         assertThat(pairing.acts).isEmpty();
         pairing.challenge = Optional.of(new LeaderView.Challenge(FakePairing.OTHER, "beta", "192.0.2.2", 2, 1, 4));
 
-        Ran ran = shell.run("", "link:follow", "-y");
+        Ran result = shell.run("", "link:follow", "-y");
 
-        assertThat(ran.out()).contains("link:aside");
+        assertThat(result.out()).contains("link:aside");
         assertThat(pairing.acts).containsExactly("yield");
     }
 
@@ -104,9 +104,9 @@ class PlannedCommandsTest {
         assertThat(shell.run("", "link:new-identity").code()).isEqualTo(2);
         assertThat(pairing.acts).isEmpty();
 
-        Ran ran = shell.run("", "link:new-identity", "-y");
+        Ran result = shell.run("", "link:new-identity", "-y");
 
-        assertThat(ran.out()).contains("new identity");
+        assertThat(result.out()).contains("new identity");
         assertThat(pairing.acts).containsExactly("new identity by local");
     }
 
@@ -121,9 +121,9 @@ class PlannedCommandsTest {
                 .isZero();
         assertThat(pairing.acts).isEmpty();
 
-        Ran ran = shell.run("", "link:unlink", "--forget", "-y", "beta");
+        Ran result = shell.run("", "link:unlink", "--forget", "-y", "beta");
 
-        assertThat(ran.out()).contains("beta was removed");
+        assertThat(result.out()).contains("beta was removed");
         assertThat(pairing.acts).containsExactly("forget " + FakePairing.OTHER);
         assertThat(shell.run("", "link:unlink", "--forget", "-y").code()).isEqualTo(2);
         assertThat(shell.run("", "link:unlink", "beta", "gamma", "-y").code()).isEqualTo(2);
@@ -168,17 +168,17 @@ class PlannedCommandsTest {
                 FakePairing.row(FakePairing.SELF, "alpha", true, true),
                 FakePairing.row(FakePairing.OTHER, "beta", false, false));
 
-        Ran ran = shell.run("", "link:stop", "-y");
+        Ran result = shell.run("", "link:stop", "-y");
 
-        assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).contains("beta follows.").contains("Unlink all followers first.");
+        assertThat(result.code()).isEqualTo(5);
+        assertThat(result.error()).contains("beta follows.").contains("Unlink all followers first.");
         pairing.rows = List.of(pairing.rows.get(0));
         assertThat(shell.run("", "link:stop", "-y").code()).isZero();
         assertThat(shell.run("", "link:stop", "-y").code()).isEqualTo(5);
     }
 
-    private static JsonNode json(Ran ran) throws Exception {
-        assertThat(ran.code()).as(ran.error()).isZero();
-        return new ObjectMapper().readTree(ran.out());
+    private static JsonNode json(Ran result) throws Exception {
+        assertThat(result.code()).as(result.error()).isZero();
+        return new ObjectMapper().readTree(result.out());
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SetAsideCommandTest {
     private static final Instant TIME = Instant.parse("2026-11-24T10:00:00Z");
     private static final SetAsideChanges.Item ITEM = new SetAsideChanges.Item(
-            SetAsideChanges.What.PUT,
+            SetAsideChanges.Type.PUT,
             "content",
             "item/one",
             "{\"a\":1}".getBytes(StandardCharsets.UTF_8),
@@ -88,11 +88,11 @@ class SetAsideCommandTest {
         assertThat(shell.run("", "link:aside", "--drop", "old", "--dry-run").out())
                 .contains("item/one");
         assertThat(shell.run("", "link:aside", "--drop", "new", "-y").code()).isEqualTo(4);
-        assertThat(group.aside()).hasSize(2);
-        assertThat(audit.acts()).isEmpty();
+        assertThat(group.setAsideChanges()).hasSize(2);
+        assertThat(audit.events()).isEmpty();
         assertThat(shell.run("", "link:aside", "--drop", "old", "-y").code()).isZero();
-        assertThat(group.aside()).containsExactly(NONE);
-        assertThat(audit.acts())
+        assertThat(group.setAsideChanges()).containsExactly(NONE);
+        assertThat(audit.events())
                 .containsExactly(AuditEvent.done(
                         new Actor("local", "shell"), "group.drop-aside", "old", "1 changes of group g1"));
     }

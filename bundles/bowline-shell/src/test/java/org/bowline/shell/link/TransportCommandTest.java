@@ -58,24 +58,25 @@ class TransportCommandTest {
 
     @Test
     void setsThePreferredTransportAndAuditsTheChange() throws Exception {
-        Ran ran = shell.run("", "link:transport", "ssh", "-o", "json");
+        Ran result = shell.run("", "link:transport", "ssh", "-o", "json");
 
-        assertThat(ran.code()).isZero();
-        assertThat(new ObjectMapper().readTree(ran.out()).path("preferred").asText())
+        assertThat(result.code()).isZero();
+        assertThat(new ObjectMapper().readTree(result.out()).path("preferred").asText())
                 .isEqualTo("ssh");
         assertThat(transports.offered).containsExactly("ssh", "tls");
-        assertThat(audit.acts()).containsExactly(AuditEvent.done(LOCAL, "transport.prefer", "", "ssh, previously tls"));
+        assertThat(audit.events())
+                .containsExactly(AuditEvent.done(LOCAL, "transport.prefer", "", "ssh, previously tls"));
     }
 
     @Test
     void aTransportThatIsNotOfferedIsRefusedWithTheFix() throws Exception {
-        Ran ran = shell.run("", "link:transport", "quic");
+        Ran result = shell.run("", "link:transport", "quic");
 
-        assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).contains("etc/bowline.yaml");
+        assertThat(result.code()).isEqualTo(5);
+        assertThat(result.error()).contains("etc/bowline.yaml");
         assertThat(shell.run("", "link:transport", "tls", "ssh").code()).isEqualTo(2);
         assertThat(transports.offered).containsExactly("tls", "ssh");
-        assertThat(audit.acts())
+        assertThat(audit.events())
                 .extracting(AuditEvent::outcome, AuditEvent::cause)
                 .containsExactly(tuple(AuditEvent.Outcome.REFUSED, "setting-in-file"));
     }

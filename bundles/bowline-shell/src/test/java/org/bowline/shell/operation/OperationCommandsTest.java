@@ -27,9 +27,9 @@ class OperationCommandsTest {
     void openShell(@TempDir Path base) throws Exception {
         shell = new TestShell(base);
         shell.install(TestShell.commands("op"), first, second);
-        first.stands("a", Status.FAILED, "beta went back");
-        first.stands("b", Status.IN_PROGRESS, "");
-        second.stands("c", Status.COMPLETED, "");
+        first.setStatus("a", Status.FAILED, "beta went back");
+        first.setStatus("b", Status.IN_PROGRESS, "");
+        second.setStatus("c", Status.COMPLETED, "");
     }
 
     @AfterEach
@@ -47,10 +47,10 @@ class OperationCommandsTest {
 
     @Test
     void listIncludesTheOperationsOfAllModules() throws Exception {
-        Ran ran = run("op:list -c title,status,steps,id,problem");
+        Ran result = run("op:list -c title,status,steps,id,problem");
 
-        assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.out().lines())
+        assertThat(result.code()).as(result.error()).isZero();
+        assertThat(result.out().lines())
                 .anyMatch(line -> line.matches("Work a +Failed +0 of 1 +a +beta went back. Look.*"))
                 .anyMatch(line -> line.matches("Work b +InProgress +0 of 1 +b *"))
                 .anyMatch(line -> line.matches("Work c +Completed +1 of 1 +c *"));
@@ -60,9 +60,9 @@ class OperationCommandsTest {
 
     @Test
     void showPrintsEachStep() throws Exception {
-        Ran ran = run("op:show a");
+        Ran result = run("op:show a");
 
-        assertThat(ran.out())
+        assertThat(result.out())
                 .startsWith("Work a: Failed\n")
                 .contains("Problem   beta went back. Look at beta.")
                 .contains("beta  Failed");
@@ -77,16 +77,16 @@ class OperationCommandsTest {
         CompletableFuture<Ran> following = CompletableFuture.supplyAsync(() -> run("op:watch b"));
         await().until(() -> !first.watchers.isEmpty());
 
-        first.stands("b", Status.COMPLETED, "");
+        first.setStatus("b", Status.COMPLETED, "");
 
-        Ran ran = following.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(ran.out()).isEqualTo("Work b: Completed\n");
-        assertThat(ran.error()).contains("beta Completed");
-        assertThat(ran.code()).isZero();
+        Ran result = following.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.out()).isEqualTo("Work b: Completed\n");
+        assertThat(result.error()).contains("beta Completed");
+        assertThat(result.code()).isZero();
         assertThat(run("op:watch a").code()).isEqualTo(5);
-        first.stands("b", Status.PAUSED, "beta is unreachable");
+        first.setStatus("b", Status.PAUSED, "beta is unreachable");
         assertThat(run("op:watch b").code()).isEqualTo(9);
-        first.stands("b", Status.IN_PROGRESS, "");
+        first.setStatus("b", Status.IN_PROGRESS, "");
         Ran running = run("op:watch b --wait 0");
         assertThat(running.error()).contains("beta InProgress");
         assertThat(running.code()).isEqualTo(8);
@@ -96,9 +96,9 @@ class OperationCommandsTest {
     void twoHostsWithTheSameNameAreEachReportedOnce() throws Exception {
         first.step("b", FakeClusters.GAMMA, "beta", Status.COMPLETED);
 
-        Ran ran = run("op:watch b --wait 1");
+        Ran result = run("op:watch b --wait 1");
 
-        assertThat(ran.error().lines().filter(line -> line.contains("beta")))
+        assertThat(result.error().lines().filter(line -> line.contains("beta")))
                 .containsExactly("  beta InProgress ", "  beta Completed ");
     }
 
@@ -107,10 +107,10 @@ class OperationCommandsTest {
         assertThat(run("op:cancel b").error()).contains("Cancel Work b?", " -y ");
         assertThat(first.cancelled).isEmpty();
 
-        Ran ran = run("op:cancel b -y");
+        Ran result = run("op:cancel b -y");
 
-        assertThat(ran.out()).startsWith("Undoes it.\n");
-        assertThat(ran.code()).isZero();
+        assertThat(result.out()).startsWith("Undoes it.\n");
+        assertThat(result.code()).isZero();
         assertThat(first.cancelled).containsExactly("b by local");
         Ran ended = run("op:cancel c -y");
         assertThat(ended.code()).isEqualTo(4);
@@ -119,7 +119,7 @@ class OperationCommandsTest {
 
     @Test
     void tabCompletesOperationIds() throws Exception {
-        second.stands("rollout-7", Status.IN_PROGRESS, "");
+        second.setStatus("rollout-7", Status.IN_PROGRESS, "");
 
         assertThat(shell.completed("op:show roll")).contains("op:show rollout-7");
     }

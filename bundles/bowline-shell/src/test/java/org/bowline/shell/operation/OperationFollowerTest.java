@@ -19,7 +19,7 @@ class OperationFollowerTest {
 
     @Test
     void stopsWaitingForAnOperationThatNoLongerExists() throws Exception {
-        operations.stands("b", Status.IN_PROGRESS, "");
+        operations.setStatus("b", Status.IN_PROGRESS, "");
         OperationLookup lookup = new OperationLookup(new ServiceLookup(TestServices.context(List.of(operations))));
         OperationFollower follower = new OperationFollower(lookup, "b", time::get);
         assertThat(follower.isSettled()).isFalse();

@@ -45,7 +45,7 @@ class ClientTest {
     public static final class SecretCommand extends BowlineCommand {
         @Override
         protected int run(CommandOutput out) throws IOException {
-            out.line("length %d", out.askSecret("Secret: ").length());
+            out.line("length %d", out.promptSecret("Secret: ").length());
             return OK;
         }
     }
@@ -72,18 +72,18 @@ class ClientTest {
 
     @Test
     void standardInputReachesACommandThatReadsIt() throws Exception {
-        TestShell.Ran ran = client(FakePairing.TOKEN + "\n", "link:join", "-y");
+        TestShell.Ran result = client(FakePairing.TOKEN + "\n", "link:join", "-y");
 
-        assertThat(ran.error()).isEmpty();
-        assertThat(ran.code()).isZero();
+        assertThat(result.error()).isEmpty();
+        assertThat(result.code()).isZero();
         assertThat(pairing.acts).containsExactly("link");
     }
 
     @Test
     void withoutATerminalStandardInputIsTheScript() throws Exception {
-        TestShell.Ran ran = client("echo one\necho two\n");
+        TestShell.Ran result = client("echo one\necho two\n");
 
-        assertThat(ran.out()).isEqualTo("one\ntwo\n");
+        assertThat(result.out()).isEqualTo("one\ntwo\n");
     }
 
     @Test
@@ -116,10 +116,10 @@ class ClientTest {
     void withoutAnAgentTheClientExplainsHowToStartOne() throws Exception {
         shell.stopServer();
 
-        TestShell.Ran ran = client("", "link:hosts");
+        TestShell.Ran result = client("", "link:hosts");
 
-        assertThat(ran.code()).isEqualTo(7);
-        assertThat(ran.error()).contains("no agent is listening").contains("bin/bowline-agent");
+        assertThat(result.code()).isEqualTo(7);
+        assertThat(result.error()).contains("no agent is listening").contains("bin/bowline-agent");
     }
 
     @Test
@@ -148,9 +148,9 @@ class ClientTest {
                 assertThat(ShellFrame.read(client)).isPresent();
             }
 
-            TestShell.Ran ran = ended(waiting);
-            assertThat(ran.error()).contains("it was killed");
-            assertThat(ran.code()).isEqualTo(7);
+            TestShell.Ran result = ended(waiting);
+            assertThat(result.error()).contains("it was killed");
+            assertThat(result.code()).isEqualTo(7);
         }
     }
 

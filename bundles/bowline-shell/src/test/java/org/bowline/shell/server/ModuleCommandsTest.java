@@ -86,10 +86,10 @@ class ModuleCommandsTest {
     void aMissingCommandIsReportedAsBeingUpdatedDuringAnUpdate() throws Exception {
         shell.ofServer.add((Supplier<?>) () -> Map.of("updating", "true", "trouble", ""));
 
-        for (Ran ran :
+        for (Ran result :
                 List.of(shell.run("", "acme:greet", "ann"), shell.run("", "acme:greet"), remotely("acme:greet"))) {
-            assertThat(ran.code()).isEqualTo(7);
-            assertThat(ran.error()).contains(Refusal.BEING_UPDATED.title(), "acme:greet");
+            assertThat(result.code()).isEqualTo(7);
+            assertThat(result.error()).contains(Refusal.BEING_UPDATED.title(), "acme:greet");
         }
         try (TestClient client = TestClient.terminal(shell.socket())) {
             client.awaitScreen("> ");

@@ -99,7 +99,7 @@ class RemoteRolesTest {
         assertThat(run(Role.OPERATOR, "link:token").out()).contains(FakePairing.TOKEN);
 
         assertThat(shell.forbidden).extracting(RefusedException::refusal).containsExactly(Refusal.FORBIDDEN);
-        assertThat(shell.audit.acts()).extracting(AuditEvent::subject).containsExactly("link:token");
+        assertThat(shell.audit.events()).extracting(AuditEvent::subject).containsExactly("link:token");
         assertThat(pairing.acts).containsExactly("start by laptop in shell");
     }
 
@@ -127,10 +127,10 @@ class RemoteRolesTest {
         assertThat(run(Role.OPERATOR, programs).code()).isEqualTo(NOT_ALLOWED);
         assertThat(run(Role.DEPLOYER, "cluster:create" + leaders).code()).isEqualTo(NOT_ALLOWED);
         assertThat(run(Role.DEPLOYER, "cluster:plan" + leaders).code()).isEqualTo(NOT_ALLOWED);
-        assertThat(clusters.orders).isEmpty();
+        assertThat(clusters.requests).isEmpty();
         assertThat(run(Role.DEPLOYER, programs).code()).isZero();
         assertThat(run(Role.OPERATOR, "cluster:delete -y").code()).isEqualTo(NOT_ALLOWED);
-        assertThat(clusters.orders).hasSize(1);
+        assertThat(clusters.requests).hasSize(1);
     }
 
     @Test

@@ -236,7 +236,7 @@ class ShellServerTest {
         }
 
         await().untilAsserted(() -> assertThat(auditedActions()).containsExactly("shell.open", "shell.close"));
-        AuditEvent opened = shell.audit.acts().get(0);
+        AuditEvent opened = shell.audit.events().get(0);
         assertThat(opened.actor()).isEqualTo(new Actor("local", "shell"));
         assertThat(opened.detail()).contains(" user " + System.getProperty("user.name") + " ");
     }
@@ -261,7 +261,7 @@ class ShellServerTest {
         exitOf("link:hosts ; echo done");
         shell.install(CertificateCommand.class);
         exitOf("site:certificate", "--remove");
-        assertThat(shell.audit.acts())
+        assertThat(shell.audit.events())
                 .extracting(AuditEvent::subject)
                 .containsExactly("link:hosts echo", "site:certificate");
     }
@@ -273,10 +273,10 @@ class ShellServerTest {
         exitOf("SECRET");
 
         assertThat(auditedActions()).containsOnly("shell.run").hasSize(3);
-        assertThat(shell.audit.acts())
+        assertThat(shell.audit.events())
                 .extracting(AuditEvent::subject)
                 .containsExactly("link:token", "link:token grep", "");
-        assertThat(shell.audit.acts().toString()).doesNotContain("SECRET");
+        assertThat(shell.audit.events().toString()).doesNotContain("SECRET");
     }
 
     @Test
@@ -366,7 +366,7 @@ class ShellServerTest {
     }
 
     private List<String> auditedActions() {
-        return shell.audit.acts().stream().map(AuditEvent::action).toList();
+        return shell.audit.events().stream().map(AuditEvent::action).toList();
     }
 
     private TestClient command(String input, String... words) throws Exception {

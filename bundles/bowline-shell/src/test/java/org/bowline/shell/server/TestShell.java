@@ -99,7 +99,7 @@ public final class TestShell implements AutoCloseable {
                                 Channels.newInputStream(request.source()),
                                 Channels.newOutputStream(response.sink()),
                                 "laptop",
-                                role.word(),
+                                role.label(),
                                 "192.0.2.9")
                         .ifPresent(forbidden::add));
         StringBuilder out = new StringBuilder();

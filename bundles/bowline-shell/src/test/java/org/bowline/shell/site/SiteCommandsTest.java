@@ -12,7 +12,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.settings.Setting.OnHost;
+import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.shell.server.TestShell;
@@ -101,9 +101,9 @@ class SiteCommandsTest {
 
         Path picture = Files.write(files.resolve("picture"), new byte[] {(byte) 0xff, 0});
         for (String wrong : List.of(picture.toString(), files.toString(), "none")) {
-            Ran ran = shell.run("", "site:config-set", "bowline.ntp", "servers=@" + wrong, "-y");
-            assertThat(ran.code()).as(wrong).isEqualTo(2);
-            assertThat(ran.error()).contains(wrong);
+            Ran result = shell.run("", "site:config-set", "bowline.ntp", "servers=@" + wrong, "-y");
+            assertThat(result.code()).as(wrong).isEqualTo(2);
+            assertThat(result.error()).contains(wrong);
         }
 
         shell.run("typed\n", "site:config-set", "bowline.ntp", "servers=-", "-y");
@@ -116,9 +116,9 @@ class SiteCommandsTest {
         Path empty = Files.writeString(files.resolve("empty"), "\n");
 
         for (String value : List.of("-", "@" + empty)) {
-            Ran ran = shell.run("", "site:config-set", "bowline.ntp", "servers=" + value, "-y");
-            assertThat(ran.code()).as(value).isEqualTo(2);
-            assertThat(ran.error()).contains("servers is empty", "servers=");
+            Ran result = shell.run("", "site:config-set", "bowline.ntp", "servers=" + value, "-y");
+            assertThat(result.code()).as(value).isEqualTo(2);
+            assertThat(result.error()).contains("servers is empty", "servers=");
         }
 
         assertThat(servers()).containsExactly("192.0.2.1");
@@ -174,8 +174,8 @@ class SiteCommandsTest {
     @Test
     void aSettingThatNoHostAppliesIsNotReportedAsSuccess() throws Exception {
         HostId id = new HostId("a".repeat(HostId.LENGTH));
-        OnHost first = new OnHost(id, "edge-1", State.KEPT, "Not allowed.", "Allow it.");
-        OnHost second = new OnHost(id, "edge-2", State.KEPT, "Not allowed.", "Allow it.");
+        HostStatus first = new HostStatus(id, "edge-1", State.KEPT, "Not allowed.", "Allow it.");
+        HostStatus second = new HostStatus(id, "edge-2", State.KEPT, "Not allowed.", "Allow it.");
         settings.notApplied = List.of(first, second);
 
         Ran plan = shell.run("", "site:config-set", "bowline.ntp", "servers=a", "--dry-run");

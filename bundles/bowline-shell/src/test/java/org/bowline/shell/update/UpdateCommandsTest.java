@@ -121,10 +121,10 @@ class UpdateCommandsTest {
                 FakeUpdates.release("a", "0.1.1", Optional.empty()),
                 FakeUpdates.release("b", "0.1.1", Optional.empty()));
 
-        Ran ran = shell.run("", "update:apply", "bowline", "0.1.1", "-y");
+        Ran result = shell.run("", "update:apply", "bowline", "0.1.1", "-y");
 
-        assertThat(ran.code()).isEqualTo(2);
-        assertThat(ran.error()).contains("longer digest prefix");
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.error()).contains("longer digest prefix");
         assertThat(updates.acts).isEmpty();
     }
 
@@ -148,10 +148,10 @@ class UpdateCommandsTest {
                 .isEqualTo(2);
         assertThat(updates.acts).isEmpty();
 
-        Ran ran = shell.run("", "update:apply", "bowline", "0.1.1", "-y");
+        Ran result = shell.run("", "update:apply", "bowline", "0.1.1", "-y");
 
-        assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.out()).startsWith("bowline 0.1.1, warm:").contains("Rollout r1 ", "update:status");
+        assertThat(result.code()).as(result.error()).isZero();
+        assertThat(result.out()).startsWith("bowline 0.1.1, warm:").contains("Rollout r1 ", "update:status");
         assertThat(updates.acts).containsExactly("start a by local");
     }
 
@@ -212,9 +212,9 @@ class UpdateCommandsTest {
         assertThat(updates.acts).isEmpty();
         updates.refused = Optional.empty();
 
-        Ran ran = shell.run("", "update:rollback", "-y");
+        Ran result = shell.run("", "update:rollback", "-y");
 
-        assertThat(ran.code()).as(ran.error()).isZero();
+        assertThat(result.code()).as(result.error()).isZero();
         assertThat(updates.acts).containsExactly("roll back by local");
     }
 
@@ -224,10 +224,10 @@ class UpdateCommandsTest {
         updates.planned =
                 () -> updates.setRollout("r1", RolloutView.State.RUNNING, HostRollout.State.STAGING, Optional.empty());
 
-        Ran ran = shell.run("", "update:rollback", "-y");
+        Ran result = shell.run("", "update:rollback", "-y");
 
-        assertThat(ran.code()).isEqualTo(5);
-        assertThat(ran.error()).startsWith(Refusal.STALE_REVISION.title());
+        assertThat(result.code()).isEqualTo(5);
+        assertThat(result.error()).startsWith(Refusal.STALE_REVISION.title());
         assertThat(updates.acts).isEmpty();
     }
 
@@ -275,8 +275,8 @@ class UpdateCommandsTest {
         }
     }
 
-    private static JsonNode json(Ran ran) throws Exception {
-        assertThat(ran.code()).as(ran.error()).isZero();
-        return new ObjectMapper().readTree(ran.out());
+    private static JsonNode json(Ran result) throws Exception {
+        assertThat(result.code()).as(result.error()).isZero();
+        return new ObjectMapper().readTree(result.out());
     }
 }

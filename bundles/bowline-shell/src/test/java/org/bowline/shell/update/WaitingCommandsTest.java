@@ -44,9 +44,9 @@ class WaitingCommandsTest {
         updates.setRollout("r1", RolloutView.State.RUNNING, HostRollout.State.INSTALLING, Optional.empty());
         updates.setRollout("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
 
-        Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.error())
+        Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.code()).as(result.error()).isZero();
+        assertThat(result.error())
                 .contains("  beta done\n")
                 .contains("  alpha done\n")
                 .endsWith("bowline 0.1.1 is installed on all reachable hosts.\n");
@@ -102,17 +102,17 @@ class WaitingCommandsTest {
             throws Exception {
         CompletableFuture<Ran> running = apply();
         updates.setRollout(id, state, canary, reason);
-        Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(ran.code()).as(ran.error()).isEqualTo(code);
-        return ran.error();
+        Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.code()).as(result.error()).isEqualTo(code);
+        return result.error();
     }
 
     @Test
     void waitExitsWith8OnTimeout() throws Exception {
-        Ran ran = shell.run("", "update:apply", "aaaaaa", "-y", "--wait", "1");
+        Ran result = shell.run("", "update:apply", "aaaaaa", "-y", "--wait", "1");
 
-        assertThat(ran.code()).isEqualTo(8);
-        assertThat(ran.error()).endsWith("update:status.\n");
+        assertThat(result.code()).isEqualTo(8);
+        assertThat(result.error()).endsWith("update:status.\n");
     }
 
     @Test
@@ -122,8 +122,8 @@ class WaitingCommandsTest {
 
         updates.setRollout("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
 
-        Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(ran.code()).as(ran.error()).isZero();
+        Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.code()).as(result.error()).isZero();
     }
 
     @Test
@@ -138,8 +138,8 @@ class WaitingCommandsTest {
         await().until(() -> !updates.watchers.isEmpty());
         updates.releases = List.of(before, FakeUpdates.release("c", "0.2.0", Optional.empty()));
 
-        Ran ran = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(ran.code()).as(ran.error()).isZero();
-        assertThat(ran.out()).startsWith("bowline 0.2.0, warm:");
+        Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.code()).as(result.error()).isZero();
+        assertThat(result.out()).startsWith("bowline 0.2.0, warm:");
     }
 }

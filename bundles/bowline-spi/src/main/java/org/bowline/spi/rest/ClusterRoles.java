@@ -36,7 +36,8 @@ public final class ClusterRoles {
         if (!role.covers(needed)) {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "%s requires the role %s, but you have the role %s".formatted(action, needed.word(), role.word()));
+                    "%s requires the role %s, but you have the role %s"
+                            .formatted(action, needed.label(), role.label()));
         }
     }
 
@@ -69,7 +70,7 @@ public final class ClusterRoles {
     private static boolean changesPrograms(ClusterChange change, ClusterView view) {
         Optional<String> driver = change instanceof ClusterChange.Create create
                 ? Optional.of(create.driver())
-                : view.cluster().map(ClusterView.Running::driver);
+                : view.cluster().map(ClusterView.Details::driver);
         return !(change instanceof ClusterChange.Restart)
                 && !driver.orElse(NO_PROGRAMS).equals(NO_PROGRAMS);
     }

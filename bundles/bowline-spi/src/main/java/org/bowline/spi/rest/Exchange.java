@@ -80,10 +80,10 @@ public interface Exchange {
      */
     default void require(Role needed) throws RefusedException {
         if (!role().covers(needed)) {
-            String detail = "This request requires the role " + needed.word();
+            String detail = "This request requires the role " + needed.label();
             throw role() == Role.ANYONE
                     ? new RefusedException(Refusal.SIGN_IN_REQUIRED, detail)
-                    : new RefusedException(Refusal.FORBIDDEN, detail + "; yours is " + role().word());
+                    : new RefusedException(Refusal.FORBIDDEN, detail + "; yours is " + role().label());
         }
     }
 

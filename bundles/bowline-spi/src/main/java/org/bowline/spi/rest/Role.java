@@ -46,7 +46,7 @@ public enum Role {
     }
 
     /** Returns the name that is used in the API, such as {@code viewer}. */
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
@@ -55,9 +55,9 @@ public enum Role {
      *
      * @throws IllegalArgumentException if no assignable role has that name
      */
-    public static Role ofWord(String word) {
+    public static Role parse(String word) {
         for (Role role : values()) {
-            if (role != ANYONE && role.word().equals(word)) {
+            if (role != ANYONE && role.label().equals(word)) {
                 return role;
             }
         }

@@ -42,7 +42,7 @@ public abstract class BowlineCommand implements Action {
     public static final int TIMEOUT = 8;
 
     /** Exit code for partial success, for example if a host is unreachable or has failed. */
-    public static final int PARTLY = 9;
+    public static final int PARTIAL_FAILURE = 9;
 
     private static final int MAX_WAIT = 86_400; // seconds
 
@@ -104,7 +104,7 @@ public abstract class BowlineCommand implements Action {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
                     "This use of %s:%s requires the role %s, but you have the role %s"
-                            .formatted(command.scope(), command.name(), needed.word(), role().word()));
+                            .formatted(command.scope(), command.name(), needed.label(), role().label()));
         }
         client().onAuthorised(needed);
     }
@@ -140,7 +140,7 @@ public abstract class BowlineCommand implements Action {
     /** Returns the host whose name, address or id is the only argument, or this host if there is no argument. */
     protected final HostRow host(List<String> words) throws RefusedException, UsageException {
         String named = argument(words, "host");
-        return named == null ? hosts().self() : hosts().named(named);
+        return named == null ? hosts().self() : hosts().resolve(named);
     }
 
     /**

@@ -55,8 +55,8 @@ public final class CommandOutput {
     }
 
     /** Whether standard input is a terminal, so that the user can answer prompts. */
-    public boolean answers() {
-        return client.answers() && isSessionStream(0);
+    public boolean isInteractive() {
+        return client.isInteractive() && isSessionStream(0);
     }
 
     /** Whether standard output is a terminal, not a pipe or a file. */
@@ -126,7 +126,7 @@ public final class CommandOutput {
     }
 
     /** Returns "yes" if there is no obstacle, and otherwise "no" with the reason. */
-    public static String allowed(Optional<Reason> obstacle) {
+    public static String describePermission(Optional<Reason> obstacle) {
         return obstacle.map(reason -> "no: " + reason.detail()).orElse("yes");
     }
 
@@ -230,10 +230,10 @@ public final class CommandOutput {
         if (yes) {
             return;
         }
-        if (!answers()) {
+        if (!isInteractive()) {
             throw new UsageException(question + " Cannot ask for confirmation without a terminal. Add -y to confirm.");
         }
-        String answer = ask(question + " [y/N] ").toLowerCase(Locale.ROOT);
+        String answer = prompt(question + " [y/N] ").toLowerCase(Locale.ROOT);
         if (!answer.equals("y") && !answer.equals("yes")) {
             throw new Declined();
         }
@@ -243,16 +243,16 @@ public final class CommandOutput {
     static final class Declined extends RuntimeException {}
 
     /** Reads a line of typed or piped input. The prompt is shown only in a terminal. */
-    public String ask(String question) throws IOException {
-        return ask(question, null);
+    public String prompt(String question) throws IOException {
+        return prompt(question, null);
     }
 
-    /** Like {@link #ask}, but hides the typed input. */
-    public String askSecret(String question) throws IOException {
-        return ask(question, '*');
+    /** Like {@link #prompt}, but hides the typed input. */
+    public String promptSecret(String question) throws IOException {
+        return prompt(question, '*');
     }
 
-    private String ask(String question, @Nullable Character mask) throws IOException {
+    private String prompt(String question, @Nullable Character mask) throws IOException {
         String prompt = TerminalSanitizer.text(question);
         if (session.getTerminal() != null && isSessionStream(0)) {
             try {
@@ -261,7 +261,7 @@ public final class CommandOutput {
                 return ""; // the user pressed Ctrl-C or Ctrl-D
             }
         }
-        if (answers()) {
+        if (isInteractive()) {
             if (mask != null) {
                 client.hideInput();
             }

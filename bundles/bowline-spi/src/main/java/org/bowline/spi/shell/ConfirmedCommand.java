@@ -34,23 +34,23 @@ public abstract class ConfirmedCommand extends DetailCommand {
      * @param action makes the change, and returns a one-line result message
      * @return the exit code
      */
-    protected final int carryOut(CommandOutput out, Plan plan, String question, Callable<String> action)
+    protected final int confirmAndRun(CommandOutput out, Plan plan, String question, Callable<String> action)
             throws Exception {
         print(out, plan.record(), () -> plan.lines().forEach(out::line));
         RefusedException.throwIf(plan.refused());
-        if (isDry()) {
+        if (isDryRun()) {
             return OK;
         }
         out.confirm(yes, question);
         String result = action.call();
-        if (isForPeople()) { // JSON and YAML output must contain only the plan
+        if (isHumanReadable()) { // JSON and YAML output must contain only the plan
             out.line(result);
         }
         return OK;
     }
 
     /** Whether this is a dry run, which only shows the plan. */
-    protected boolean isDry() {
+    protected boolean isDryRun() {
         return dry;
     }
 }

@@ -18,7 +18,7 @@ public abstract class DetailCommand extends BowlineCommand {
      * @param forPeople prints the human-readable form
      */
     protected final void print(CommandOutput out, Object record, Runnable forPeople) {
-        if (isForPeople()) {
+        if (isHumanReadable()) {
             forPeople.run();
         } else {
             out.tree(format, record);
@@ -26,7 +26,7 @@ public abstract class DetailCommand extends BowlineCommand {
     }
 
     /** Whether the output is human-readable, so that messages may be added to it. */
-    protected final boolean isForPeople() {
+    protected final boolean isHumanReadable() {
         return "table".equals(format);
     }
 

@@ -35,7 +35,7 @@ public record LinkedHosts(List<HostRow> rows) {
      *
      * @throws UsageException if several hosts match
      */
-    public HostRow named(String query) throws RefusedException, UsageException {
+    public HostRow resolve(String query) throws RefusedException, UsageException {
         List<HostRow> found =
                 rows.stream().filter(row -> row.id().value().equals(query)).toList();
         if (found.isEmpty()) {

@@ -45,7 +45,7 @@ public abstract class ListingCommand extends BowlineCommand {
     }
 
     /** Whether the output is human-readable, so that messages may be added to the table. */
-    protected final boolean isForPeople() {
+    protected final boolean isHumanReadable() {
         return !bare && ("table".equals(format) || "wide".equals(format));
     }
 

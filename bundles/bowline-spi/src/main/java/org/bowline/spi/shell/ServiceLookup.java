@@ -66,13 +66,13 @@ public record ServiceLookup(BundleContext bundles) {
 
     /** The installer's service, for {@link StartupProblem}; null if there is none. */
     public @Nullable Supplier<?> installer() {
-        return all(Supplier.class, StartupProblem.INSTALLER).stream()
+        return all(Supplier.class, StartupProblem.INSTALLER_FILTER).stream()
                 .findFirst()
                 .orElse(null);
     }
 
     /** Applies a query to all services of the given type, skipping any whose module stops during the call. */
-    public <T, R> Stream<R> ask(Class<T> type, Function<T, R> query) {
+    public <T, R> Stream<R> query(Class<T> type, Function<T, R> query) {
         return all(type).stream().flatMap(service -> {
             try {
                 return Stream.of(query.apply(service));

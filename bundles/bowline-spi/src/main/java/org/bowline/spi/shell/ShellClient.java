@@ -28,7 +28,7 @@ public interface ShellClient {
     }
 
     /** Whether standard input is a terminal, so that the user can answer prompts. */
-    default boolean answers() {
+    default boolean isInteractive() {
         return false;
     }
 

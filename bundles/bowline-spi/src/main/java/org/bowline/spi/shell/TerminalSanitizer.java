@@ -26,7 +26,7 @@ public final class TerminalSanitizer {
     }
 
     /** Whether the word has no control characters, so that it is safe to offer as a completion. */
-    static boolean isHarmless(String word) {
+    static boolean isSafe(String word) {
         return word.equals(cell(word));
     }
 

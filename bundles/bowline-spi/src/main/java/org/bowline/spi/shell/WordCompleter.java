@@ -28,14 +28,14 @@ public abstract class WordCompleter implements Completer {
 
     @Override
     public final int complete(Session session, CommandLine line, List<String> candidates) {
-        List<String> words = words(line).filter(TerminalSanitizer::isHarmless).toList();
+        List<String> words = words(line).filter(TerminalSanitizer::isSafe).toList();
         return new StringsCompleter(words).complete(session, line, candidates);
     }
 
     /** Returns the results of a query to the services of the given type; empty while they are unavailable. */
-    protected final <T, R> Stream<R> ask(Class<T> type, Function<T, List<R>> query) {
+    protected final <T, R> Stream<R> query(Class<T> type, Function<T, List<R>> query) {
         return new ServiceLookup(Objects.requireNonNull(bundles))
-                .ask(type, query)
+                .query(type, query)
                 .flatMap(List::stream);
     }
 
@@ -44,7 +44,7 @@ public abstract class WordCompleter implements Completer {
     public static final class HostName extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return ask(Pairing.class, Pairing::hosts).map(HostRow::name);
+            return query(Pairing.class, Pairing::hosts).map(HostRow::name);
         }
     }
 }

@@ -130,7 +130,7 @@ class CommandOutputTest {
 
     @Test
     void completionOmitsWordsWithControlCharacters() {
-        assertThat(Stream.of("beta", EVIL, "a\nb", "\u202Egnp").filter(TerminalSanitizer::isHarmless))
+        assertThat(Stream.of("beta", EVIL, "a\nb", "\u202Egnp").filter(TerminalSanitizer::isSafe))
                 .containsExactly("beta");
     }
 }

@@ -45,11 +45,11 @@ final class DialledSession extends ClientSessionImpl {
      *
      * @throws SshException if the key is not that of the expected host
      */
-    void shown(PublicKey key) throws SshException {
+    void onPeerKey(PublicKey key) throws SshException {
         try {
             ExpectedPeer expected =
                     Objects.requireNonNull(getConnectionContext().getAttribute(PEER));
-            expected.check(HostId.ofShownKey(key).orElseThrow(() -> new IOException("the peer's key is not P-256")));
+            expected.check(HostId.ofPeerKey(key).orElseThrow(() -> new IOException("the peer's key is not P-256")));
         } catch (IOException e) {
             throw new SshException(SshConstants.SSH2_DISCONNECT_HOST_KEY_NOT_VERIFIABLE, e.getMessage(), e);
         }
@@ -63,7 +63,7 @@ final class DialledSession extends ClientSessionImpl {
 
     @Override
     protected void checkKeys() throws IOException {
-        shown(Objects.requireNonNull(getServerKey()));
+        onPeerKey(Objects.requireNonNull(getServerKey()));
     }
 
     @Override

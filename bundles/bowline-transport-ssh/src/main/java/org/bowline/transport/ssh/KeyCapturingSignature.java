@@ -27,7 +27,7 @@ final class KeyCapturingSignature extends SignatureECDSA.SignatureECDSA256 {
     @Override
     public void initVerifier(SessionContext session, PublicKey key) throws Exception {
         if (session instanceof DialledSession dialled) {
-            dialled.shown(key);
+            dialled.onPeerKey(key);
         }
         super.initVerifier(session, key);
     }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SendStream extends BulkOutputStream {
     private static final Logger LOG = LoggerFactory.getLogger(SendStream.class);
-    private static final Duration FOR_EVER = Duration.ofDays(3650);
+    private static final Duration NO_TIMEOUT = Duration.ofDays(3650);
     private static final int HEADER = 16; // bytes, rounded up
     private static final int MAX_BYTES_IN_FLIGHT = 256 << 10; // bytes
     private static final int MAX_PACKETS_IN_FLIGHT = 64; // regardless of the packet size that the peer requests
@@ -65,7 +65,7 @@ final class SendStream extends BulkOutputStream {
 
     private int space() throws IOException {
         try {
-            return (int) Math.min(Integer.MAX_VALUE, window.waitForSpace(FOR_EVER));
+            return (int) Math.min(Integer.MAX_VALUE, window.waitForSpace(NO_TIMEOUT));
         } catch (InterruptedException e) {
             throw interrupted(e);
         } catch (IOException e) {

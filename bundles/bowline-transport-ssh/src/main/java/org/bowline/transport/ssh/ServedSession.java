@@ -37,8 +37,8 @@ final class ServedSession extends ServerSessionImpl {
     }
 
     /** Whether the key belongs to the named host. If so, MINA requests a signature. */
-    boolean shows(String name, PublicKey presented) {
-        boolean fits = HostId.ofShownKey(presented)
+    boolean isKeyOf(String name, PublicKey presented) {
+        boolean fits = HostId.ofPeerKey(presented)
                 .filter(owner -> owner.value().equals(name))
                 .isPresent();
         if (fits) {
@@ -50,7 +50,7 @@ final class ServedSession extends ServerSessionImpl {
     /** Returns the peer's key, or empty until the peer has authenticated. */
     Optional<PublicKey> provenKey() {
         PublicKey presented = key;
-        return isAuthenticated() && presented != null && shows(getUsername(), presented)
+        return isAuthenticated() && presented != null && isKeyOf(getUsername(), presented)
                 ? Optional.of(presented)
                 : Optional.empty();
     }

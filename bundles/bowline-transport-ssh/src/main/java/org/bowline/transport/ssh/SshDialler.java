@@ -63,8 +63,8 @@ final class SshDialler {
                 open = true;
                 return channel;
             } catch (IOException e) {
-                throw deadline.expired() || isOver(end)
-                        ? ConnectionDeadlines.late(timeout, e)
+                throw deadline.expired() || hasPassed(end)
+                        ? ConnectionDeadlines.timeoutException(timeout, e)
                         : peer.explain(e, BAD_SIGNATURE);
             }
         } finally {
@@ -87,7 +87,7 @@ final class SshDialler {
             session.dialledAt(began);
             return session;
         } catch (IOException e) {
-            throw isOver(end) ? ConnectionDeadlines.late(timeout, e) : e;
+            throw hasPassed(end) ? ConnectionDeadlines.timeoutException(timeout, e) : e;
         }
     }
 
@@ -146,7 +146,7 @@ final class SshDialler {
         return Duration.ofMillis(millis + 1);
     }
 
-    private static boolean isOver(long end) {
+    private static boolean hasPassed(long end) {
         return System.nanoTime() - end >= 0;
     }
 }

@@ -83,7 +83,7 @@ final class SshListener implements Closeable {
         server.setFileSystemFactory(NoneFileSystemFactory.INSTANCE);
         server.setChannelFactories(List.of(ServedStream.factory()));
         server.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
-        server.setPublickeyAuthenticator((name, key, session) -> ((ServedSession) session).shows(name, key));
+        server.setPublickeyAuthenticator((name, key, session) -> ((ServedSession) session).isKeyOf(name, key));
         server.setSessionFactory(new SessionFactory(server) {
             @Override
             protected ServerSessionImpl doCreateSession(IoSession connection) throws Exception {
@@ -143,7 +143,7 @@ final class SshListener implements Closeable {
 
     /** Passes a channel to the acceptor once the client knows that it is open. */
     void accepted(IoSession connection, SshChannel channel) {
-        admission.proven(connection);
+        admission.authenticated(connection);
         LOG.debug("Accepted {}", channel);
         try {
             acceptor.accepted(channel);

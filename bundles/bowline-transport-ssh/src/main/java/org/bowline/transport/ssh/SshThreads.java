@@ -84,7 +84,7 @@ final class SshThreads {
      */
     Deadline closeAfterFlush(Closeable connection, HostId peer) throws IOException {
         long begin = System.nanoTime();
-        return deadlines.closeOnce(
+        return deadlines.closeWhen(
                 () -> System.nanoTime() - begin > MEMBER_FLUSH_TIMEOUT.toNanos()
                         || trust.find(peer).isEmpty(),
                 FLUSH_TIMEOUT,

@@ -34,7 +34,7 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Override
-    protected byte[] beginOfHandshake() {
+    protected byte[] partialHandshake() {
         return "SSH-2.0-Slow".getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -17,13 +17,13 @@ class SshTransportTest extends TransportContract {
     }
 
     @Override
-    protected String waitsIn() {
+    protected String blockingStackFrame() {
         return "wait";
     }
 
     @Test
     void theClientReportsTheTcpConnectTime() throws Exception {
-        assertTellsConnectTime();
+        assertReportsConnectTime();
     }
 
     @Test

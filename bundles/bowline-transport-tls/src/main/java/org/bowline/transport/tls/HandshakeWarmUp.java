@@ -68,10 +68,10 @@ final class HandshakeWarmUp {
 
     void exchange(long bytes) throws SSLException {
         ExpectedPeer itself = new ExpectedPeer(self, PROTOCOL);
-        Side client = new Side(profile.forOne(itself).createSSLEngine());
+        Side client = new Side(profile.forPeer(itself).createSSLEngine());
         client.engine.setUseClientMode(true);
         client.engine.setSSLParameters(TlsProfile.dialling(PROTOCOL));
-        Side server = new Side(profile.forOne(itself).createSSLEngine());
+        Side server = new Side(profile.forPeer(itself).createSSLEngine());
         server.engine.setUseClientMode(false);
         server.engine.setSSLParameters(TlsProfile.accepting());
         server.engine.setHandshakeApplicationProtocolSelector((engine, offered) -> TlsProfile.choose(offered));

@@ -81,7 +81,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
         if (protocol == null || protocol.isEmpty()) {
             throw new CertificateException("the peer names no protocol (ALPN)");
         }
-        HostId peer = HostId.ofShownKey(chain[0].getPublicKey())
+        HostId peer = HostId.ofPeerKey(chain[0].getPublicKey())
                 .orElseThrow(() -> new CertificateException("the peer's key is not P-256"));
         policy.check(peer, protocol);
     }

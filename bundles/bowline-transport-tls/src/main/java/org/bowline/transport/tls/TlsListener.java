@@ -157,7 +157,7 @@ final class TlsListener implements Closeable {
     private void receive(BufferedSocket socket) {
         try {
             TlsChannel channel = handshake(socket);
-            admission.proven(socket);
+            admission.authenticated(socket);
             if (isClosed() || !trust.mayOpen(channel.peer(), channel.protocol())) {
                 channel.close();
             } else {

@@ -46,7 +46,7 @@ final class TlsProfile {
     }
 
     /** Returns a context for a single outgoing connection, so that no earlier session can be resumed. */
-    SSLContext forOne(ExpectedPeer expected) {
+    SSLContext forPeer(ExpectedPeer expected) {
         return context((peer, protocol) -> { // JSSE rejects a protocol that was not requested
             try {
                 expected.check(peer);

@@ -130,7 +130,9 @@ public final class TlsTransport implements Transport {
                 open = true;
                 return channel;
             } catch (IOException e) {
-                throw deadline.expired() ? ConnectionDeadlines.late(timeout, e) : peer.explain(e, BAD_SIGNATURE);
+                throw deadline.expired()
+                        ? ConnectionDeadlines.timeoutException(timeout, e)
+                        : peer.explain(e, BAD_SIGNATURE);
             }
         } finally {
             if (!open) {
@@ -147,7 +149,7 @@ public final class TlsTransport implements Transport {
         long began = System.nanoTime();
         raw.connect(address, (int) Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis())));
         Duration connectTime = Duration.ofNanos(System.nanoTime() - began);
-        SSLSocket tls = (SSLSocket) profile.forOne(peer)
+        SSLSocket tls = (SSLSocket) profile.forPeer(peer)
                 .getSocketFactory()
                 .createSocket(raw, IpLiteral.of(address.getAddress()), address.getPort(), true);
         tls.setSSLParameters(TlsProfile.dialling(protocol));

@@ -37,7 +37,7 @@ class HostileDiallerTest extends HostileDiallerContract {
     }
 
     @Override
-    protected byte[] beginOfHandshake() {
+    protected byte[] partialHandshake() {
         return new byte[] {22, 3, 1, 1, 0, 1}; // the start of a ClientHello
     }
 

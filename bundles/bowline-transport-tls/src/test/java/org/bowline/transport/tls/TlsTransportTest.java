@@ -21,7 +21,7 @@ class TlsTransportTest extends TransportContract {
     }
 
     @Override
-    protected String waitsIn() {
+    protected String blockingStackFrame() {
         return "NioSocketImpl";
     }
 
@@ -39,7 +39,7 @@ class TlsTransportTest extends TransportContract {
 
     @Test
     void theClientReportsTheTcpConnectTime() throws Exception {
-        assertTellsConnectTime();
+        assertReportsConnectTime();
     }
 
     @Test

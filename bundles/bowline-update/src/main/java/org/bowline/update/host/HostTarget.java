@@ -3,9 +3,9 @@ package org.bowline.update.host;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
 import org.bowline.update.plan.FeatureSets;
+import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
-import org.bowline.update.state.WantedReleases;
 
 /**
  * The desired state of one host.
@@ -14,13 +14,13 @@ import org.bowline.update.state.WantedReleases;
  * @param rollout the ID of the rollout that requests this state; empty if it is the desired state of all hosts
  * @param release whether the rollout installs a new release, as opposed to a rollback or a removal
  */
-public record HostTarget(String set, WantedReleases want, String rollout, int attempt, boolean release) {
+public record HostTarget(String set, DesiredReleases desired, String rollout, int attempt, boolean release) {
     /** Returns the target of the given host. */
     public static HostTarget of(ReleaseSlice.Snapshot now, HostId host) {
         return now.run()
                 .filter(run -> run.released(host))
                 .map(HostTarget::of)
-                .orElseGet(() -> new HostTarget(name(now.want()), now.want(), "", 0, false));
+                .orElseGet(() -> new HostTarget(name(now.desiredReleases()), now.desiredReleases(), "", 0, false));
     }
 
     /**
@@ -29,11 +29,11 @@ public record HostTarget(String set, WantedReleases want, String rollout, int at
      *
      * @param held the releases installed on this host, if known
      */
-    static HostTarget of(ReleaseSlice.Snapshot now, HostId self, Optional<WantedReleases> held) {
+    static HostTarget of(ReleaseSlice.Snapshot now, HostId self, Optional<DesiredReleases> held) {
         Optional<Rollout> run = now.run().filter(one -> !one.released(self));
-        boolean waits = run.filter(one -> one.holds(self)).isPresent();
+        boolean waits = run.filter(one -> one.holdsBack(self)).isPresent();
         return held.filter(has -> waits)
-                .or(() -> run.filter(one -> one.spares(held.orElse(WantedReleases.NOTHING)))
+                .or(() -> run.filter(one -> one.canSkip(held.orElse(DesiredReleases.NOTHING)))
                         .map(Rollout::set))
                 .map(want -> new HostTarget(name(want), want, "", 0, false))
                 .orElseGet(() -> of(now, self));
@@ -43,7 +43,7 @@ public record HostTarget(String set, WantedReleases want, String rollout, int at
         return new HostTarget(name(run.set()), run.set(), run.id(), run.attempt(), run.release() != null);
     }
 
-    private static String name(WantedReleases want) {
+    private static String name(DesiredReleases want) {
         return FeatureSets.hash(want.parts()) + (want.product().isEmpty() ? "" : "+" + want.product());
     }
 }

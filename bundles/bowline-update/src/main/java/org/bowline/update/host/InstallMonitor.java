@@ -57,7 +57,7 @@ public final class InstallMonitor {
         }
         if (last.outcome() == Outcome.OPEN && isLost(last, state)) {
             storage.save(saved.withoutAttempt());
-        } else if (state.order().equals(last.order())) {
+        } else if (state.requestId().equals(last.order())) {
             follow(saved, last, state);
         } else if (last.outcome() == Outcome.OPEN && isIgnored(last)) {
             installer.withdraw();
@@ -80,9 +80,9 @@ public final class InstallMonitor {
      * request, or the operator unpacked another agent version that knows only the request's ID.
      */
     private boolean isLost(UpdateAttempt last, InstallerState state) throws IOException {
-        return state.order().equals(last.order())
+        return state.requestId().equals(last.order())
                 ? state.phase() == InstallPhase.IDLE
-                : !installer.ordered().equals(Optional.of(last.order()));
+                : !installer.requestId().equals(Optional.of(last.order()));
     }
 
     private boolean isIgnored(UpdateAttempt last) {
@@ -110,7 +110,7 @@ public final class InstallMonitor {
 
     private void recordSuccess(UpdateStateFile saved, UpdateAttempt last) throws IOException {
         if (last.outcome() == Outcome.OPEN) {
-            storage.save(saved.with(last.to(Outcome.KEPT, "")));
+            storage.save(saved.with(last.withOutcome(Outcome.KEPT, "")));
             audit.record(AuditEvent.done(
                     Actor.SYSTEM, "update.install", last.rollout(), last.want().text()));
             LOG.info("Install request {} succeeded", last.order());
@@ -118,7 +118,7 @@ public final class InstallMonitor {
     }
 
     private void recordRollback(UpdateStateFile saved, UpdateAttempt last, String reason) throws IOException {
-        storage.save(saved.with(last.to(Outcome.RETURNED, reason)));
+        storage.save(saved.with(last.withOutcome(Outcome.RETURNED, reason)));
         audit.record(new AuditEvent(
                 Actor.SYSTEM,
                 "update.install",

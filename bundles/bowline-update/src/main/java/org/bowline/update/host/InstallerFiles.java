@@ -25,12 +25,12 @@ public record InstallerFiles(Path folder, Runnable wake) {
     }
 
     /** Returns the ID of the current install request. */
-    Optional<String> ordered() throws IOException {
+    Optional<String> requestId() throws IOException {
         return read(InstallRequest.FILE, InstallRequest::idOf);
     }
 
-    void order(InstallRequest order) throws IOException {
-        write(InstallRequest.FILE, order.write());
+    void submit(InstallRequest request) throws IOException {
+        write(InstallRequest.FILE, request.write());
     }
 
     /** Withdraws the request. The installer reverts any changes that it has already made. */

@@ -31,7 +31,7 @@ public final class PeerProbe {
     private final HostId self;
     private final LongSupplier nanos;
     private final Duration steady;
-    private String order = "";
+    private String requestId = "";
     private long since;
 
     /** @param steady the installer's stabilisation period; reports received during that period are accepted too */
@@ -46,7 +46,7 @@ public final class PeerProbe {
 
     /** Returns the peers that are currently reachable. */
     List<HostId> reached() {
-        return presence.heard().entrySet().stream()
+        return presence.reports().entrySet().stream()
                 .filter(each -> !each.getKey().equals(self) && each.getValue().reachable())
                 .map(Map.Entry::getKey)
                 .sorted()
@@ -60,15 +60,15 @@ public final class PeerProbe {
 
     /** Returns the problem found after the attempt, an empty string if there is none, or empty if undecided. */
     Optional<String> problem(UpdateAttempt last) {
-        if (!last.order().equals(order)) {
-            order = last.order();
+        if (!last.order().equals(requestId)) {
+            requestId = last.order();
             since = nanos.getAsLong();
         }
         Duration elapsed = Duration.ofNanos(nanos.getAsLong() - since);
         if (!last.peers().isEmpty() && !anyPeerReported(last, elapsed)) {
             return failIfTimedOut(last, elapsed, PEER_TIMEOUT, "All previously reachable hosts are now unreachable");
         }
-        if (last.cold() && !rest.getAsBoolean()) {
+        if (last.replacesAgent() && !rest.getAsBoolean()) {
             return failIfTimedOut(last, elapsed, PEER_TIMEOUT, "The host's REST API is not responding");
         }
         return last.ui() && !servesUi()
@@ -78,12 +78,12 @@ public final class PeerProbe {
 
     private static Optional<String> failIfTimedOut(
             UpdateAttempt last, Duration elapsed, Duration usual, String reason) {
-        Duration timeout = last.cold() ? RESTART_TIMEOUT : usual;
+        Duration timeout = last.replacesAgent() ? RESTART_TIMEOUT : usual;
         return elapsed.compareTo(timeout) < 0 ? Optional.empty() : Optional.of(reason);
     }
 
     private boolean anyPeerReported(UpdateAttempt last, Duration elapsed) {
-        Map<HostId, PresenceReport> reports = presence.heard();
+        Map<HostId, PresenceReport> reports = presence.reports();
         return last.peers().stream()
                 .map(reports::get)
                 .anyMatch(report ->

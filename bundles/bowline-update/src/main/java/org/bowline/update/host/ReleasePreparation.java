@@ -17,14 +17,14 @@ import org.bowline.base.installer.InstallerState;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
-import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.release.Publishers;
 import org.bowline.update.release.ReleaseStore;
+import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.ReleaseSlice;
-import org.bowline.update.state.WantedReleases;
 
 /** Stages the releases of a target for installation and deletes unneeded ones. Blocks on disk I/O. */
-public record ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveHome homes) {
+public record ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveInstallation installations) {
 
     /**
      * Releases that are ready to install.
@@ -37,7 +37,7 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
     record Prepared(
             Map<Digest, ReleaseManifest> byDigest,
             List<Digest> missing,
-            Optional<InstalledProduct> product,
+            Optional<InstalledAgent> product,
             List<ExtraFeature> parts) {}
 
     /**
@@ -52,8 +52,8 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         Map<Digest, ReleaseManifest> byDigest = new HashMap<>();
         List<Digest> missing = new ArrayList<>();
         requireRollbackAllowed(home, saved);
-        if (!homes.runs(home) && !home.equals(ActiveHome.OWN)) {
-            Digest digest = target.want().home().orElseThrow();
+        if (!installations.runs(home) && !home.equals(ActiveInstallation.OWN)) {
+            Digest digest = target.desired().agentRelease().orElseThrow();
             Optional<ReleaseManifest> ready = ready(digest, publishers, true);
             if (ready.isEmpty()) {
                 return new Prepared(Map.of(), List.of(digest), Optional.empty(), List.of());
@@ -61,9 +61,10 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
             requireAgent(home, ready.get());
             byDigest.put(digest, ready.get());
         }
-        InstalledProduct product = homes.product(home);
-        List<ExtraFeature> parts = FeatureSets.beyond(product, target.want().parts());
-        requireRollbackAllowed(FeatureSets.full(product, parts), parts, saved);
+        InstalledAgent agent = installations.agent(home);
+        List<ExtraFeature> parts =
+                FeatureSets.stillNeeded(agent, target.desired().parts());
+        requireRollbackAllowed(FeatureSets.full(agent, parts), parts, saved);
         for (ExtraFeature part : parts) {
             try {
                 preparePart(part, publishers, byDigest, missing);
@@ -79,7 +80,7 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
                 }
             }
         }
-        return new Prepared(byDigest, missing, Optional.of(product), parts);
+        return new Prepared(byDigest, missing, Optional.of(agent), parts);
     }
 
     /**
@@ -91,41 +92,43 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
     void clear(
             HostTarget target, String home, ReleaseSlice.Snapshot now, UpdateStateFile saved, InstallerState installer)
             throws IOException {
-        WantedReleases held = saved.held().orElse(WantedReleases.NOTHING);
-        Stream<WantedReleases> wanted = Stream.of(target.want(), now.want(), saved.has(), held);
-        Stream<WantedReleases> rollout = now.run().stream().flatMap(run -> Stream.of(run.set(), run.before()));
-        Set<Digest> needed =
-                Stream.concat(wanted, rollout).flatMap(WantedReleases::releases).collect(Collectors.toSet());
-        homes.prune(home);
-        releases.keepOnly(needed, installer.kept().repositories());
+        DesiredReleases held = saved.installedOrInstalling().orElse(DesiredReleases.NOTHING);
+        Stream<DesiredReleases> desired = Stream.of(target.desired(), now.desiredReleases(), saved.has(), held);
+        Stream<DesiredReleases> rollout = now.run().stream().flatMap(run -> Stream.of(run.set(), run.before()));
+        Set<Digest> needed = Stream.concat(desired, rollout)
+                .flatMap(DesiredReleases::releases)
+                .collect(Collectors.toSet());
+        installations.prune(home);
+        releases.keepOnly(needed, installer.fallback().repositories());
     }
 
     /**
      * Refuses an unsafe agent downgrade, which can be requested when a host is linked to a group with an older agent.
      */
     private void requireRollbackAllowed(String home, UpdateStateFile saved) throws IOException {
-        Optional<Digest> installed = saved.held().flatMap(WantedReleases::home);
+        Optional<Digest> installed = saved.installedOrInstalling().flatMap(DesiredReleases::agentRelease);
         Optional<ReleaseManifest> runs = installed.isPresent() ? releases.known(installed.get()) : Optional.empty();
-        boolean downgrade = runs.filter(release -> release.bringsAgent() && !release.wayBack())
-                .filter(release -> InstalledProduct.newer(release.product(), homes.version(home)))
+        boolean downgrade = runs.filter(release -> release.containsAgent() && !release.wayBack())
+                .filter(release -> InstalledAgent.newer(release.product(), installations.version(home)))
                 .isPresent();
         if (downgrade) {
             throw new RefusedException(
                     Refusal.NO_WAY_BACK,
                     "Release %s cannot be rolled back to agent version %s"
-                            .formatted(runs.orElseThrow().title(), homes.version(home)));
+                            .formatted(runs.orElseThrow().title(), installations.version(home)));
         }
     }
 
     /** Refuses an unsafe module downgrade, because the older module may be unable to read the newer module's data. */
     private void requireRollbackAllowed(Map<String, String> next, List<ExtraFeature> parts, UpdateStateFile saved)
             throws IOException {
-        for (ExtraFeature installed : saved.held().map(WantedReleases::parts).orElse(List.of())) {
+        for (ExtraFeature installed :
+                saved.installedOrInstalling().map(DesiredReleases::parts).orElse(List.of())) {
             Optional<ReleaseManifest> origin = releases.known(installed.release());
             String version = next.getOrDefault(installed.feature(), "none");
             boolean replaced = parts.stream().anyMatch(part -> part.replaces().contains(installed.feature()));
             boolean downgrade =
-                    !replaced && (version.equals("none") || InstalledProduct.newer(installed.version(), version));
+                    !replaced && (version.equals("none") || InstalledAgent.newer(installed.version(), version));
             if (downgrade && origin.filter(release -> !release.wayBack()).isPresent()) {
                 throw new RefusedException(
                         Refusal.NO_WAY_BACK,

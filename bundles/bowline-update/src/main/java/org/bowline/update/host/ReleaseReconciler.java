@@ -17,13 +17,13 @@ import org.bowline.base.installer.InstallPhase;
 import org.bowline.base.installer.InstallerState;
 import org.bowline.update.host.UpdateAttempt.Outcome;
 import org.bowline.update.plan.FeatureSets;
-import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.release.Publishers;
 import org.bowline.update.release.ReleaseVerifier;
 import org.bowline.update.release.StagingFolder;
+import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.ReleaseSlice;
-import org.bowline.update.state.WantedReleases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,17 +36,17 @@ public final class ReleaseReconciler {
     /** Matches the parts of an error message that vary: free megabytes, and file names in {@link StagingFolder}. */
     private static final Pattern VARYING = Pattern.compile("[0-9a-f-]{36}|[0-9]+");
 
-    private static final Duration WHILE_OPEN = Duration.ofMillis(200);
-    private static final Duration WHILE_WAITING = Duration.ofSeconds(1);
-    private static final Duration WHILE_DONE = Duration.ofSeconds(15); // only free space changes without a wake-up
+    private static final Duration INSTALLING_INTERVAL = Duration.ofMillis(200);
+    private static final Duration WAITING_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(15); // only free space changes without a wake-up
 
     private final ReleaseSlice slice;
     private final ReleaseVerifier verifier;
-    private final InstalledProduct product;
-    private final ActiveHome homes;
+    private final InstalledAgent agent;
+    private final ActiveInstallation installations;
     private final UpdateStateStore state;
     private final ReleasePreparation preparation;
-    private final InstallOrders orders;
+    private final InstallSubmitter submitter;
     private final InstallMonitor monitor;
     private final ReleaseReporter reporter;
     private final JacksonCacheCleaner types = new JacksonCacheCleaner();
@@ -57,16 +57,16 @@ public final class ReleaseReconciler {
             ReleaseSlice slice,
             ReleaseVerifier verifier,
             ReleasePreparation preparation,
-            InstallOrders orders,
+            InstallSubmitter submitter,
             InstallMonitor monitor,
             ReleaseReporter reporter,
             UpdateStateStore state) {
-        this.product = self.product();
-        this.homes = self.homes();
+        this.agent = self.agent();
+        this.installations = self.installations();
         this.slice = slice;
         this.verifier = verifier;
         this.preparation = preparation;
-        this.orders = orders;
+        this.submitter = submitter;
         this.monitor = monitor;
         this.reporter = reporter;
         this.state = state;
@@ -85,27 +85,27 @@ public final class ReleaseReconciler {
             }
             lastError = reason;
             LOG.warn("Could not reconcile this host's release; retrying", e);
-            return WHILE_WAITING;
+            return WAITING_INTERVAL;
         }
     }
 
     private Duration step() throws IOException {
         ReleaseSlice.Snapshot now = slice.snapshot();
         if (!now.known()) {
-            return WHILE_WAITING;
+            return WAITING_INTERVAL;
         }
-        HostTarget target = HostTarget.of(now, now.view().self(), state.get().held());
+        HostTarget target = HostTarget.of(now, now.view().self(), state.get().installedOrInstalling());
         Publishers publishers = verifier.refresh();
         Optional<InstallerState> installer = monitor.poll();
         if (installer.isEmpty()) {
             reporter.report(target, publishers, Map.of(), HostRollout.State.STAGING, "The installer is not responding");
-            return WHILE_WAITING;
+            return WAITING_INTERVAL;
         }
         Round round = new Round(now, target, publishers, installer.get());
         types.clearIfChanged(round.features());
         if (isOpen() || installer.get().busy()) {
             report(round, HostRollout.State.INSTALLING, "");
-            return WHILE_OPEN;
+            return INSTALLING_INTERVAL;
         }
         return adopt(now) ? Duration.ZERO : reconcile(round);
     }
@@ -116,17 +116,18 @@ public final class ReleaseReconciler {
 
     private boolean isOpen() {
         return state.get()
-                .tried()
+                .lastAttempt()
                 .filter(last -> last.outcome() == Outcome.OPEN)
                 .isPresent();
     }
 
     /** Adopts the installed releases as the desired state if this host is the only member and none is set yet. */
     private boolean adopt(ReleaseSlice.Snapshot now) throws IOException {
-        boolean wantsNothing = now.wanted().isEmpty() && now.rollout().isEmpty();
-        boolean alone = now.view().voter() && now.view().alone();
+        boolean wantsNothing = now.desired().isEmpty() && now.rollout().isEmpty();
+        boolean alone = now.view().voter() && now.view().hasSingleMember();
         boolean own = alone && now.view().challenge().isEmpty();
-        Optional<WantedReleases> unrecorded = state.get().held().filter(has -> wantsNothing && own);
+        Optional<DesiredReleases> unrecorded =
+                state.get().installedOrInstalling().filter(has -> wantsNothing && own);
         if (unrecorded.isPresent()) {
             slice.adopt(unrecorded.get(), now);
         }
@@ -135,16 +136,16 @@ public final class ReleaseReconciler {
 
     private Duration reconcile(Round round) throws IOException {
         HostTarget target = round.target();
-        String home = homes.wanted(target.want());
-        boolean stays = homes.runs(home);
+        String home = installations.desired(target.desired());
+        boolean stays = installations.runs(home);
         if (stays
                 && round.features()
-                        .equals(FeatureSets.full(product, target.want().parts()))) {
+                        .equals(FeatureSets.full(agent, target.desired().parts()))) {
             return done(round, home);
         }
-        String from = stays ? "" : homes.title(home);
+        String from = stays ? "" : installations.title(home);
         Optional<UpdateAttempt> failed = state.get()
-                .tried()
+                .lastAttempt()
                 .filter(last -> last.failedFor(target, from, round.publishers().fingerprint()));
         if (failed.isPresent()) {
             boolean refusal = failed.get().outcome() == Outcome.REFUSED;
@@ -154,8 +155,8 @@ public final class ReleaseReconciler {
                     failed.get().reason());
             return RolloutTiming.IDLE_INTERVAL;
         }
-        if (stays && keptSomethingElse(target, round.installer())) {
-            report(round, HostRollout.State.RETURNED, keptInstead(round));
+        if (stays && hasFeatureMismatch(target, round.installer())) {
+            report(round, HostRollout.State.RETURNED, describeMismatch(round));
             return RolloutTiming.IDLE_INTERVAL;
         }
         try {
@@ -168,7 +169,7 @@ public final class ReleaseReconciler {
             }
             state.save(
                     state.get().withNewAttempt(round.attempt("", Outcome.REFUSED, e.detail(), from, List.of(), false)));
-            return WHILE_OPEN;
+            return INSTALLING_INTERVAL;
         } catch (IOException e) {
             report(round, HostRollout.State.STAGING, "Could not prepare the release: " + e);
             throw e;
@@ -176,14 +177,14 @@ public final class ReleaseReconciler {
     }
 
     private Duration done(Round round, String home) throws IOException {
-        WantedReleases want = round.target().want();
+        DesiredReleases desired = round.target().desired();
         boolean watched = round.installer().phase() == InstallPhase.INSTALLED; // it may still be rolled back
-        if (!watched && !state.get().has().equals(want)) {
-            state.save(state.get().withInstalled(want));
+        if (!watched && !state.get().has().equals(desired)) {
+            state.save(state.get().withInstalled(desired));
             preparation.clear(round.target(), home, round.group(), state.get(), round.installer());
         }
         report(round, HostRollout.State.DONE, "");
-        return watched ? WHILE_OPEN : WHILE_DONE;
+        return watched ? INSTALLING_INTERVAL : IDLE_INTERVAL;
     }
 
     /** Stages the target's releases and requests their installation, unless content is missing. */
@@ -191,41 +192,41 @@ public final class ReleaseReconciler {
         HostTarget target = round.target();
         ReleaseSlice.Snapshot now = round.group();
         preparation.clear(target, home, now, state.get(), round.installer()); // files of a failed release may conflict
-        Set<Digest> settled = Stream.of(now.want(), state.get().has())
-                .flatMap(WantedReleases::releases)
+        Set<Digest> settled = Stream.of(now.desiredReleases(), state.get().has())
+                .flatMap(DesiredReleases::releases)
                 .collect(Collectors.toSet());
         ReleasePreparation.Prepared prepared =
                 preparation.prepare(target, home, round.publishers(), state.get(), settled);
         if (!prepared.missing().isEmpty()) {
             String missing = prepared.missing().get(0).hex().substring(0, 12);
             report(round, HostRollout.State.STAGING, "Waiting for content " + missing);
-            return WHILE_WAITING;
+            return WAITING_INTERVAL;
         }
         if (!target.equals(
-                HostTarget.of(slice.snapshot(), now.view().self(), state.get().held()))) {
+                HostTarget.of(slice.snapshot(), now.view().self(), state.get().installedOrInstalling()))) {
             return Duration.ZERO; // the target changed while it was being prepared
         }
         report(round, HostRollout.State.INSTALLING, "");
-        boolean stays = homes.runs(home);
-        orders.order(round, prepared, stays ? "" : home, stays ? "" : homes.title(home));
-        return WHILE_OPEN;
+        boolean stays = installations.runs(home);
+        submitter.submit(round, prepared, stays ? "" : home, stays ? "" : installations.title(home));
+        return INSTALLING_INTERVAL;
     }
 
-    private String keptInstead(Round round) {
-        Map<String, String> wanted =
-                FeatureSets.full(product, round.target().want().parts());
+    private String describeMismatch(Round round) {
+        Map<String, String> desired =
+                FeatureSets.full(agent, round.target().desired().parts());
         return "The installed features differ from the requested ones: "
-                + round.installer().features().without(new FeatureVersions(wanted));
+                + round.installer().features().without(new FeatureVersions(desired));
     }
 
     /** Returns whether the last request for this target succeeded, although the installed features still differ. */
-    private boolean keptSomethingElse(HostTarget target, InstallerState installer) {
+    private boolean hasFeatureMismatch(HostTarget target, InstallerState installer) {
         boolean installed = installer.phase() == InstallPhase.INSTALLED || installer.phase() == InstallPhase.WATCHED;
         return installed
                 && state.get()
-                        .tried()
+                        .lastAttempt()
                         .filter(last -> last.outcome() == Outcome.KEPT)
-                        .filter(last -> last.order().equals(installer.order()))
+                        .filter(last -> last.order().equals(installer.requestId()))
                         .filter(last -> last.set().equals(target.set()))
                         .isPresent();
     }

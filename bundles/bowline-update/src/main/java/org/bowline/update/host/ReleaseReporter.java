@@ -10,7 +10,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.update.HostRollout;
-import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.release.Publishers;
 import org.bowline.update.release.StagingFolder;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +26,15 @@ public final class ReleaseReporter {
 
     private final Presence presence;
     private final Audit audit;
-    private final InstalledProduct product;
+    private final InstalledAgent agentVersion;
     private final StagingFolder staging;
     private volatile @Nullable HostReport reported;
     private String refused = ""; // the last recorded refusal
 
-    public ReleaseReporter(Presence presence, Audit audit, InstalledProduct product, StagingFolder staging) {
+    public ReleaseReporter(Presence presence, Audit audit, InstalledAgent agentVersion, StagingFolder staging) {
         this.presence = presence;
         this.audit = audit;
-        this.product = product;
+        this.agentVersion = agentVersion;
         this.staging = staging;
     }
 
@@ -50,7 +50,7 @@ public final class ReleaseReporter {
             HostRollout.State state,
             String reason) {
         Map<String, String> beyond = new TreeMap<>(features);
-        beyond.entrySet().removeAll(product.features().entrySet());
+        beyond.entrySet().removeAll(agentVersion.features().entrySet());
         List<String> keys = publishers.all().stream()
                 .map(one -> one.id().substring(0, HostReport.KEY_PREFIX_LENGTH))
                 .toList();
@@ -60,13 +60,13 @@ public final class ReleaseReporter {
                 target.set(),
                 state,
                 reason,
-                product.version(),
+                agentVersion.version(),
                 beyond,
                 keys,
                 staging.freeMegabytes());
         if (!report.equals(reported)) {
             reported = report;
-            presence.say(HostReport.KEY, report.bytes());
+            presence.publish(HostReport.KEY, report.bytes());
         }
     }
 

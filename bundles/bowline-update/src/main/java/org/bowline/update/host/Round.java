@@ -15,11 +15,16 @@ record Round(ReleaseSlice.Snapshot group, HostTarget target, Publishers publishe
     }
 
     UpdateAttempt attempt(
-            String order, UpdateAttempt.Outcome outcome, String reason, String home, List<HostId> peers, boolean ui) {
+            String requestId,
+            UpdateAttempt.Outcome outcome,
+            String reason,
+            String home,
+            List<HostId> peers,
+            boolean ui) {
         return new UpdateAttempt(
-                order,
+                requestId,
                 target.set(),
-                target.want(),
+                target.desired(),
                 target.rollout(),
                 target.attempt(),
                 outcome,

@@ -7,16 +7,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bowline.api.identity.Host;
-import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.release.BundleIdentity;
-import org.bowline.update.release.ReleaseHomes;
+import org.bowline.update.release.ReleaseInstallations;
 import org.osgi.framework.BundleContext;
 
 /**
  * The environment in which the launcher started this agent.
  *
- * @param product the running agent
- * @param homes the installation directories that the agent can run from
+ * @param agent the running agent
+ * @param installations the installation directories that the agent can run from
  * @param releases the installation directories that were unpacked from releases
  * @param rest whether this host's REST API responds
  * @param ui whether this host's Local UI responds
@@ -26,9 +26,9 @@ import org.osgi.framework.BundleContext;
  * @param running the OSGi bundles of this agent
  */
 public record ThisHost(
-        InstalledProduct product,
-        ActiveHome homes,
-        ReleaseHomes releases,
+        InstalledAgent agent,
+        ActiveInstallation installations,
+        ReleaseInstallations releases,
         BooleanSupplier rest,
         BooleanSupplier ui,
         Path folder,
@@ -37,12 +37,12 @@ public record ThisHost(
         Supplier<List<BundleIdentity>> running) {
     public static ThisHost of(BundleContext context, Host host, Supplier<List<String>> allowed) throws IOException {
         Path home = folder(context, "karaf.home");
-        InstalledProduct product = InstalledProduct.read(home, folder(context, "karaf.etc"));
-        ReleaseHomes releases = new ReleaseHomes(host.data().resolve("releases"));
+        InstalledAgent product = InstalledAgent.read(home, folder(context, "karaf.etc"));
+        ReleaseInstallations releases = new ReleaseInstallations(host.data().resolve("releases"));
         String running = context.getProperty("bowline.release"); // unset if the launcher cannot switch releases
-        ActiveHome homes = running == null || running.isEmpty()
-                ? new ActiveHome(releases, ActiveHome.OWN, product, home)
-                : new ActiveHome(releases, running, product, folder(context, "bowline.home.own"));
+        ActiveInstallation homes = running == null || running.isEmpty()
+                ? new ActiveInstallation(releases, ActiveInstallation.OWN, product, home)
+                : new ActiveInstallation(releases, running, product, folder(context, "bowline.home.own"));
         HttpsProbe probe = new HttpsProbe(host::facts);
         return new ThisHost(
                 product,

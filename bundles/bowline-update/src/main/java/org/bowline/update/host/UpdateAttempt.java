@@ -2,7 +2,7 @@ package org.bowline.update.host;
 
 import java.util.List;
 import org.bowline.api.identity.HostId;
-import org.bowline.update.state.WantedReleases;
+import org.bowline.update.state.DesiredReleases;
 
 /**
  * This host's most recent attempt to install a target.
@@ -19,7 +19,7 @@ import org.bowline.update.state.WantedReleases;
 record UpdateAttempt(
         String order,
         String set,
-        WantedReleases want,
+        DesiredReleases want,
         String rollout,
         int attempt,
         Outcome outcome,
@@ -43,7 +43,7 @@ record UpdateAttempt(
         peers = List.copyOf(peers);
     }
 
-    UpdateAttempt to(Outcome next, String newReason) {
+    UpdateAttempt withOutcome(Outcome next, String newReason) {
         return new UpdateAttempt(order, set, want, rollout, attempt, next, newReason, keys, home, peers, ui);
     }
 
@@ -53,7 +53,7 @@ record UpdateAttempt(
     }
 
     /** Returns whether the attempt replaces the whole agent. */
-    boolean cold() {
+    boolean replacesAgent() {
         return !home.isEmpty();
     }
 

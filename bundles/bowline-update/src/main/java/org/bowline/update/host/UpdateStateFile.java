@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
-import org.bowline.update.state.WantedReleases;
+import org.bowline.update.state.DesiredReleases;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * @param has the releases that were last installed; a standalone host adopts them as its desired state
  * @param lines the highest sequence number seen for each release name
  */
-record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases has, Map<String, Long> lines) {
+record UpdateStateFile(long count, @Nullable UpdateAttempt last, DesiredReleases has, Map<String, Long> lines) {
     private static final Logger LOG = LoggerFactory.getLogger(UpdateStateFile.class);
     private static final String FILE = "host.json";
 
@@ -43,7 +43,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         }
         // start at a random count, because the installer ignores a request whose ID it has already processed
         return new UpdateStateFile(
-                ThreadLocalRandom.current().nextInt(1_000_000), null, WantedReleases.NOTHING, Map.of());
+                ThreadLocalRandom.current().nextInt(1_000_000), null, DesiredReleases.NOTHING, Map.of());
     }
 
     void write(Path folder) throws IOException {
@@ -51,14 +51,15 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         AtomicFiles.replace(folder.resolve(FILE), Json.MAPPER.writeValueAsBytes(this));
     }
 
-    Optional<UpdateAttempt> tried() {
+    Optional<UpdateAttempt> lastAttempt() {
         return Optional.ofNullable(last);
     }
 
     /** Returns the releases that are installed or being installed, or empty if none are recorded. */
-    Optional<WantedReleases> held() {
-        Optional<WantedReleases> taken = tried().filter(UpdateAttempt::isLive).map(UpdateAttempt::want);
-        return taken.or(() -> Optional.of(has)).filter(want -> !want.equals(WantedReleases.NOTHING));
+    Optional<DesiredReleases> installedOrInstalling() {
+        Optional<DesiredReleases> taken =
+                lastAttempt().filter(UpdateAttempt::isLive).map(UpdateAttempt::want);
+        return taken.or(() -> Optional.of(has)).filter(desired -> !desired.equals(DesiredReleases.NOTHING));
     }
 
     long sequence(String line) {
@@ -67,7 +68,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
 
     /** Returns a copy with a new last attempt, and records the current releases as installed. */
     UpdateStateFile withNewAttempt(UpdateAttempt next) {
-        return new UpdateStateFile(count + 1, next, held().orElse(WantedReleases.NOTHING), lines);
+        return new UpdateStateFile(count + 1, next, installedOrInstalling().orElse(DesiredReleases.NOTHING), lines);
     }
 
     UpdateStateFile with(UpdateAttempt next) {
@@ -78,8 +79,8 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, WantedReleases 
         return new UpdateStateFile(count, null, has, lines);
     }
 
-    UpdateStateFile withInstalled(WantedReleases want) {
-        return new UpdateStateFile(count, last, want, lines);
+    UpdateStateFile withInstalled(DesiredReleases desired) {
+        return new UpdateStateFile(count, last, desired, lines);
     }
 
     UpdateStateFile seen(String line, long sequence) {

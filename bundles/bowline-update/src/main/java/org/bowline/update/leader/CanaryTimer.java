@@ -16,7 +16,7 @@ final class CanaryTimer {
     private String attemptId = "";
     private boolean begun;
     private long since; // valid only if begun is true
-    private boolean over;
+    private boolean hasElapsed;
 
     CanaryTimer(Duration period, RolloutHosts hosts) {
         this.period = period;
@@ -24,8 +24,8 @@ final class CanaryTimer {
     }
 
     /** Returns whether the canary period had ended at the last update. Once true, the result stays true. */
-    boolean over(Rollout run) {
-        return run.isRollback() || over && name(run).equals(attemptId);
+    boolean hasElapsed(Rollout run) {
+        return run.isRollback() || hasElapsed && name(run).equals(attemptId);
     }
 
     /**
@@ -36,7 +36,7 @@ final class CanaryTimer {
         if (!name(run).equals(attemptId)) {
             attemptId = name(run);
             begun = false;
-            over = false;
+            hasElapsed = false;
         }
         List<HostRolloutValue> done = run.lanes().stream()
                 .filter(lane -> lane.state() == HostRollout.State.DONE)
@@ -47,10 +47,10 @@ final class CanaryTimer {
             begun = true;
             since = hosts.refreshedAt();
         }
-        over |= begun
+        hasElapsed |= begun
                 && hosts.refreshedAt() - since >= period.toNanos()
                 && done.stream().anyMatch(lane -> hosts.reportedRecently(lane.host()));
-        return over(run);
+        return hasElapsed(run);
     }
 
     private static String name(Rollout run) {

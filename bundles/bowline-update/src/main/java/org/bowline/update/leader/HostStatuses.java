@@ -12,13 +12,13 @@ import org.bowline.update.host.HostReport;
 public record HostStatuses(Presence presence, HostId self) {
 
     public boolean reachable(HostId host) {
-        PresenceReport status = presence.heard().get(host);
+        PresenceReport status = presence.reports().get(host);
         return host.equals(self) || status != null && status.reachable();
     }
 
     /** Returns whether the host is reachable, can be updated, and does not report itself as unhealthy. */
     public boolean healthy(HostId host) {
-        PresenceReport status = presence.heard().get(host);
+        PresenceReport status = presence.reports().get(host);
         return reachable(host)
                 && report(host).isPresent()
                 && status != null
@@ -29,6 +29,6 @@ public record HostStatuses(Presence presence, HostId self) {
     }
 
     public Optional<HostReport> report(HostId host) {
-        return HostReport.of(presence.heard().get(host));
+        return HostReport.of(presence.reports().get(host));
     }
 }

@@ -21,15 +21,15 @@ import org.bowline.api.update.RolloutView.State;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
-import org.bowline.update.plan.InstalledProduct;
+import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.plan.PackageWiring;
 import org.bowline.update.release.BundleIdentity;
 import org.bowline.update.release.ReleaseContentsCheck;
 import org.bowline.update.release.VerifiedRelease;
-import org.bowline.update.state.LastOrderedRelease;
+import org.bowline.update.state.DesiredReleases;
+import org.bowline.update.state.LastRequestedRelease;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
-import org.bowline.update.state.WantedReleases;
 
 /**
  * Checks the preconditions of rollouts. Thread-safe and non-blocking.
@@ -40,7 +40,7 @@ import org.bowline.update.state.WantedReleases;
  */
 public record RolloutChecks(
         ReleaseSlice slice,
-        InstalledProduct product,
+        InstalledAgent installedAgent,
         Catalog catalog,
         HostStatuses hosts,
         Function<Digest, Optional<VerifiedRelease>> known,
@@ -83,10 +83,10 @@ public record RolloutChecks(
     }
 
     /** Checks that this host can currently start a new rollout. */
-    public void requireFree(ReleaseSlice.Snapshot now) throws RefusedException {
+    public void requireCanStart(ReleaseSlice.Snapshot now) throws RefusedException {
         requireRollbackAllowed(now);
         RefusedException.throwIf(
-                now.run().filter(run -> !run.over() && !stuck(run)).map(RolloutChecks::inProgress));
+                now.run().filter(run -> !run.finished() && !isStuck(run)).map(RolloutChecks::inProgress));
     }
 
     private static Reason inProgress(Rollout run) {
@@ -99,11 +99,11 @@ public record RolloutChecks(
     /** Checks that this host can currently roll out the given release. */
     public void requireRollout(ReleaseSlice.Snapshot now, VerifiedRelease release) throws RefusedException {
         ReleaseManifest manifest = release.required();
-        requireFree(now);
-        requireFit(now, manifest);
+        requireCanStart(now);
+        requireCompatible(now, manifest);
         requireTrusted(now, release);
-        if (!manifest.bringsAgent()) { // a new agent has its own packages, which are checked by its trial start
-            List<ExtraFeature> parts = now.want().parts();
+        if (!manifest.containsAgent()) { // a new agent has its own packages, which are checked by its trial start
+            List<ExtraFeature> parts = now.desiredReleases().parts();
             wiring(parts, FeatureSets.with(parts, manifest, release.digest()))
                     .requireResolvable(release.bundles().values(), running.get());
         }
@@ -131,8 +131,8 @@ public record RolloutChecks(
     }
 
     /** Returns the desired releases without the named feature, or without the features of the named release. */
-    public WantedReleases without(ReleaseSlice.Snapshot now, String name) throws RefusedException {
-        List<ExtraFeature> parts = new ArrayList<>(now.want().parts());
+    public DesiredReleases without(ReleaseSlice.Snapshot now, String name) throws RefusedException {
+        List<ExtraFeature> parts = new ArrayList<>(now.desiredReleases().parts());
         boolean found = parts.removeIf(part -> part.feature().equals(name)
                 || manifest(part.release())
                         .filter(release -> release.name().equals(name))
@@ -143,26 +143,26 @@ public record RolloutChecks(
                     Refusal.PLUGIN_UNKNOWN,
                     "No plug-in is named " + name + "; installed: " + (installed.isEmpty() ? "none" : installed));
         }
-        return now.want().with(parts);
+        return now.desiredReleases().with(parts);
     }
 
     /** Checks that this host can currently start a removal that leaves only the given releases. */
-    public void requireRemoval(ReleaseSlice.Snapshot now, WantedReleases rest) throws RefusedException {
+    public void requireRemoval(ReleaseSlice.Snapshot now, DesiredReleases rest) throws RefusedException {
         requireRollbackAllowed(now);
-        RefusedException.throwIf(now.run().filter(run -> !run.over()).map(RolloutChecks::inProgress));
-        RefusedException.throwIf(now.want().parts().stream()
+        RefusedException.throwIf(now.run().filter(run -> !run.finished()).map(RolloutChecks::inProgress));
+        RefusedException.throwIf(now.desiredReleases().parts().stream()
                 .filter(part -> !rest.parts().contains(part))
                 .flatMap(part -> manifest(part.release()).stream())
                 .filter(release -> !release.wayBack())
                 .findFirst()
                 .map(release ->
                         new Reason(Refusal.NO_WAY_BACK, "Release " + release.title() + " cannot be rolled back")));
-        wiring(now.want().parts(), rest.parts()).requireResolvable(List.of(), running.get());
+        wiring(now.desiredReleases().parts(), rest.parts()).requireResolvable(List.of(), running.get());
     }
 
     /** Returns how a change of features affects the package imports between OSGi bundles. */
     public PackageWiring wiring(List<ExtraFeature> before, List<ExtraFeature> after) {
-        return PackageWiring.of(product, before, after, known);
+        return PackageWiring.of(installedAgent, before, after, known);
     }
 
     private Optional<ReleaseManifest> manifest(Digest release) {
@@ -170,8 +170,8 @@ public record RolloutChecks(
     }
 
     /** Checks that a release from a trusted publisher is compatible with the group's current releases. */
-    public void requireFit(ReleaseSlice.Snapshot now, ReleaseManifest manifest) throws RefusedException {
-        Optional<LastOrderedRelease> newer = slice.line(manifest.name())
+    public void requireCompatible(ReleaseSlice.Snapshot now, ReleaseManifest manifest) throws RefusedException {
+        Optional<LastRequestedRelease> newer = slice.lastRequested(manifest.name())
                 .map(Entry::value)
                 .filter(last -> !manifest.older() && last.sequence() > manifest.sequence());
         if (newer.isPresent()) {
@@ -188,18 +188,19 @@ public record RolloutChecks(
                 .filter(run -> run.state() == State.PAUSED && !replaces(manifest, run))
                 .map(RolloutChecks::inProgress));
         Optional<String> agent = Optional.of(manifest.product()).filter(version -> !version.isEmpty());
-        boolean again = agent.isPresent() && (agent.equals(now.want().agent()) || agent.equals(agentInProgress(now)));
-        if (!again && agent.equals(Optional.of(product.version()))) {
+        boolean again = agent.isPresent()
+                && (agent.equals(now.desiredReleases().agent()) || agent.equals(agentInProgress(now)));
+        if (!again && agent.equals(Optional.of(installedAgent.version()))) {
             throw new RefusedException(
-                    Refusal.RELEASE_UNFIT, "This host already runs agent version " + product.version());
+                    Refusal.RELEASE_UNFIT, "This host already runs agent version " + installedAgent.version());
         }
-        FeatureSets.requireFit(product, now.want().parts(), manifest, this::manifest);
+        FeatureSets.requireCompatible(installedAgent, now.desiredReleases().parts(), manifest, this::manifest);
     }
 
     /** Returns whether the release replaces everything that the paused rollout installs. */
     private static boolean replaces(ReleaseManifest manifest, Rollout paused) {
-        return manifest.bringsAgent()
-                || !paused.cold()
+        return manifest.containsAgent()
+                || !paused.replacesAgent()
                         && paused.set().parts().stream()
                                 .filter(part -> !paused.before().parts().contains(part))
                                 .allMatch(
@@ -209,9 +210,9 @@ public record RolloutChecks(
     /** Returns the agent version that is currently being rolled out or rolled back. */
     private static Optional<String> agentInProgress(ReleaseSlice.Snapshot now) {
         return now.run()
-                .filter(run -> !run.over())
+                .filter(run -> !run.finished())
                 .map(run -> run.isRollback() ? run.before() : run.set())
-                .flatMap(WantedReleases::agent);
+                .flatMap(DesiredReleases::agent);
     }
 
     /**
@@ -220,11 +221,11 @@ public record RolloutChecks(
      */
     private void requireTrusted(ReleaseSlice.Snapshot now, VerifiedRelease release) throws RefusedException {
         ReleaseManifest manifest = release.required();
-        if (manifest.bringsAgent()) {
+        if (manifest.containsAgent()) {
             return;
         }
-        List<ExtraFeature> set = FeatureSets.with(now.want().parts(), manifest, release.digest());
-        for (ExtraFeature part : FeatureSets.beyond(product, set)) {
+        List<ExtraFeature> set = FeatureSets.with(now.desiredReleases().parts(), manifest, release.digest());
+        for (ExtraFeature part : FeatureSets.stillNeeded(installedAgent, set)) {
             Optional<VerifiedRelease> old = known.apply(part.release());
             Optional<Reason> refusal = old.flatMap(VerifiedRelease::refused)
                     .filter(reason -> reason.refusal() == Refusal.PUBLISHER_UNKNOWN);
@@ -240,29 +241,29 @@ public record RolloutChecks(
      * release, the target is the version that the operator unpacked. A rollout that is repeated for failed hosts keeps
      * its original target.
      */
-    WantedReleases before(ReleaseSlice.Snapshot now, ReleaseManifest manifest, WantedReleases set) {
-        WantedReleases want = now.want();
+    DesiredReleases before(ReleaseSlice.Snapshot now, ReleaseManifest manifest, DesiredReleases set) {
+        DesiredReleases desired = now.desiredReleases();
         Optional<Rollout> same = now.run()
                 .filter(run -> run.set().equals(set))
                 .or(() -> now.origin().filter(run -> run.set().equals(set)));
-        if (want.equals(set) && same.isPresent()) {
+        if (desired.equals(set) && same.isPresent()) {
             return same.get().before();
         }
-        return !manifest.bringsAgent() || want.agent().isPresent()
-                ? want
-                : new WantedReleases(want.parts(), product.version(), null);
+        return !manifest.containsAgent() || desired.agent().isPresent()
+                ? desired
+                : new DesiredReleases(desired.parts(), installedAgent.version(), null);
     }
 
     /** Returns the rollout that a rollback would undo: the one in progress, or else the last successful one. */
     public Rollout rolloutToUndo(ReleaseSlice.Snapshot now) throws RefusedException {
         return now.run()
-                .filter(run -> !run.over())
+                .filter(run -> !run.finished())
                 .or(now::origin)
                 .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There is no rollout to roll back"));
     }
 
     /** Returns the rollout that a rollback would undo, after checking that it can be rolled back. */
-    public Rollout wayBack(ReleaseSlice.Snapshot now) throws RefusedException {
+    public Rollout requireReversibleRollout(ReleaseSlice.Snapshot now) throws RefusedException {
         Rollout run = rolloutToUndo(now);
         if (!run.canGoBack()) {
             throw new RefusedException(
@@ -271,8 +272,8 @@ public record RolloutChecks(
                             ? "Cannot undo the rollback of an incomplete rollout; roll out the release again"
                             : "Release " + run.title() + " cannot be rolled back");
         }
-        WantedReleases lacking = lacking(run.before());
-        if (!lacking.equals(WantedReleases.NOTHING)) {
+        DesiredReleases lacking = missingFromCatalog(run.before());
+        if (!lacking.equals(DesiredReleases.NOTHING)) {
             throw new RefusedException(
                     Refusal.CONTENT_UNKNOWN,
                     "The rollback needs a release that was removed. Upload it again: " + lacking.text());
@@ -285,20 +286,20 @@ public record RolloutChecks(
      * so that a faulty release does not have to complete first. A paused rollout can be superseded only by a release
      * that replaces all of its features.
      */
-    boolean stuck(Rollout run) {
+    boolean isStuck(Rollout run) {
         boolean paused = run.state() == State.PAUSED && !run.isRollback();
         return (run.state() == State.STOPPED || paused)
-                && !(run.canGoBack() && lacking(run.before()).equals(WantedReleases.NOTHING));
+                && !(run.canGoBack() && missingFromCatalog(run.before()).equals(DesiredReleases.NOTHING));
     }
 
     /** Returns the part of the set whose releases are no longer in the catalog and so cannot be fetched. */
-    private WantedReleases lacking(WantedReleases set) {
+    private DesiredReleases missingFromCatalog(DesiredReleases set) {
         Predicate<Digest> retired = release -> catalog.item(release).isEmpty();
-        return new WantedReleases(
+        return new DesiredReleases(
                 set.parts().stream()
                         .filter(part -> retired.test(part.release()))
                         .toList(),
-                set.home().filter(retired).flatMap(home -> set.agent()).orElse(""),
+                set.agentRelease().filter(retired).flatMap(home -> set.agent()).orElse(""),
                 null);
     }
 }

@@ -26,14 +26,14 @@ import org.bowline.update.plan.FeatureSets;
 import org.bowline.update.plan.RolloutSequence;
 import org.bowline.update.release.Publishers;
 import org.bowline.update.release.VerifiedRelease;
+import org.bowline.update.state.CompletedRollouts;
+import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.HostRolloutValue;
-import org.bowline.update.state.KeptRollouts;
-import org.bowline.update.state.LastOrderedRelease;
+import org.bowline.update.state.LastRequestedRelease;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.RolloutHistoryEntry;
 import org.bowline.update.state.UpdateFreeze;
-import org.bowline.update.state.WantedReleases;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,13 +66,13 @@ public record RolloutControl(
         RolloutChecks.requireMembers(now, first);
         checks.requireReachable(now, first);
         ReleaseManifest manifest = release.required();
-        Optional<Entry<LastOrderedRelease>> line = slice.line(manifest.name());
-        List<ExtraFeature> parts = FeatureSets.with(now.want().parts(), manifest, release.digest());
-        WantedReleases set = manifest.bringsAgent()
-                ? new WantedReleases(parts, manifest.product(), release.digest())
-                : now.want().with(parts);
-        WantedReleases before = checks.before(now, manifest, set);
-        Optional<Rollout> stuck = now.run().filter(checks::stuck);
+        Optional<Entry<LastRequestedRelease>> line = slice.lastRequested(manifest.name());
+        List<ExtraFeature> parts = FeatureSets.with(now.desiredReleases().parts(), manifest, release.digest());
+        DesiredReleases set = manifest.containsAgent()
+                ? new DesiredReleases(parts, manifest.product(), release.digest())
+                : now.desiredReleases().with(parts);
+        DesiredReleases before = checks.before(now, manifest, set);
+        Optional<Rollout> stuck = now.run().filter(checks::isStuck);
         boolean canGoBack = manifest.wayBack() && stuck.isEmpty();
         Rollout run =
                 rollout(now, release.digest(), 0, manifest.title(), canGoBack, maxFailures, set, before, first, actor);
@@ -80,15 +80,15 @@ public record RolloutControl(
                 release.signers().stream().map(Publishers.Publisher::id).toList();
         List<Change> changes = changes(now, run, signers);
         changes.add(slice.put(
-                LastOrderedRelease.key(manifest.name()),
-                new LastOrderedRelease(manifest.sequence(), manifest.version(), release.digest())));
+                LastRequestedRelease.key(manifest.name()),
+                new LastRequestedRelease(manifest.sequence(), manifest.version(), release.digest())));
         stuck.ifPresent(
                 old -> { // some hosts may be unable to roll back the stuck release
                     end(old, old.state() == State.PAUSED ? "Superseded by another rollout" : old.reason(), changes);
-                    changes.add(slice.remove(KeptRollouts.KEY));
+                    changes.add(slice.remove(CompletedRollouts.KEY));
                 });
         List<Precondition> preconditions = preconditions(now);
-        preconditions.add(ReleaseSlice.unchanged(LastOrderedRelease.key(manifest.name()), line));
+        preconditions.add(ReleaseSlice.unchanged(LastRequestedRelease.key(manifest.name()), line));
         group.commit(new Commit(changes, preconditions, actor));
         return run;
     }
@@ -96,9 +96,10 @@ public record RolloutControl(
     /** Starts a rollout that removes a plug-in from all hosts. */
     public Rollout remove(String name, Actor actor) throws IOException {
         ReleaseSlice.Snapshot now = slice.snapshot();
-        WantedReleases rest = checks.without(now, name);
+        DesiredReleases rest = checks.without(now, name);
         checks.requireRemoval(now, rest);
-        Rollout run = rollout(now, null, 0, Rollout.removalOf(name), true, 0, rest, now.want(), Set.of(), actor);
+        Rollout run =
+                rollout(now, null, 0, Rollout.removalOf(name), true, 0, rest, now.desiredReleases(), Set.of(), actor);
         group.commit(new Commit(changes(now, run, List.of()), preconditions(now), actor));
         return run;
     }
@@ -106,19 +107,19 @@ public record RolloutControl(
     /** Rolls back the rollout in progress, or else the last successful one. */
     public Rollout rollBack(Actor actor) throws IOException {
         return retrying(
-                run -> run.id() + isPastUndoing(run), // if this changes, a different rollout would be undone
+                run -> run.id() + isTooLateToRollBack(run), // if this changes, a different rollout would be undone
                 now -> rollBack(now, actor));
     }
 
     /** Returns whether a rollback would no longer undo this rollout. */
-    private static boolean isPastUndoing(Rollout run) {
-        return run.state() == State.ENDED || run.over() && run.isRollback();
+    private static boolean isTooLateToRollBack(Rollout run) {
+        return run.state() == State.ENDED || run.finished() && run.isRollback();
     }
 
     /** Rolls back the given rollout, but only while it is in progress. */
     public Rollout cancel(String id, Actor actor) throws IOException {
-        return retrying(run -> run.id() + run.over(), now -> {
-            if (now.run().filter(run -> run.id().equals(id) && !run.over()).isEmpty()) {
+        return retrying(run -> run.id() + run.finished(), now -> {
+            if (now.run().filter(run -> run.id().equals(id) && !run.finished()).isEmpty()) {
                 throw new RefusedException(
                         Refusal.NO_ROLLOUT, "The rollout has already ended; start a rollback instead");
             }
@@ -128,7 +129,7 @@ public record RolloutControl(
 
     private Rollout rollBack(ReleaseSlice.Snapshot now, Actor actor) throws IOException {
         checks.requireRollbackAllowed(now);
-        Rollout old = checks.wayBack(now);
+        Rollout old = checks.requireReversibleRollout(now);
         boolean kept = old.state() == State.DONE;
         Rollout run = rollout(
                 now,
@@ -149,7 +150,7 @@ public record RolloutControl(
 
     /** Records the outcome in the history, unless the rollout's entry has already been evicted. */
     private void end(Rollout old, String outcome, List<Change> changes) {
-        slice.past(old)
+        slice.history(old)
                 .ifPresent(past -> changes.add(slice.put(RolloutHistoryEntry.key(past.number()), past.ended(outcome))));
     }
 
@@ -161,13 +162,13 @@ public record RolloutControl(
             String title,
             boolean canGoBack,
             int maxFailures,
-            WantedReleases set,
-            WantedReleases before,
+            DesiredReleases set,
+            DesiredReleases before,
             Set<HostId> first,
             Actor actor) {
         long time = millis.getAsLong();
         long number = 1
-                + slice.past().stream()
+                + slice.history().stream()
                         .findFirst()
                         .map(RolloutHistoryEntry::number)
                         .orElse(0L);
@@ -197,11 +198,11 @@ public record RolloutControl(
     private List<Change> changes(ReleaseSlice.Snapshot now, Rollout run, List<String> signedBy) {
         List<Change> changes = new ArrayList<>();
         changes.add(slice.put(Rollout.KEY, run));
-        changes.add(slice.put(KeptRollouts.KEY, now.kept()));
+        changes.add(slice.put(CompletedRollouts.KEY, now.completed()));
         changes.add(slice.put(
                 RolloutHistoryEntry.key(run.number()),
                 new RolloutHistoryEntry(run.number(), run.title(), signedBy, run.orderedBy(), run.orderedAt(), "")));
-        slice.past().stream()
+        slice.history().stream()
                 .skip(ReleaseSlice.MAX_HISTORY - 1)
                 .forEach(old -> changes.add(slice.remove(RolloutHistoryEntry.key(old.number()))));
         return changes;
@@ -210,7 +211,7 @@ public record RolloutControl(
     private static List<Precondition> preconditions(ReleaseSlice.Snapshot now) {
         List<Precondition> all = new ArrayList<>();
         all.add(ReleaseSlice.unchanged(Rollout.KEY, now.rollout()));
-        all.add(ReleaseSlice.unchanged(WantedReleases.KEY, now.wanted()));
+        all.add(ReleaseSlice.unchanged(DesiredReleases.KEY, now.desired()));
         all.add(ReleaseSlice.unchanged(UpdateFreeze.KEY, now.frozen()));
         return all;
     }
@@ -234,8 +235,8 @@ public record RolloutControl(
                 return run;
             }
             long time = millis.getAsLong();
-            Rollout next = run.tryAgain(run.lanes().stream()
-                    .map(lane -> lane.failed() || lane.lost() ? lane.again(time) : lane)
+            Rollout next = run.retry(run.lanes().stream()
+                    .map(lane -> lane.failed() || lane.lost() ? lane.reset(time) : lane)
                     .toList());
             return replace(now, next, actor);
         });
@@ -270,7 +271,7 @@ public record RolloutControl(
     private Rollout inProgress(ReleaseSlice.Snapshot now) throws RefusedException {
         checks.requireLeader(now);
         return now.run()
-                .filter(run -> !run.over())
+                .filter(run -> !run.finished())
                 .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "No rollout is in progress"));
     }
 

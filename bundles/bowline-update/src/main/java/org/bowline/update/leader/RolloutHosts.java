@@ -59,7 +59,7 @@ final class RolloutHosts {
     /** Refreshes the state of the hosts in the given rollout. */
     void refresh(Rollout run) {
         now = nanos.getAsLong(); // read the clock first, so that unobserved time is not counted
-        reports = presence.heard();
+        reports = presence.reports();
         for (HostRolloutValue lane : run.lanes()) {
             HostId host = lane.host();
             boolean here = reachable(host);
@@ -100,7 +100,7 @@ final class RolloutHosts {
         return named != null
                 ? named.state() == HostContentStatus.State.SYNCING
                 : status.state() == HostContentStatus.State.SYNCING
-                        && !status.holds(release, catalogRevision.applyAsLong(release));
+                        && !status.contains(release, catalogRevision.applyAsLong(release));
     }
 
     boolean reachable(HostId host) {

@@ -21,12 +21,12 @@ import org.bowline.api.update.RolloutView;
 import org.bowline.base.json.IgnoredJson;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.update.plan.RolloutTiming;
+import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.RolloutHistoryEntry;
 import org.bowline.update.state.UpdateFreeze;
-import org.bowline.update.state.WantedReleases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +73,7 @@ public final class RolloutReconciler {
     public Duration round() {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Optional<Entry<Rollout>> entry =
-                now.rollout().filter(run -> !run.value().over());
+                now.rollout().filter(run -> !run.value().finished());
         if (entry.isEmpty() && now.known()) {
             return ReconcileLoop.IDLE; // a new rollout changes the group's state, which wakes this loop
         }
@@ -82,7 +82,7 @@ public final class RolloutReconciler {
         }
         Rollout run = withCurrentMembers(entry.get().value(), now.view());
         hosts.refresh(run);
-        Rollout next = transitions.move(run, now.view(), now.frozen().isPresent(), millis.getAsLong());
+        Rollout next = transitions.advance(run, now.view(), now.frozen().isPresent(), millis.getAsLong());
         if (next.equals(entry.get().value())) {
             return POLL_INTERVAL;
         }
@@ -107,7 +107,7 @@ public final class RolloutReconciler {
     private Rollout withCurrentMembers(Rollout run, GroupView view) {
         List<HostRolloutValue> lanes = new ArrayList<>(run.lanes());
         lanes.removeIf(lane -> view.member(lane.host()).isEmpty());
-        if (run.cold()) {
+        if (run.replacesAgent()) {
             int last = lanes.stream().mapToInt(HostRolloutValue::wave).max().orElse(0);
             long time = millis.getAsLong();
             view.members().stream()
@@ -122,11 +122,11 @@ public final class RolloutReconciler {
     private void commit(ReleaseSlice.Snapshot now, Rollout next) throws IOException {
         List<Change> changes = new ArrayList<>();
         changes.add(slice.put(Rollout.KEY, next));
-        if (next.over()) {
+        if (next.finished()) {
             if (next.state() == RolloutView.State.DONE) {
-                changes.add(slice.put(WantedReleases.KEY, next.set()));
+                changes.add(slice.put(DesiredReleases.KEY, next.set()));
             }
-            RolloutHistoryEntry past = slice.past(next)
+            RolloutHistoryEntry past = slice.history(next)
                     .orElseGet(() -> new RolloutHistoryEntry(
                             next.number(), next.title(), List.of(), next.orderedBy(), next.orderedAt(), ""))
                     .ended(next.outcome());

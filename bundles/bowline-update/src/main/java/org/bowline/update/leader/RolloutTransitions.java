@@ -18,7 +18,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
             "Waiting for the other leaders, because updating this host now would lose the quorum";
 
     /** Returns the next state of the rollout. */
-    Rollout move(Rollout run, GroupView view, boolean frozen, long now) {
+    Rollout advance(Rollout run, GroupView view, boolean frozen, long now) {
         List<HostRolloutValue> observed =
                 run.lanes().stream().map(lane -> observed(run, lane, now)).toList();
         Rollout next = stopped(run.with(observed));
@@ -40,23 +40,23 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
         boolean unreachable = unreachable(lane);
         if (!lane.released()) {
             return unreachable
-                    ? lane.to(HostRollout.State.AWAY, "The host is unreachable", now)
-                    : lane.to(HostRollout.State.WAITING, "", now);
+                    ? lane.withState(HostRollout.State.AWAY, "The host is unreachable", now)
+                    : lane.withState(HostRollout.State.WAITING, "", now);
         }
         if (report.isPresent() && isFailure(report.get().state())) {
-            return lane.to(report.get().state(), report.get().reason(), now);
+            return lane.withState(report.get().state(), report.get().reason(), now);
         }
-        boolean accepted = !unreachable || canary.over(run);
+        boolean accepted = !unreachable || canary.hasElapsed(run);
         if (report.isPresent() && report.get().state() == HostRollout.State.DONE && accepted) {
-            return lane.to(HostRollout.State.DONE, "", now);
+            return lane.withState(HostRollout.State.DONE, "", now);
         }
         boolean done = lane.state() == HostRollout.State.DONE && accepted;
         if (lane.failed() || done && report.isEmpty()) {
             return lane; // unchanged until the host reports a different state
         }
         return unreachable
-                ? lane.to(HostRollout.State.AWAY, "The host is unreachable", now)
-                : lane.to(HostRollout.State.STAGING, "", now);
+                ? lane.withState(HostRollout.State.AWAY, "The host is unreachable", now)
+                : lane.withState(HostRollout.State.STAGING, "", now);
     }
 
     /** A host stays marked as unreachable until it reconnects, so that a new leader does not wait for it again. */
@@ -92,12 +92,12 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
     private Optional<HostRolloutValue> lostCanary(Rollout run) {
         return run.lanes().stream()
                 .filter(lane -> lane.lost() && hosts.lost(lane.host()))
-                .filter(lane -> !proven(run))
+                .filter(lane -> !isProven(run))
                 .findFirst();
     }
 
     /** Returns whether the target is known to work: it runs on at least one host, or this is a rollback. */
-    private static boolean proven(Rollout run) {
+    private static boolean isProven(Rollout run) {
         return run.isRollback() || anyDone(run.lanes());
     }
 
@@ -125,9 +125,9 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
      * restarting for an agent update.
      */
     private boolean settled(Rollout run, HostRolloutValue lane) {
-        boolean awaited = lane.lost() && (!proven(run) || run.cold() && !hosts.lost(lane.host()));
+        boolean awaited = lane.lost() && (!isProven(run) || run.replacesAgent() && !hosts.lost(lane.host()));
         boolean unreachable = lane.state() == HostRollout.State.AWAY && !awaited;
-        boolean idle = proven(run) && hosts.idle(lane.host());
+        boolean idle = isProven(run) && hosts.idle(lane.host());
         return unreachable || idle || lane.state() == HostRollout.State.DONE || lane.failed();
     }
 
@@ -140,7 +140,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
         List<HostRolloutValue> next = new ArrayList<>();
         for (HostRolloutValue lane : run.lanes()) {
             boolean voter = view.voters().contains(lane.host());
-            long limit = first || voter || run.cold() ? 1 : timing.atOnce();
+            long limit = first || voter || run.replacesAgent() ? 1 : timing.atOnce();
             boolean turn = lane.wave() == wave
                     && !lane.released()
                     && lane.state() == HostRollout.State.WAITING
@@ -148,7 +148,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
                     && (canaryOver || first)
                     && active < limit;
             boolean held = turn && voter && !canSpare(lane.host(), view);
-            HostRolloutValue waiting = held ? lane.to(HostRollout.State.WAITING, TOO_FEW_LEADERS, now) : lane;
+            HostRolloutValue waiting = held ? lane.withState(HostRollout.State.WAITING, TOO_FEW_LEADERS, now) : lane;
             next.add(turn && !held ? lane.release(now) : waiting);
             active += turn && !held ? 1 : 0;
         }

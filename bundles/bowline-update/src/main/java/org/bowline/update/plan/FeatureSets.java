@@ -30,9 +30,9 @@ public final class FeatureSets {
     private FeatureSets() {}
 
     /** Returns the versions of all features that a host with the given agent should have, by name. */
-    public static SortedMap<String, String> full(InstalledProduct product, List<ExtraFeature> parts) {
-        SortedMap<String, String> full = new TreeMap<>(product.features());
-        List<ExtraFeature> beyond = beyond(product, parts);
+    public static SortedMap<String, String> full(InstalledAgent agent, List<ExtraFeature> parts) {
+        SortedMap<String, String> full = new TreeMap<>(agent.features());
+        List<ExtraFeature> beyond = stillNeeded(agent, parts);
         for (ExtraFeature part : beyond) {
             full.keySet().removeAll(part.replaces());
         }
@@ -46,9 +46,9 @@ public final class FeatureSets {
      * Returns the extra features that are still needed, omitting those that the agent includes in the same or a later
      * version.
      */
-    public static List<ExtraFeature> beyond(InstalledProduct product, List<ExtraFeature> parts) {
+    public static List<ExtraFeature> stillNeeded(InstalledAgent agent, List<ExtraFeature> parts) {
         return parts.stream()
-                .filter(part -> !product.supersedes(part.feature(), part.version()))
+                .filter(part -> !agent.supersedes(part.feature(), part.version()))
                 .toList();
     }
 
@@ -78,11 +78,10 @@ public final class FeatureSets {
      *
      * @param now the versions of the installed features, by name
      */
-    public static List<ReleaseView.Part> parts(
-            ReleaseManifest release, InstalledProduct product, Map<String, String> now) {
+    public static List<ReleaseView.Part> parts(ReleaseManifest release, InstalledAgent agent, Map<String, String> now) {
         List<ReleaseView.Part> parts = new ArrayList<>();
-        if (release.bringsAgent()) {
-            parts.add(agent(product.version(), release.product()));
+        if (release.containsAgent()) {
+            parts.add(agent(agent.version(), release.product()));
         }
         release.features().stream()
                 .map(feature -> new ReleaseView.Part(
@@ -121,29 +120,29 @@ public final class FeatureSets {
      * @param known returns the manifest of an installed release, if this host has it
      * @throws RefusedException {@code RELEASE_UNFIT}
      */
-    public static void requireFit(
-            InstalledProduct product,
+    public static void requireCompatible(
+            InstalledAgent agent,
             List<ExtraFeature> parts,
             ReleaseManifest release,
             Function<Digest, Optional<ReleaseManifest>> known)
             throws RefusedException {
-        Map<String, String> now = full(product, parts);
+        Map<String, String> now = full(agent, parts);
         requireAllowed(release, List.of());
         requireOtherVersions(parts, release, known);
-        if (!release.bringsAgent()) {
-            requireNotSuperseded(product, release);
+        if (!release.containsAgent()) {
+            requireNotSuperseded(agent, release);
         }
         for (ReleaseManifest.Feature feature : release.features()) {
             String replaced = feature.replaces();
             if (!replaced.isEmpty() && !now.containsKey(replaced) && !now.containsKey(feature.name())) {
-                throw unfit(feature.name() + " replaces " + replaced + ", which is not installed on this host");
+                throw incompatible(feature.name() + " replaces " + replaced + ", which is not installed on this host");
             }
             for (ExtraFeature part : parts) {
                 boolean isReplacement = part.replaces().contains(feature.name());
                 if (isReplacement
                         && !replaced.equals(part.feature())
                         && release.feature(part.feature()).isEmpty()) {
-                    throw unfit("%2$s was replaced by %1$s, so the release must declare that it replaces %1$s"
+                    throw incompatible("%2$s was replaced by %1$s, so the release must declare that it replaces %1$s"
                             .formatted(part.feature(), feature.name()));
                 }
             }
@@ -159,7 +158,7 @@ public final class FeatureSets {
                     known.apply(part.release()).map(old -> jars(old, part)).orElse(Set.of());
             Set<String> next = jars(release, part);
             if (!previous.isEmpty() && !next.isEmpty() && !previous.equals(next)) {
-                throw unfit("The group already has %s %s with different contents; increase its Bundle-Version"
+                throw incompatible("The group already has %s %s with different contents; increase its Bundle-Version"
                         .formatted(part.feature(), part.version()));
             }
         }
@@ -179,11 +178,10 @@ public final class FeatureSets {
     }
 
     /** Refuses a feature that is older than the agent's own, which would immediately supersede it. */
-    private static void requireNotSuperseded(InstalledProduct product, ReleaseManifest release)
-            throws RefusedException {
+    private static void requireNotSuperseded(InstalledAgent agent, ReleaseManifest release) throws RefusedException {
         for (ReleaseManifest.Feature feature : release.features()) {
-            String own = product.features().get(feature.name());
-            if (own != null && InstalledProduct.newer(own, feature.version())) {
+            String own = agent.features().get(feature.name());
+            if (own != null && InstalledAgent.newer(own, feature.version())) {
                 throw new RefusedException(
                         Refusal.RELEASE_OLDER,
                         "The release contains %s %s, but the agent already includes version %s"
@@ -201,20 +199,20 @@ public final class FeatureSets {
     public static void requireAllowed(ReleaseManifest release, List<String> alsoReplaced) throws RefusedException {
         Set<String> replacedFeatures = new LinkedHashSet<>(alsoReplaced);
         for (ReleaseManifest.Feature feature : release.features()) {
-            if (!release.bringsAgent() && ImpactRules.of(feature) == UpdateImpact.COLD) {
-                throw cold(feature);
+            if (!release.containsAgent() && ImpactRules.of(feature) == UpdateImpact.COLD) {
+                throw requiresAgentUpdate(feature);
             }
             replacedFeatures.add(feature.replaces());
         }
         for (String replaced : replacedFeatures) {
             if (ImpactRules.ofName(replaced) == UpdateImpact.COLD) {
-                throw unfit(replaced + " cannot be replaced by another feature");
+                throw incompatible(replaced + " cannot be replaced by another feature");
             }
         }
     }
 
-    private static RefusedException cold(ReleaseManifest.Feature feature) {
-        return unfit(ImpactRules.foreign(feature)
+    private static RefusedException requiresAgentUpdate(ReleaseManifest.Feature feature) {
+        return incompatible(ImpactRules.foreign(feature)
                 .map(bundle -> ("%s contains the OSGi bundle %s, which is treated as part of the platform;"
                                 + " embed that library in your module instead")
                         .formatted(feature.name(), bundle))
@@ -234,12 +232,12 @@ public final class FeatureSets {
                         .formatted(part.feature(), release, reason));
     }
 
-    private static RefusedException unfit(String detail) {
+    private static RefusedException incompatible(String detail) {
         return new RefusedException(Refusal.RELEASE_UNFIT, detail);
     }
 
     /** Returns the highest impact of the given changes, or {@code HOT} if there are none. */
-    public static UpdateImpact greatest(List<ReleaseView.Part> parts) {
+    public static UpdateImpact highestImpact(List<ReleaseView.Part> parts) {
         return parts.stream()
                 .map(ReleaseView.Part::grade)
                 .max(Comparator.naturalOrder())

@@ -29,11 +29,11 @@ final class ImpactRules {
     static UpdateImpact of(ReleaseManifest.Feature feature) {
         UpdateImpact greatest = feature.bundles().stream()
                 .map(bundle -> ofBundle(bundle.symbolicName()))
-                .reduce(ofName(feature.name()), ImpactRules::greater);
-        return ofName(feature.replaces()) == UpdateImpact.WARM ? greater(greatest, UpdateImpact.WARM) : greatest;
+                .reduce(ofName(feature.name()), ImpactRules::max);
+        return ofName(feature.replaces()) == UpdateImpact.WARM ? max(greatest, UpdateImpact.WARM) : greatest;
     }
 
-    private static UpdateImpact greater(UpdateImpact one, UpdateImpact other) {
+    private static UpdateImpact max(UpdateImpact one, UpdateImpact other) {
         return one.compareTo(other) > 0 ? one : other;
     }
 

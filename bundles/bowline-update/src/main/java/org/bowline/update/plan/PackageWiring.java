@@ -28,18 +28,18 @@ import org.bowline.update.release.VerifiedRelease;
 public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String, List<BundleIdentity>> after) {
     /** @param known returns the releases that this host has verified; features of other releases count as empty */
     public static PackageWiring of(
-            InstalledProduct product,
+            InstalledAgent agent,
             List<ExtraFeature> before,
             List<ExtraFeature> after,
             Function<Digest, Optional<VerifiedRelease>> known) {
-        return new PackageWiring(bundles(product, before, known), bundles(product, after, known));
+        return new PackageWiring(bundles(agent, before, known), bundles(agent, after, known));
     }
 
     private static Map<String, List<BundleIdentity>> bundles(
-            InstalledProduct product, List<ExtraFeature> parts, Function<Digest, Optional<VerifiedRelease>> known) {
-        Map<String, List<BundleIdentity>> bundles = new TreeMap<>(product.bundles());
-        bundles.keySet().retainAll(FeatureSets.full(product, parts).keySet());
-        for (ExtraFeature part : FeatureSets.beyond(product, parts)) {
+            InstalledAgent agent, List<ExtraFeature> parts, Function<Digest, Optional<VerifiedRelease>> known) {
+        Map<String, List<BundleIdentity>> bundles = new TreeMap<>(agent.bundles());
+        bundles.keySet().retainAll(FeatureSets.full(agent, parts).keySet());
+        for (ExtraFeature part : FeatureSets.stillNeeded(agent, parts)) {
             bundles.put(
                     part.feature(),
                     known.apply(part.release())

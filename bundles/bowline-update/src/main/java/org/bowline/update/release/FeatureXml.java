@@ -28,7 +28,7 @@ import org.xml.sax.SAXException;
  */
 public record FeatureXml(Map<String, List<String>> features) {
     private static final int MAX_SIZE = 256 << 10; // bytes; the DOM needs up to 30 times as much memory
-    private static final Set<String> HARMLESS = Set.of("details", "feature", "capability", "requirement");
+    private static final Set<String> ALLOWED_ELEMENTS = Set.of("details", "feature", "capability", "requirement");
 
     /**
      * @throws IOException if the file cannot be read, or contains elements that a release must not have: other
@@ -56,7 +56,7 @@ public record FeatureXml(Map<String, List<String>> features) {
                     throw new IOException("unexpected element inside <bundle>");
                 }
                 bundles.add(part.getTextContent().strip());
-            } else if (!HARMLESS.contains(part.getLocalName())) {
+            } else if (!ALLOWED_ELEMENTS.contains(part.getLocalName())) {
                 throw new IOException("unexpected element " + part.getLocalName() + " in a feature");
             }
         }

@@ -24,15 +24,15 @@ import org.bowline.base.release.PublisherKey;
  *
  * @param all the trusted publishers, sorted by name
  * @param barred the installed publishers that the group's settings exclude
- * @param faults one message for each file that could not be read as a key
+ * @param problems one message for each file that could not be read as a key
  */
-public record Publishers(List<Publisher> all, List<Publisher> barred, List<String> faults) {
+public record Publishers(List<Publisher> all, List<Publisher> barred, List<String> problems) {
     private static final String SUFFIX = ".pem";
 
     public Publishers {
         all = List.copyOf(all);
         barred = List.copyOf(barred);
-        faults = List.copyOf(faults);
+        problems = List.copyOf(problems);
     }
 
     /**
@@ -79,7 +79,7 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
         }
         Map<Boolean, List<Publisher>> partitions = all.stream()
                 .collect(Collectors.partitioningBy(one -> allowed.stream().anyMatch(one.id()::startsWith)));
-        return new Publishers(partitions.get(true), partitions.get(false), faults);
+        return new Publishers(partitions.get(true), partitions.get(false), problems);
     }
 
     /**

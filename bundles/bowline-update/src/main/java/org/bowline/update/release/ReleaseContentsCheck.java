@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.base.release.AgentDescriptor;
 import org.bowline.base.release.Names;
-import org.bowline.base.release.ProductDescriptor;
 import org.bowline.base.release.ReleaseFormatException;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
@@ -30,12 +30,12 @@ public final class ReleaseContentsCheck {
 
     /** Returns whether the file must be unpacked in order to compare the release's contents with its manifest. */
     static boolean needsInspection(ReleaseManifest.Entry file) {
-        return file.ofRepository() || file.path().equals(ReleaseManifest.HOME + ProductDescriptor.FILE);
+        return file.belongsToRepository() || file.path().equals(ReleaseManifest.AGENT_PREFIX + AgentDescriptor.FILE);
     }
 
     /** Returns the maximum number of bytes that a host unpacks from the release. */
     public static long unpacked(ReleaseManifest manifest) {
-        return manifest.size(file -> file.ofHome() || needsInspection(file));
+        return manifest.size(file -> file.belongsToAgent() || needsInspection(file));
     }
 
     /**
@@ -88,8 +88,8 @@ public final class ReleaseContentsCheck {
                 }
             }
         }
-        if (manifest.bringsAgent()) {
-            requireProduct(manifest.product(), folder.resolve(ReleaseManifest.HOME));
+        if (manifest.containsAgent()) {
+            requireAgent(manifest.product(), folder.resolve(ReleaseManifest.AGENT_PREFIX));
         }
         if (!manifest.features().isEmpty()) {
             try {
@@ -102,9 +102,9 @@ public final class ReleaseContentsCheck {
         return bundles;
     }
 
-    private static void requireProduct(String version, Path home) throws RefusedException {
+    private static void requireAgent(String version, Path home) throws RefusedException {
         try {
-            ProductDescriptor found = ProductDescriptor.read(home.resolve(ProductDescriptor.FILE));
+            AgentDescriptor found = AgentDescriptor.read(home.resolve(AgentDescriptor.FILE));
             if (!found.version().equals(version)) {
                 throw mismatch(
                         "The release contains agent version " + found.version() + ", but was signed as " + version,

@@ -30,13 +30,13 @@ public final class ReleaseStore {
     private final ContentStore content;
     private final StagingFolder staging;
     private final Path folder;
-    private final ReleaseHomes homes;
+    private final ReleaseInstallations installations;
 
-    public ReleaseStore(ContentStore content, StagingFolder staging, Path folder, ReleaseHomes homes) {
+    public ReleaseStore(ContentStore content, StagingFolder staging, Path folder, ReleaseInstallations installations) {
         this.content = content;
         this.staging = staging;
         this.folder = folder;
-        this.homes = homes;
+        this.installations = installations;
     }
 
     /** Returns the local location of a path within a release. */
@@ -61,11 +61,11 @@ public final class ReleaseStore {
         }
         ReleaseManifest manifest = manifest(file, Optional.of(publishers));
         for (ReleaseManifest.Entry entry : manifest.files()) {
-            if (entry.ofRepository() && !holds(entry)) {
+            if (entry.belongsToRepository() && !contains(entry)) {
                 return Optional.empty();
             }
         }
-        return withHome && !homes.holds(manifest) ? Optional.empty() : Optional.of(manifest);
+        return withHome && !installations.contains(manifest) ? Optional.empty() : Optional.of(manifest);
     }
 
     /** Returns the manifest of a previously staged release without checking its signature, or empty if unknown. */
@@ -89,16 +89,16 @@ public final class ReleaseStore {
             publishers.signers(envelope);
             ReleaseManifest manifest = envelope.manifest();
             Predicate<ReleaseManifest.Entry> kept =
-                    entry -> ReleaseContentsCheck.needsInspection(entry) || withHome && entry.ofHome();
+                    entry -> ReleaseContentsCheck.needsInspection(entry) || withHome && entry.belongsToAgent();
             staging.requireSpace(manifest.size(kept));
             ReleaseContentsCheck.unpack(reader, manifest, files.path(), kept);
             for (ReleaseManifest.Entry entry : manifest.files()) {
-                if (entry.ofRepository()) {
+                if (entry.belongsToRepository()) {
                     place(entry, files.path().resolve(entry.path()), digest);
                 }
             }
             if (withHome) {
-                homes.place(manifest, files.path().resolve(ReleaseManifest.HOME));
+                installations.place(manifest, files.path().resolve(ReleaseManifest.AGENT_PREFIX));
             }
             Files.createDirectories(folder.resolve("releases"));
             AtomicFiles.replace(envelope(digest), envelope.json());
@@ -127,7 +127,7 @@ public final class ReleaseStore {
         }
         for (Path file : others) {
             for (ReleaseManifest.Entry entry : manifest(file).files()) {
-                if (entry.ofRepository() && !paths.contains(entry.path())) {
+                if (entry.belongsToRepository() && !paths.contains(entry.path())) {
                     Files.deleteIfExists(file(entry.path()));
                 }
             }
@@ -166,7 +166,7 @@ public final class ReleaseStore {
     private void place(ReleaseManifest.Entry entry, Path from, Digest release) throws IOException {
         Path target = file(entry.path());
         if (Files.exists(target)) {
-            if (holds(entry)) {
+            if (contains(entry)) {
                 return;
             }
             Optional<String> owner = owner(entry.path(), release);
@@ -186,14 +186,14 @@ public final class ReleaseStore {
         for (Path file : envelopes()) {
             ReleaseManifest manifest = manifest(file);
             ReleaseManifest.Entry entry = manifest.filesByPath().get(path);
-            if (!file.equals(envelope(excluded)) && entry != null && holds(entry)) {
+            if (!file.equals(envelope(excluded)) && entry != null && contains(entry)) {
                 return Optional.of(manifest.title());
             }
         }
         return Optional.empty();
     }
 
-    private boolean holds(ReleaseManifest.Entry entry) throws IOException {
+    private boolean contains(ReleaseManifest.Entry entry) throws IOException {
         return entry.matches(file(entry.path()));
     }
 }

@@ -80,7 +80,7 @@ public final class ReleaseVerifier {
         Boolean known = isRelease.get(digest);
         if (known == null && store.size(digest).isPresent()) {
             try (InputStream in = store.open(digest, 0)) {
-                known = ReleaseReader.looksLike(in.readNBytes(TarHeader.BLOCK));
+                known = ReleaseReader.looksLikeRelease(in.readNBytes(TarHeader.BLOCK));
             }
             isRelease.put(digest, known);
         }
@@ -179,7 +179,7 @@ public final class ReleaseVerifier {
      */
     private static Optional<ReleaseManifest> claimed(Envelope envelope) {
         try {
-            return Optional.of(envelope.manifest().brief());
+            return Optional.of(envelope.manifest().summary());
         } catch (ReleaseFormatException e) {
             return Optional.empty(); // the signature problem is the more useful refusal
         }

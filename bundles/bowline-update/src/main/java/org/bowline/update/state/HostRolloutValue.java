@@ -19,7 +19,7 @@ public record HostRolloutValue(
         return new HostRolloutValue(host, name, wave, false, HostRollout.State.WAITING, "", now);
     }
 
-    public HostRolloutValue to(HostRollout.State next, String newReason, long now) {
+    public HostRolloutValue withState(HostRollout.State next, String newReason, long now) {
         return state == next && reason.equals(newReason)
                 ? this
                 : new HostRolloutValue(host, name, wave, released, next, newReason, state == next ? since : now);
@@ -30,7 +30,7 @@ public record HostRolloutValue(
     }
 
     /** Returns this lane reset to the waiting state. */
-    public HostRolloutValue again(long now) {
+    public HostRolloutValue reset(long now) {
         return waiting(host, name, wave, now);
     }
 

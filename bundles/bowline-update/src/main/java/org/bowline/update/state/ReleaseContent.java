@@ -25,16 +25,18 @@ public final class ReleaseContent implements ContentUser {
     public Needs needs() {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Map<Digest, String> users = new HashMap<>();
-        now.want().releases().forEach(release -> users.put(release, "the hosts of this group, which run it"));
+        now.desiredReleases()
+                .releases()
+                .forEach(release -> users.put(release, "the hosts of this group, which run it"));
         now.run()
-                .filter(rollout -> !rollout.over())
+                .filter(rollout -> !rollout.finished())
                 .ifPresent(rollout -> Stream.concat(
                                 rollout.set().releases(), rollout.before().releases())
                         .forEach(release -> users.putIfAbsent(release, "the rollout of " + rollout.title())));
         return new Needs(
                 users,
                 List.of(
-                        ReleaseSlice.unchanged(WantedReleases.KEY, now.wanted()),
+                        ReleaseSlice.unchanged(DesiredReleases.KEY, now.desired()),
                         ReleaseSlice.unchanged(Rollout.KEY, now.rollout())));
     }
 }

@@ -43,18 +43,18 @@ public final class ReleaseSlice {
      * A consistent snapshot of the slice.
      *
      * @param known whether the group's state has been loaded; until then, missing values may still exist
-     * @param kept the rollouts that can be rolled back, including the newest one
+     * @param completed the rollouts that can be rolled back, including the newest one
      */
     public record Snapshot(
             GroupView view,
             boolean known,
-            Optional<Entry<WantedReleases>> wanted,
+            Optional<Entry<DesiredReleases>> desired,
             Optional<Entry<Rollout>> rollout,
-            KeptRollouts kept,
+            CompletedRollouts completed,
             Optional<Entry<UpdateFreeze>> frozen) {
         /** Returns the releases that every host should have. */
-        public WantedReleases want() {
-            return wanted.map(Entry::value).orElse(WantedReleases.NOTHING);
+        public DesiredReleases desiredReleases() {
+            return desired.map(Entry::value).orElse(DesiredReleases.NOTHING);
         }
 
         public Optional<Rollout> run() {
@@ -63,33 +63,34 @@ public final class ReleaseSlice {
 
         /** Returns the rollout that produced the current desired state, or empty if it is unknown. */
         public Optional<Rollout> origin() {
-            return kept.leadingTo(want());
+            return completed.leadingTo(desiredReleases());
         }
     }
 
     public Snapshot snapshot() {
         while (true) {
             GroupView before = group.view();
-            Optional<Entry<WantedReleases>> wanted = get(WantedReleases.KEY, WantedReleases.class);
+            Optional<Entry<DesiredReleases>> desired = get(DesiredReleases.KEY, DesiredReleases.class);
             Optional<Entry<Rollout>> rollout = get(Rollout.KEY, Rollout.class);
-            KeptRollouts earlier =
-                    get(KeptRollouts.KEY, KeptRollouts.class).map(Entry::value).orElse(KeptRollouts.NONE);
+            CompletedRollouts earlier = get(CompletedRollouts.KEY, CompletedRollouts.class)
+                    .map(Entry::value)
+                    .orElse(CompletedRollouts.NONE);
             Optional<Entry<UpdateFreeze>> frozen = get(UpdateFreeze.KEY, UpdateFreeze.class);
             GroupView after = group.view();
             if (before.id().equals(after.id()) && before.revision() == after.revision()) {
-                KeptRollouts kept =
+                CompletedRollouts kept =
                         rollout.map(Entry::value).map(earlier::after).orElse(earlier);
-                return new Snapshot(after, after.known(), wanted, rollout, kept, frozen);
+                return new Snapshot(after, after.hasState(), desired, rollout, kept, frozen);
             }
         }
     }
 
-    public Optional<Entry<LastOrderedRelease>> line(String name) {
-        return get(LastOrderedRelease.key(name), LastOrderedRelease.class);
+    public Optional<Entry<LastRequestedRelease>> lastRequested(String name) {
+        return get(LastRequestedRelease.key(name), LastRequestedRelease.class);
     }
 
     /** Returns the history, newest first. */
-    public List<RolloutHistoryEntry> past() {
+    public List<RolloutHistoryEntry> history() {
         return slice.all().entrySet().stream()
                 .filter(each -> each.getKey().startsWith(RolloutHistoryEntry.PREFIX))
                 .flatMap(each -> read(each.getKey(), each.getValue(), RolloutHistoryEntry.class).stream())
@@ -99,7 +100,7 @@ public final class ReleaseSlice {
     }
 
     /** Returns the history entry of a rollout, or empty if it has been evicted. */
-    public Optional<RolloutHistoryEntry> past(Rollout run) {
+    public Optional<RolloutHistoryEntry> history(Rollout run) {
         return get(RolloutHistoryEntry.key(run.number()), RolloutHistoryEntry.class)
                 .map(Entry::value);
     }
@@ -125,10 +126,10 @@ public final class ReleaseSlice {
     }
 
     /** Commits the desired releases, provided that they have not changed since the snapshot. */
-    public void adopt(WantedReleases want, Snapshot now) throws IOException {
+    public void adopt(DesiredReleases desired, Snapshot now) throws IOException {
         group.commit(new Commit(
-                List.of(put(WantedReleases.KEY, want)),
-                List.of(unchanged(WantedReleases.KEY, now.wanted())),
+                List.of(put(DesiredReleases.KEY, desired)),
+                List.of(unchanged(DesiredReleases.KEY, now.desired())),
                 Actor.SYSTEM));
     }
 

@@ -33,8 +33,8 @@ public record Rollout(
         String title,
         boolean canGoBack,
         int maxFailures,
-        WantedReleases set,
-        WantedReleases before,
+        DesiredReleases set,
+        DesiredReleases before,
         State state,
         String reason,
         int attempt,
@@ -63,21 +63,21 @@ public record Rollout(
     }
 
     /** Returns whether this rollout has ended, so that another one can start. */
-    public boolean over() {
+    public boolean finished() {
         return state == State.DONE || state == State.ENDED;
     }
 
     /** Returns whether the host is still waiting for its turn and must keep its current releases. */
-    public boolean holds(HostId host) {
-        return !over() && lane(host).filter(lane -> !lane.released()).isPresent();
+    public boolean holdsBack(HostId host) {
+        return !finished() && lane(host).filter(lane -> !lane.released()).isPresent();
     }
 
     /**
      * Returns whether this is a rollback that a host with the given releases can skip, because it never installed the
      * release that is being rolled back.
      */
-    public boolean spares(WantedReleases installed) {
-        return !over() && isRollback() && !before.equals(installed);
+    public boolean canSkip(DesiredReleases installed) {
+        return !finished() && isRollback() && !before.equals(installed);
     }
 
     public Optional<HostRolloutValue> lane(HostId host) {
@@ -85,13 +85,13 @@ public record Rollout(
     }
 
     /** Returns whether this rollout replaces the whole agent, in which case hosts are updated one at a time. */
-    public boolean cold() {
+    public boolean replacesAgent() {
         return !set.sameAgent(before);
     }
 
     /** Returns whether the host should install this rollout's target rather than the group's desired releases. */
     public boolean released(HostId host) {
-        return !over() && lane(host).filter(HostRolloutValue::released).isPresent();
+        return !finished() && lane(host).filter(HostRolloutValue::released).isPresent();
     }
 
     /** Returns a human-readable description of the outcome. */
@@ -118,7 +118,7 @@ public record Rollout(
         return at(next, newReason, attempt, lanes);
     }
 
-    public Rollout tryAgain(List<HostRolloutValue> next) {
+    public Rollout retry(List<HostRolloutValue> next) {
         return at(State.RUNNING, "", attempt + 1, next);
     }
 

@@ -8,28 +8,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.bowline.update.host.UpdateAttempt.Outcome;
-import org.bowline.update.state.WantedReleases;
+import org.bowline.update.state.DesiredReleases;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UpdateStateFileTest {
-    private static final WantedReleases FIRST = new WantedReleases(List.of(), "0.1.1", null);
-    private static final WantedReleases SECOND = new WantedReleases(List.of(), "0.1.2", null);
+    private static final DesiredReleases FIRST = new DesiredReleases(List.of(), "0.1.1", null);
+    private static final DesiredReleases SECOND = new DesiredReleases(List.of(), "0.1.2", null);
 
     @TempDir
     Path folder;
 
-    private static UpdateAttempt attempt(WantedReleases want, Outcome outcome) {
-        return new UpdateAttempt("1", "set", want, "", 0, outcome, "activation failed", "", "", List.of(), true);
+    private static UpdateAttempt attempt(DesiredReleases desired, Outcome outcome) {
+        return new UpdateAttempt("1", "set", desired, "", 0, outcome, "activation failed", "", "", List.of(), true);
     }
 
     @Test
     void aSuccessfulAttemptIsRememberedIfTheNextOneFails() throws Exception {
         UpdateStateFile state = UpdateStateFile.read(folder).withNewAttempt(attempt(FIRST, Outcome.KEPT));
 
-        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held())
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).installedOrInstalling())
                 .contains(FIRST);
-        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.REFUSED)).held())
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.REFUSED)).installedOrInstalling())
                 .contains(FIRST);
     }
 
@@ -37,7 +37,7 @@ class UpdateStateFileTest {
     void aFailedAttemptIsNotRecordedAsInstalled() throws Exception {
         UpdateStateFile state = UpdateStateFile.read(folder).withNewAttempt(attempt(FIRST, Outcome.RETURNED));
 
-        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).held())
+        assertThat(state.withNewAttempt(attempt(SECOND, Outcome.RETURNED)).installedOrInstalling())
                 .isEmpty();
     }
 

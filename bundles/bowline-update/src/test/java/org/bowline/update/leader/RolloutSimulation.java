@@ -27,9 +27,9 @@ import org.bowline.update.host.HostReport;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.RolloutSequence;
 import org.bowline.update.plan.RolloutTiming;
+import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.Rollout;
-import org.bowline.update.state.WantedReleases;
 
 /**
  * Simulates a rollout in a group with leaders {@code v1}, {@code v2}, … and followers {@code f1}, {@code f2}, …. The
@@ -109,8 +109,8 @@ final class RolloutSimulation {
                 "bowline 0.1.1",
                 true,
                 maxFailures,
-                new WantedReleases(List.of(new ExtraFeature("bowline-a", "0.1.1", List.of(), RELEASE)), "", null),
-                WantedReleases.NOTHING,
+                new DesiredReleases(List.of(new ExtraFeature("bowline-a", "0.1.1", List.of(), RELEASE)), "", null),
+                DesiredReleases.NOTHING,
                 State.RUNNING,
                 "",
                 1,
@@ -168,7 +168,7 @@ final class RolloutSimulation {
     RolloutSimulation step() {
         for (int i = 0; i < 50; i++) {
             hosts.refresh(run);
-            Rollout next = transitions.move(run, view, frozen, nanos / 1_000_000);
+            Rollout next = transitions.advance(run, view, frozen, nanos / 1_000_000);
             if (next.equals(run)) {
                 return this;
             }
@@ -204,7 +204,7 @@ final class RolloutSimulation {
                 new HostReport(rollout, run.attempt(), "set", state, reason, "0.1.0", Map.of(), List.of(), null);
         try {
             presence.get(name)
-                    .say(HostReport.KEY, JSON.writeValueAsString(report).getBytes(StandardCharsets.UTF_8));
+                    .publish(HostReport.KEY, JSON.writeValueAsString(report).getBytes(StandardCharsets.UTF_8));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
@@ -215,14 +215,14 @@ final class RolloutSimulation {
         String state = now ? "syncing" : "not-synced";
         String report = "{\"state\":\"syncing\",\"missing\":{\"%s\":{\"state\":\"%s\"},\"%s\":{\"state\":\"syncing\"}}}"
                 .formatted(RELEASE.value(), state, OTHER.value());
-        presence.get(name).say(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));
+        presence.get(name).publish(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));
         return step();
     }
 
     /** Reports that the host is fetching so much content that its report has no space to name the release. */
     RolloutSimulation fetchesMuch(String name, String others) {
         String report = "{\"revision\":4,\"state\":\"syncing\",\"missing\":{}%s}".formatted(others);
-        presence.get(name).say(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));
+        presence.get(name).publish(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));
         return step();
     }
 

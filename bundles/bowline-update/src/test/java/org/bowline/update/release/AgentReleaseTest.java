@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.base.release.ProductDescriptor;
+import org.bowline.base.release.AgentDescriptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +42,8 @@ class AgentReleaseTest {
         fixture.stage(agent());
 
         assertThat(home.resolve("bin/bowline-jvm")).isExecutable().hasContent("#!/bin/sh");
-        assertThat(home.resolve(ProductDescriptor.FILE)).isRegularFile();
-        assertThat(Files.isExecutable(home.resolve(ProductDescriptor.FILE))).isFalse();
+        assertThat(home.resolve(AgentDescriptor.FILE)).isRegularFile();
+        assertThat(Files.isExecutable(home.resolve(AgentDescriptor.FILE))).isFalse();
         assertThat(fixture.ready(agent())).isTrue();
         assertThat(base.resolve("tmp")).isEmptyDirectory();
     }
@@ -90,7 +90,7 @@ class AgentReleaseTest {
     void anAgentWithoutItsStartScriptIsStagedAgain() throws IOException {
         fixture.stage(agent());
         fixture.writeLauncherFile("current", "0.2.0");
-        Files.delete(fixture.homes().home("0.2.0").resolve("bin/bowline-jvm"));
+        Files.delete(fixture.homes().directory("0.2.0").resolve("bin/bowline-jvm"));
 
         fixture.stage(agent());
 
@@ -102,11 +102,10 @@ class AgentReleaseTest {
         assertRefused(
                 agent().manifest(json -> json.replace("\"product\":\"0.2.0\"", "\"product\":\"9\"")),
                 Refusal.RELEASE_MISMATCH);
+        assertRefused(agent().file("home/" + AgentDescriptor.FILE, "featuresBoot = none\n"), Refusal.RELEASE_MISMATCH);
+        String config = new String(agent().home().get(AgentDescriptor.FILE), StandardCharsets.UTF_8);
         assertRefused(
-                agent().file("home/" + ProductDescriptor.FILE, "featuresBoot = none\n"), Refusal.RELEASE_MISMATCH);
-        String config = new String(agent().home().get(ProductDescriptor.FILE), StandardCharsets.UTF_8);
-        assertRefused(
-                agent().file("home/" + ProductDescriptor.FILE, config + "#".repeat(1 << 20)), Refusal.RELEASE_MISMATCH);
+                agent().file("home/" + AgentDescriptor.FILE, config + "#".repeat(1 << 20)), Refusal.RELEASE_MISMATCH);
         assertRefused(
                 agent().manifest(json -> json.replace("home/bin/bowline-jvm", "home/bin/other")),
                 Refusal.NOT_A_RELEASE);

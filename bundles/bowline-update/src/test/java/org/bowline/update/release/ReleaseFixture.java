@@ -16,7 +16,7 @@ final class ReleaseFixture {
     private final ReleaseBuilder.Publisher publisher;
     private final ReleaseVerifier verifier;
     private final ReleaseStore releases;
-    private final ReleaseHomes homes;
+    private final ReleaseInstallations homes;
 
     ReleaseFixture(Path base, ReleaseBuilder.Publisher publisher) throws IOException {
         this.base = base;
@@ -24,12 +24,12 @@ final class ReleaseFixture {
         publisher.install(base.resolve("publishers"), "acme");
         StagingFolder staging = new StagingFolder(base.resolve("tmp"));
         StoredBytes store = new StoredBytes(contents);
-        homes = new ReleaseHomes(base.resolve("releases"));
+        homes = new ReleaseInstallations(base.resolve("releases"));
         verifier = new ReleaseVerifier(store, base.resolve("publishers"), staging, List::of);
         releases = new ReleaseStore(store, staging, base.resolve("update"), homes);
     }
 
-    ReleaseHomes homes() {
+    ReleaseInstallations homes() {
         return homes;
     }
 

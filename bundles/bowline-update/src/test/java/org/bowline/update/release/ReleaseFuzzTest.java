@@ -50,7 +50,7 @@ class ReleaseFuzzTest {
 
     @Test
     void survivesFuzzedManifests() throws IOException {
-        Fuzz.feed(json -> ReleaseManifest.parse(json).brief(), envelope().payload());
+        Fuzz.feed(json -> ReleaseManifest.parse(json).summary(), envelope().payload());
     }
 
     @Test
@@ -72,7 +72,7 @@ class ReleaseFuzzTest {
                 IntStream.range(0, 300_000).mapToObj(i -> "\"" + i + "\":0,").collect(Collectors.joining());
         String json = "{" + fields + new String(envelope().json(), StandardCharsets.UTF_8).substring(1);
 
-        assertThat(json.length()).isLessThan(Envelope.LARGEST);
+        assertThat(json.length()).isLessThan(Envelope.MAX_SIZE);
         assertThatIOException().isThrownBy(() -> Envelope.parse(bytes(json)));
     }
 

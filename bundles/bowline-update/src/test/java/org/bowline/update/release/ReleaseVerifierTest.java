@@ -141,7 +141,7 @@ class ReleaseVerifierTest {
         Files.writeString(keys.resolve("broken.pem"), "not a key");
 
         assertThat(verify(builder().signed(acme)).refused()).isEmpty();
-        assertThat(verifier.publishers().faults()).singleElement().asString().contains("broken.pem");
+        assertThat(verifier.publishers().problems()).singleElement().asString().contains("broken.pem");
     }
 
     @Test
@@ -352,9 +352,9 @@ class ReleaseVerifierTest {
         assertThat(verifier.looksLikeRelease(digest)).isTrue();
     }
 
-    private static int indexOf(byte[] all, byte[] wanted) {
-        for (int at = 0; at + wanted.length <= all.length; at++) {
-            if (Arrays.equals(all, at, at + wanted.length, wanted, 0, wanted.length)) {
+    private static int indexOf(byte[] all, byte[] desired) {
+        for (int at = 0; at + desired.length <= all.length; at++) {
+            if (Arrays.equals(all, at, at + desired.length, desired, 0, desired.length)) {
                 return at;
             }
         }

@@ -14,7 +14,7 @@ import org.bowline.api.content.Digest;
 /** A content store that is backed by a map. */
 record StoredBytes(Map<Digest, byte[]> contents) implements ContentStore {
     @Override
-    public Set<Digest> held() {
+    public Set<Digest> digests() {
         return contents.keySet();
     }
 

@@ -101,7 +101,7 @@ final class Findings {
         List<String> lines = all.stream()
                 .sorted(Comparator.comparing(Finding::line).thenComparing(Finding::text))
                 .limit(SHOWN)
-                .map(one -> "Line " + one.line() + ": " + DisplayName.shown(one.text(), LONGEST))
+                .map(one -> "Line " + one.line() + ": " + DisplayName.sanitise(one.text(), LONGEST))
                 .collect(Collectors.toList());
         if (all.size() > SHOWN) {
             lines.add("There are " + (all.size() - SHOWN) + " more");

@@ -33,7 +33,7 @@ record Workload(Pod pod, Map<String, String> labels, Map<String, String> nodeSel
         return nodeSelector.entrySet().stream().allMatch(label -> switch (label.getKey()) {
             case HOSTNAME -> label.getValue().equalsIgnoreCase(node.name());
             case OS -> label.getValue().equals("linux");
-            default -> label.getKey().equals(ROLE + node.role().word()); // "" in kubeadm, "true" in k3s
+            default -> label.getKey().equals(ROLE + node.role().label()); // "" in kubeadm, "true" in k3s
         });
     }
 }

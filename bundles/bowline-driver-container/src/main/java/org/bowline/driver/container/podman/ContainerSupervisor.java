@@ -121,7 +121,8 @@ final class ContainerSupervisor {
             long logged = context.logs().prepare(pod, spec);
             context.podman().run(arguments());
             restarts++;
-            Duration minReady = pod.lifecycle().minReady().plus(pauses.failures() == 0 ? Duration.ZERO : pauses.next());
+            Duration minReady =
+                    pod.lifecycle().minReady().plus(pauses.failures() == 0 ? Duration.ZERO : pauses.nextDelay());
             watch(
                     context.podman().inspect(name).orElseThrow(() -> new IOException("it was removed")),
                     logged,
@@ -237,7 +238,7 @@ final class ContainerSupervisor {
     }
 
     private void fail(String how) {
-        Duration pause = pauses.failed();
+        Duration pause = pauses.recordFailure();
         status = PodStatus.failed(title() + " " + how);
         LOG.warn(
                 "{}; {}",

@@ -103,7 +103,7 @@ final class PodSupervisor {
             LOG.warn(
                     "{}; it is tried again in {} s",
                     status.reason(),
-                    pauses.failed().toSeconds());
+                    pauses.recordFailure().toSeconds());
             return false;
         }
     }

@@ -54,7 +54,7 @@ final class ProbeRunner {
     }
 
     private void run() throws IOException {
-        Duration timeout = ReconcileLoop.sooner(probe.timeout(), MAX_TIMEOUT);
+        Duration timeout = ReconcileLoop.min(probe.timeout(), MAX_TIMEOUT);
         if (!probe.command().isEmpty()) {
             List<String> arguments = new ArrayList<>(List.of("exec", container));
             arguments.addAll(probe.command());

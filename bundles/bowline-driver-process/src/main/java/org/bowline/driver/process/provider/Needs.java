@@ -40,7 +40,7 @@ public record Needs(List<String> programs, List<String> ports, List<String> imag
     /** Reads the {@code needs} key of a section. */
     static Needs read(YamlSection outer) {
         return outer.section("needs")
-                .map(section -> section.end(new Needs(
+                .map(section -> section.requireNoUnknownKeys(new Needs(
                         section.texts("programs", PROGRAM.asMatchPredicate(), "the name of a program"),
                         section.texts("ports", Needs::isPort, "a port such as 80 or 53/udp"),
                         section.texts("images", IMAGE.asMatchPredicate(), "the name of an image"),

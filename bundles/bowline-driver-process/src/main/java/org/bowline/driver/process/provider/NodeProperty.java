@@ -13,7 +13,7 @@ enum NodeProperty {
     ADDRESS(Peer::address),
     /** The address in URL form, with brackets around an IPv6 address. */
     HOST(node -> node.address().contains(":") ? "[" + node.address() + "]" : node.address()),
-    ROLE(node -> node.role().word());
+    ROLE(node -> node.role().label());
 
     private final Function<Peer, String> value;
 

@@ -51,7 +51,7 @@ public final class ProviderStore {
     static RefusedException invalid(String detail) {
         return new RefusedException(
                 Refusal.PROVIDER_INVALID,
-                detail.length() > MAX_DETAIL ? DisplayName.shown(detail, MAX_DETAIL) : detail);
+                detail.length() > MAX_DETAIL ? DisplayName.sanitise(detail, MAX_DETAIL) : detail);
     }
 
     private static TarReader archive(InputStream in) {
@@ -120,7 +120,7 @@ public final class ProviderStore {
         last = Optional.of(current);
         Path unfinished = folder.resolve(UNFINISHED);
         FileTree.delete(unfinished);
-        for (Path other : FileTree.beside(current.files())) {
+        for (Path other : FileTree.siblings(current.files())) {
             AtomicFiles.move(other, unfinished);
             FileTree.delete(unfinished);
         }
@@ -134,7 +134,7 @@ public final class ProviderStore {
 
     private static byte[] manifest(TarReader archive) throws IOException {
         Optional<Member> first = archive.next();
-        if (first.filter(member -> member.path().equals(MANIFEST) && !member.folder())
+        if (first.filter(member -> member.path().equals(MANIFEST) && !member.directory())
                 .isEmpty()) {
             throw invalid("The archive does not begin with " + MANIFEST);
         }
@@ -180,7 +180,7 @@ public final class ProviderStore {
     }
 
     private static void write(TarReader archive, Member member, Path target) throws IOException {
-        if (member.folder()) {
+        if (member.directory()) {
             Files.createDirectories(target);
             return;
         }

@@ -58,7 +58,7 @@ final class ProviderYaml {
         top.section("lists")
                 .ifPresent(section ->
                         section.all(LIST).forEach((key, list) -> lists.put(key, list(new YamlSection(key, list)))));
-        return top.end(
+        return top.requireNoUnknownKeys(
                 new Provider(name, version, UpgradeRule.read(top), Needs.read(top), lists, roles(top, lists.keySet())));
     }
 
@@ -66,9 +66,9 @@ final class ProviderYaml {
         Map<NodeRole, RoleCommands> roles = new EnumMap<>(NodeRole.class);
         Optional<RoleCommands> every = top.section(EVERY_NODE).map(section -> RoleYaml.read(section, lists));
         for (NodeRole role : NodeRole.values()) {
-            Optional<YamlSection> own = top.section(role.word());
+            Optional<YamlSection> own = top.section(role.label());
             if (own.isPresent() && every.isPresent()) {
-                throw own.get().fault("cannot be combined with " + EVERY_NODE);
+                throw own.get().error("cannot be combined with " + EVERY_NODE);
             }
             own.map(section -> RoleYaml.read(section, lists))
                     .or(() -> every)
@@ -85,12 +85,12 @@ final class ProviderYaml {
         ScalarNode text = YamlSection.scalar("each", section.require("each"));
         String between = section.text("between").orElse(",");
         if (text.getValue().length() + between.length() > MAX_LIST_TEXT) {
-            throw section.fault("the combined length of each and between exceeds " + MAX_LIST_TEXT + " characters");
+            throw section.error("the combined length of each and between exceeds " + MAX_LIST_TEXT + " characters");
         }
         Template each = Template.of(text, variables);
         String of = section.text("of", ROLE, "one of " + ROLE);
         Set<NodeRole> roles = new TreeSet<>(Set.of(NodeRole.values()));
-        roles.removeIf(role -> !of.equals(EVERY_NODE) && !of.equals(role.word()));
-        return section.end(new NodeList(roles, each, between));
+        roles.removeIf(role -> !of.equals(EVERY_NODE) && !of.equals(role.label()));
+        return section.requireNoUnknownKeys(new NodeList(roles, each, between));
     }
 }

@@ -48,7 +48,7 @@ final class RoleYaml {
     static RoleCommands read(YamlSection role, Set<String> lists) {
         RoleYaml yaml = new RoleYaml(role, TemplateVariables.names(false, lists));
         Set<String> withPeer = TemplateVariables.names(true, lists);
-        return role.end(new RoleCommands(
+        return role.requireNoUnknownKeys(new RoleCommands(
                 templates(role, "files", TarReader.PATH, yaml.variables),
                 yaml.command("snapshot", yaml.variables, HOUR),
                 yaml.command("prepare", yaml.variables, HOUR),
@@ -66,12 +66,12 @@ final class RoleYaml {
     private CommandTemplate start() {
         role.require("start");
         YamlSection section = role.section("start", "run").orElseThrow();
-        return section.end(command(section, variables, Duration.ZERO, Duration.ZERO));
+        return section.requireNoUnknownKeys(command(section, variables, Duration.ZERO, Duration.ZERO));
     }
 
     private Optional<Health> health() {
         return role.section("health", "run")
-                .map(section -> section.end(new Health(
+                .map(section -> section.requireNoUnknownKeys(new Health(
                         command(section, variables, HEALTH_TIMEOUT, MINUTE),
                         duration(section, "every", HEALTH_INTERVAL, HOUR),
                         duration(section, "patience", Duration.ZERO, HOUR))));
@@ -83,7 +83,7 @@ final class RoleYaml {
 
     private static Stop stop(YamlSection section) {
         boolean named = section.find("signal").isPresent();
-        return section.end(new Stop(
+        return section.requireNoUnknownKeys(new Stop(
                 named ? section.text("signal", SIGNAL, "one of " + SIGNAL) : STOP.signal(),
                 duration(section, "within", STOP.within(), Stop.MAX_TIMEOUT),
                 section.find("children").isPresent()
@@ -96,7 +96,7 @@ final class RoleYaml {
         publicVariables.remove(TemplateVariables.SECRET);
         Map<String, Template> facts = templates(role, "facts", FACT, publicVariables);
         if (facts.size() > MAX_FACTS) {
-            throw role.fault("facts", "at most " + MAX_FACTS + " are allowed");
+            throw role.error("facts", "at most " + MAX_FACTS + " are allowed");
         }
         return facts;
     }
@@ -123,7 +123,7 @@ final class RoleYaml {
 
     /** Parses a one-shot command, which is killed if it exceeds its timeout. */
     private Optional<CommandTemplate> command(String key, Set<String> names, Duration max) {
-        return role.section(key, "run").map(section -> section.end(command(section, names, max, max)));
+        return role.section(key, "run").map(section -> section.requireNoUnknownKeys(command(section, names, max, max)));
     }
 
     /**
@@ -168,6 +168,6 @@ final class RoleYaml {
                 return time;
             }
         }
-        throw section.fault(key, "expected a duration such as 10s or 2m, up to " + max.toSeconds() + "s");
+        throw section.error(key, "expected a duration such as 10s or 2m, up to " + max.toSeconds() + "s");
     }
 }

@@ -21,7 +21,7 @@ public record UpgradeRule(List<String> from, Optional<String> warning) {
     /** Reads the {@code upgrade} key of a provider.yaml. */
     static UpgradeRule read(YamlSection top) {
         return top.section("upgrade")
-                .map(section -> section.end(new UpgradeRule(
+                .map(section -> section.requireNoUnknownKeys(new UpgradeRule(
                         section.texts("from", ProviderYaml.VERSION.asMatchPredicate(), "a version such as 1.30"),
                         section.find("warning")
                                 .map(node -> section.text("warning", WARNING, "one line of up to 500 characters")))))

@@ -22,7 +22,7 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
 
     static ProcessFingerprint of(long pid, String mark) throws IOException {
         Row row = ProcessTable.row(pid).orElseThrow(() -> new IOException("process " + pid + " exited immediately"));
-        return new ProcessFingerprint(pid, ProcessTable.boot(), row.started(), mark);
+        return new ProcessFingerprint(pid, ProcessTable.bootId(), row.started(), mark);
     }
 
     boolean alive() {
@@ -34,7 +34,7 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
 
     private boolean thisBoot() {
         try {
-            return boot.equals(ProcessTable.boot());
+            return boot.equals(ProcessTable.bootId());
         } catch (IOException e) {
             return false; // without /proc, the agent cannot have started any process
         }
@@ -50,7 +50,7 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
             return List.of();
         }
         List<Row> all = ProcessTable.all();
-        Set<Long> descendants = new HashSet<>(ProcessTable.with(VARIABLE + "=" + mark, all));
+        Set<Long> descendants = new HashSet<>(ProcessTable.withEnvironmentVariable(VARIABLE + "=" + mark, all));
         boolean reused = // if the PID was reused, the original session has ended
                 all.stream().anyMatch(row -> row.pid() == pid && row.started() != started);
         boolean grown = true;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.thread.Backoff;
 import org.bowline.driver.process.run.OneShotCommand.Outcome;
@@ -231,7 +231,7 @@ final class ProcessReconciler {
                 log.output().redirect(),
                 fingerprint -> records.write(records.processFile(), SavedProcess.of(fingerprint, spec, false)));
         LOG.info("Started {} as process {}", spec.title(), process.fingerprint().pid());
-        LivenessProbe probe = new LivenessProbe(records, restarts.next(), false);
+        LivenessProbe probe = new LivenessProbe(records, restarts.nextDelay(), false);
         running = Optional.of(
                 new RunningProcess(process, SavedProcess.of(process.fingerprint(), spec, false), probe, logged));
     }
@@ -246,7 +246,7 @@ final class ProcessReconciler {
         if (age.compareTo(limits.steady()) >= 0) {
             restarts.reset();
         }
-        Duration pause = restarts.failed();
+        Duration pause = restarts.recordFailure();
         String title = current.map(ProcessSpec::title).orElse("The process");
         String reason = "%s %s; restarting in %d s".formatted(title, description, pause.toSeconds());
         failure = Optional.of(new Failure(reason, logFile));
@@ -284,9 +284,9 @@ final class ProcessReconciler {
         return ProcessStatus.starting(spec, spec.title() + " is starting" + (message.isEmpty() ? "" : "; " + message));
     }
 
-    private Optional<Complaint> flood(ProcessSpec spec) {
+    private Optional<Problem> flood(ProcessSpec spec) {
         return log.isFlooded()
-                ? Optional.of(new Complaint(
+                ? Optional.of(new Problem(
                         spec.title() + " is flooding its log; most of the output is discarded",
                         "Check " + log.output().file() + " and reduce the amount of output."))
                 : Optional.empty();

@@ -3,14 +3,14 @@ package org.bowline.driver.process.run;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bowline.api.cluster.RoleState;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 
 /**
  * The status of the process at the last check.
  *
  * @param spec the spec that the status refers to
  */
-record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Complaint> complaint) {
+record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Problem> problem) {
     static final ProcessStatus NOTHING = new ProcessStatus(Optional.empty(), RoleState.starting(""), Optional.empty());
 
     /**
@@ -26,14 +26,14 @@ record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Compl
         return new ProcessStatus(
                 Optional.of(spec),
                 RoleState.failed(failure.reason(), fix),
-                Optional.of(new Complaint(failure.reason(), fix)));
+                Optional.of(new Problem(failure.reason(), fix)));
     }
 
     static ProcessStatus starting(ProcessSpec spec, String reason) {
         return new ProcessStatus(Optional.of(spec), RoleState.starting(reason), Optional.empty());
     }
 
-    static ProcessStatus running(ProcessSpec spec, Optional<Complaint> complaint) {
+    static ProcessStatus running(ProcessSpec spec, Optional<Problem> complaint) {
         return new ProcessStatus(Optional.of(spec), RoleState.running(spec.facts()), complaint);
     }
 

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
-import org.bowline.api.peers.HealthCheck.Complaint;
+import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.driver.process.run.OneShotCommand.Outcome;
 import org.bowline.driver.process.run.ProcessSpec.Stop;
@@ -66,8 +66,8 @@ public final class ProcessSupervisor {
     }
 
     /** Returns the current health problem, if any. */
-    public Optional<Complaint> complaint() {
-        return reconciler.status().complaint();
+    public Optional<Problem> problem() {
+        return reconciler.status().problem();
     }
 
     /** Returns the provider of the most recently started process, or empty if that process is known to have exited. */

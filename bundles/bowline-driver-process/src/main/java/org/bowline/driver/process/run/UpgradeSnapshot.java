@@ -39,7 +39,7 @@ final class UpgradeSnapshot implements Closeable {
         }
         command = Optional.empty();
         if (!outcome.get().success()) {
-            retries.failed();
+            retries.recordFailure();
             String reason = "The old version is still running because the snapshot command of %s %s"
                     .formatted(spec.title(), outcome.get().message());
             failure = Optional.of(new Failure(reason, records.output(NAME)));

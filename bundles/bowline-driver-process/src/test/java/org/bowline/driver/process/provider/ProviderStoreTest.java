@@ -170,7 +170,7 @@ class ProviderStoreTest {
     /** A store whose content is removed right after it was opened. */
     private record Swept() implements ContentStore {
         @Override
-        public Set<Digest> held() {
+        public Set<Digest> digests() {
             return Set.of();
         }
 
@@ -203,10 +203,10 @@ class ProviderStoreTest {
     @Test
     void rejectsContentThatDoesNotMatchItsDigest() throws Exception {
         Digest content = store.put(good().bytes());
-        store.spoil(content, good().file("evil", "").bytes());
+        store.corrupt(content, good().file("evil", "").bytes());
 
         assertThatThrownBy(() -> providers.unpacked(content)).hasMessageContaining("does not match");
-        store.spoil(content, good().bytes());
+        store.corrupt(content, good().bytes());
         assertThat(providers.unpacked(content).files()).isDirectoryNotContaining("glob:**evil");
     }
 }

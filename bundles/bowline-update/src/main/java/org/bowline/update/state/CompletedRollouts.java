@@ -1,0 +1,42 @@
+package org.bowline.update.state;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bowline.api.update.RolloutView;
+
+/**
+ * The completed rollouts that have not been rolled back, newest first and without their lanes. Each rollback undoes one
+ * of them. The value stored under {@link #KEY} is the list as of the start of the newest rollout.
+ */
+public record CompletedRollouts(List<Rollout> rollouts) {
+    public static final String KEY = "kept";
+
+    /** The empty list, with nothing to roll back. */
+    public static final CompletedRollouts NONE = new CompletedRollouts(List.of());
+
+    private static final int MAX_ROLLOUTS = 10;
+
+    public CompletedRollouts {
+        rollouts = List.copyOf(rollouts);
+    }
+
+    /** Returns the list after the given rollout. Only a completed rollout changes it. */
+    CompletedRollouts after(Rollout run) {
+        if (run.state() != RolloutView.State.DONE) {
+            return this;
+        }
+        Stream<Rollout> next = !run.isRollback()
+                ? Stream.concat(Stream.of(run.with(List.of())), rollouts.stream())
+                : rollouts.stream().filter(older -> older.number() < run.undoes());
+        return new CompletedRollouts(next.limit(MAX_ROLLOUTS).toList());
+    }
+
+    /** Returns the newest rollout that produced the set. The agent version is ignored unless it came from a release. */
+    Optional<Rollout> leadingTo(DesiredReleases set) {
+        return rollouts.stream()
+                .filter(run -> run.set().parts().equals(set.parts())
+                        && run.set().agentRelease().equals(set.agentRelease()))
+                .findFirst();
+    }
+}
