@@ -23,8 +23,8 @@ export function Releases({ updates }: { updates: Updates }) {
       <div class="empty small">
         <Icon name="updates" />
         <p>
-          No releases yet. Build one with <code>bin/bowline release</code>, sign it with{' '}
-          <code>bin/bowline sign</code>, and drop the file on this page on the leader.
+          No releases yet. Build one with <code>bowline release</code>, sign it with{' '}
+          <code>bowline sign</code>, and drop the file on this page on the leader.
         </p>
       </div>
     );

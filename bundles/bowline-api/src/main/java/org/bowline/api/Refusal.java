@@ -61,7 +61,7 @@ public enum Refusal implements RefusalType {
             409,
             5,
             "Another machine is using this host's key",
-            "Run bin/bowline link:new-identity on the cloned machine, not on the original."),
+            "Run bowline link:new-identity on the cloned machine, not on the original."),
     VERSION_INCOMPATIBLE(409, 5, "The agent versions are incompatible", "Update both agents to the same release."),
     LINK_IN_PROGRESS(409, 5, "Linking is already in progress", "Wait for it to finish."),
     NOT_LEADING(409, 5, "This host is not a leader", "Press Generate token first."),
@@ -187,9 +187,8 @@ public enum Refusal implements RefusalType {
             "Upload the files in smaller batches, or pack them into a single file."),
     UPLOADS_TOO_MANY(429, 5, "Too many concurrent uploads", "Wait for another upload to finish, or cancel one."),
     CHECKSUM_MISMATCH(400, 5, "The uploaded data does not match its checksum", "Upload the file again."),
-    NOT_A_RELEASE(
-            400, 5, "The file is not a release", "Create releases with bin/bowline release and bin/bowline sign."),
-    RELEASE_UNSIGNED(403, 5, "The release is not signed", "Sign the release offline with bin/bowline sign."),
+    NOT_A_RELEASE(400, 5, "The file is not a release", "Create releases with bowline release and bowline sign."),
+    RELEASE_UNSIGNED(403, 5, "The release is not signed", "Sign the release offline with bowline sign."),
     PLUGIN_UNKNOWN(404, 4, "The group has no such plug-in", "Check the Updates page, or run update:status."),
     PUBLISHER_UNKNOWN(
             403,
@@ -215,7 +214,7 @@ public enum Refusal implements RefusalType {
             403,
             5,
             "A module's name or version does not match the signed manifest",
-            "Ask the publisher for a release built with bin/bowline release."),
+            "Ask the publisher for a release built with bowline release."),
     RELEASE_UNFIT(
             409,
             5,

@@ -35,7 +35,7 @@ class UpdatesPageTest extends PageTest {
         open("standalone");
 
         browser.see("This host has no trusted publisher", "etc/publishers/NAME.pem");
-        browser.see("No releases yet", "bin/bowline sign");
+        browser.see("No releases yet", "bowline sign");
     }
 
     @Test

@@ -69,7 +69,7 @@ public record PairingToken(
                         + addresses.get(0)
                         + ". If that is another host, both hosts have the same key because a disk was"
                         + " copied. On the copy, never on the original, run"
-                        + " bin/bowline link:new-identity";
+                        + " bowline link:new-identity";
     }
 
     @Override

@@ -33,6 +33,6 @@ public final class CopyHealth implements HealthCheck {
         String reason = at.isEmpty()
                 ? "Another machine is using this host's key in the group, because a disk was copied"
                 : "A copy of this host with the same key is running at " + at;
-        return new Problem(reason, "Run bin/bowline link:new-identity on the copy");
+        return new Problem(reason, "Run bowline link:new-identity on the copy");
     }
 }

@@ -81,6 +81,6 @@ public final class UiUnavailablePage extends HttpServlet {
         }
         return StartupProblem.isUpdating(installer)
                 ? "The Local UI is being updated."
-                : "The agent is starting, or the Local UI is not installed. You can use bin/bowline instead.";
+                : "The agent is starting, or the Local UI is not installed. You can use the bowline command instead.";
     }
 }
