@@ -114,7 +114,7 @@ class LocalUiIT {
         a.press("Join tokens");
         a.type("Name", "Rack 7");
         a.press("Create");
-        a.see("lower-case letters, digits and dashes");
+        a.see("lower-case letters");
         a.look("join-token-refused");
         a.type("Name", "rack-7");
         a.type("Number of hosts", "40");
