@@ -14,8 +14,12 @@ export function Chip({ tone, icon, text }: { tone: Tone; icon?: IconName; text: 
   );
 }
 
-export function StatusChip({ status }: { status: HostRow['status'] }) {
-  if (status === 'ready') return <Chip tone="good" icon="check" text="Ready" />;
+/** The last known state of an unreachable host is never green. */
+const goodTone = (host: HostRow): Tone => (host.health.state === 'unreachable' ? 'calm' : 'good');
+
+export function StatusChip({ host }: { host: HostRow }) {
+  const { status } = host;
+  if (status === 'ready') return <Chip tone={goodTone(host)} icon="check" text="Ready" />;
   if (status === 'in-use') return <Chip tone="accent" icon="cluster" text="In-Use" />;
   return (
     <span title="The host is still leaving the cluster. It will be Ready when that is complete.">
@@ -48,8 +52,9 @@ export function Why({ cell }: { cell: Pick<Cell, 'reason' | 'fix'> }) {
   );
 }
 
-export function ContentCell({ cell }: { cell: Cell }) {
-  if (cell.state === 'synced') return <Chip tone="good" icon="check" text="Synced" />;
+export function ContentCell({ host }: { host: HostRow }) {
+  const cell = host.content;
+  if (cell.state === 'synced') return <Chip tone={goodTone(host)} icon="check" text="Synced" />;
   if (cell.state === 'syncing') {
     return (
       <span class="cell">

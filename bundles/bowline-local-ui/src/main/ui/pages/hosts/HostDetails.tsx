@@ -29,10 +29,10 @@ export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => v
           <Role host={host} />
         </Fact>
         <Fact name="Status">
-          <StatusChip status={host.status} />
+          <StatusChip host={host} />
         </Fact>
         <Fact name="Content">
-          <ContentCell cell={host.content} />
+          <ContentCell host={host} />
         </Fact>
         <Fact name="Health">
           <HealthCell cell={host.health} lastContact={host.lastContact} />

@@ -30,10 +30,10 @@ export function Row({ host, onAction }: { host: HostRow; onAction: (action: Host
         <Role host={host} />
       </td>
       <td>
-        <StatusChip status={host.status} />
+        <StatusChip host={host} />
       </td>
       <td>
-        <ContentCell cell={host.content} />
+        <ContentCell host={host} />
       </td>
       <td>
         <HealthCell cell={host.health} lastContact={host.lastContact} />

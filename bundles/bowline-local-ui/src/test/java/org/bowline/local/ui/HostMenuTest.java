@@ -30,6 +30,9 @@ class HostMenuTest extends PageTest {
     void anUnreachableHostShowsWhenItWasLastSeen() {
         browser.see("Unreachable since", "Check that the host is running");
         assertThat(browser.text()).as("the time is shown only once").doesNotContain("since 20");
+        assertThat(browser.attribute("tbody tr:last-child .chip:not(.accent)", "class"))
+                .as("the last known status")
+                .isEqualTo("chip calm");
     }
 
     @Test
