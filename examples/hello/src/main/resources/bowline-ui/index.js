@@ -12,7 +12,7 @@ function HelloPage() {
     h(PageHead, { title: 'Hello' }),
     h(Card, { title: 'Greet another host' },
       h(Field, { label: 'Host', value: host, onInput: setHost }),
-      h(Button, { kind: 'primary', onClick: greet, busy, reason }, 'Greet'),
+      h('p', null, h(Button, { kind: 'primary', onClick: greet, busy, reason }, 'Greet')),
       h(ProblemNotice, { problem }),
       h('p', { role: 'status' }, reply)),
   ];

@@ -263,7 +263,7 @@ public final class MemoryGroup implements Group {
                 && leaderLost
                         .filter(lost -> lost.compareTo(LEADER_LOST_TIMEOUT) >= 0)
                         .isEmpty()) {
-            throw new RefusedException(Refusal.LEADER_REACHABLE, "The leader is still reachable");
+            throw new RefusedException(Refusal.LEADER_REACHABLE, "The leader is not considered lost");
         }
         List<Takeover.Ancestor> ancestors =
                 new ArrayList<>(old.origin.map(Takeover::ancestors).orElse(List.of()));

@@ -73,7 +73,7 @@ public enum Refusal implements RefusalType {
     LEADER_REACHABLE(
             409,
             5,
-            "The leader is still reachable",
+            "The leader is not considered lost",
             "Take over only if the leader has been unreachable for 30 s and will not return soon."),
     SUPERSEDED(
             409,

@@ -221,7 +221,7 @@ class LinkCommandsTest {
                 .contains("Take over: possible, with link:takeover.");
         pairing.cannotTakeOver = Optional.of(new Reason(Refusal.LEADER_REACHABLE, "beta answered 3 s ago"));
         assertThat(shell.run("", "link:status").out())
-                .contains("Take over: The leader is still reachable: beta answered 3 s ago. Take over");
+                .contains("Take over: The leader is not considered lost: beta answered 3 s ago. Take over");
     }
 
     @Test

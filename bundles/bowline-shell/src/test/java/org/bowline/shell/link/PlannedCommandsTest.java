@@ -62,7 +62,7 @@ class PlannedCommandsTest {
         Ran result = shell.run("", "link:takeover", "-y");
 
         assertThat(result.code()).isEqualTo(5);
-        assertThat(result.error()).startsWith("The leader is still reachable: beta answered 3 s ago.\nTake over only");
+        assertThat(result.error()).startsWith("The leader is not considered lost: beta answered 3 s ago.");
         assertThat(shell.run("", "link:takeover", "--dry-run").code()).isEqualTo(5);
         assertThat(pairing.acts).isEmpty();
     }
