@@ -64,11 +64,15 @@ public enum Refusal implements RefusalType {
             "Run bowline link:new-identity on the cloned machine, not on the original."),
     VERSION_INCOMPATIBLE(409, 5, "The agent versions are incompatible", "Update both agents to the same release."),
     LINK_IN_PROGRESS(409, 5, "Linking is already in progress", "Wait for it to finish."),
-    NOT_LEADING(409, 5, "This host is not a leader", "Press Generate token first."),
+    NOT_LEADING(409, 5, "The host is not a leader", "Press Generate token on the host that should lead the group."),
     HAS_FOLLOWERS(409, 5, "The leader still has followers", "Unlink all followers first."),
-    NOT_FOLLOWER(409, 5, "This host is not linked to a leader", "Run this action on a follower."),
-    IN_USE(409, 5, "The host is in use by a cluster", "Scale down the cluster first."),
-    HOST_UNKNOWN(404, 4, "No such host in this group", "Check the Linked Edge Hosts table."),
+    NOT_FOLLOWER(409, 5, "The host is not a follower", "This action applies only to followers."),
+    IN_USE(
+            409,
+            5,
+            "The host is in use by a cluster",
+            "Scale down the cluster first. If the host is already leaving, wait until it is Ready."),
+    HOST_UNKNOWN(404, 4, "The host was not found", "Check the Linked Edge Hosts table."),
     USE_THE_LEADER(409, 5, "This host is not the leader", "Run this action on the leader."),
     LEADER_REACHABLE(
             409,
@@ -95,7 +99,7 @@ public enum Refusal implements RefusalType {
             409,
             5,
             "The group has a cluster",
-            "Bring a majority of the control-plane nodes back online. Any of them can act as the leader."),
+            "No takeover is needed, because any reachable control-plane node acts as the leader."),
     HOST_REACHABLE(
             409,
             5,
@@ -194,7 +198,8 @@ public enum Refusal implements RefusalType {
             403,
             5,
             "The release is not signed by a trusted publisher",
-            "If you trust the publisher, install their key as etc/publishers/NAME.pem."),
+            "If you trust the publisher, install their key as etc/publishers/NAME.pem,"
+                    + " and check the Trusted publishers setting."),
     NO_PUBLISHER_KEY(
             403,
             5,
@@ -208,7 +213,7 @@ public enum Refusal implements RefusalType {
     RELEASE_OLDER(
             409,
             5,
-            "A newer version of this release has already been rolled out",
+            "A newer version has already been installed or rolled out",
             "Use Roll back, or a release that the publisher has marked as an allowed downgrade."),
     RELEASE_MISMATCH(
             403,
@@ -218,7 +223,7 @@ public enum Refusal implements RefusalType {
     RELEASE_UNFIT(
             409,
             5,
-            "The release is not compatible with this agent",
+            "The release cannot be installed on this agent",
             "Check the contents of the release on the Updates page."),
     ROLLOUT_UNDER_WAY(409, 5, "A rollout is in progress", "Wait for the rollout to finish, or roll it back."),
     NO_ROLLOUT(409, 5, "No such rollout", "Check the Updates page."),
@@ -226,7 +231,7 @@ public enum Refusal implements RefusalType {
             409,
             5,
             "The release cannot be rolled back",
-            "Roll out a newer release instead. The previous version cannot read the data that this one writes."),
+            "Start a new rollout instead. A release is irreversible if the previous version cannot read its data."),
     UPDATES_FROZEN(409, 5, "Updates are frozen", "An admin can unfreeze them on the Updates page."),
     CLUSTER_EXISTS(409, 5, "The group already has a cluster", "Add hosts to the existing cluster, or delete it first."),
     NO_CLUSTER(409, 5, "The group has no cluster", "Create one on the Cluster page."),
@@ -267,14 +272,14 @@ public enum Refusal implements RefusalType {
             5,
             "The host does not meet the requirements",
             "Install or configure the missing prerequisite, or choose another host."),
-    UPGRADE_REFUSED(409, 5, "The cluster cannot be upgraded to that version", "Choose another version."),
-    SETTING_UNKNOWN(404, 4, "No such setting", "Check the Configuration page."),
+    UPGRADE_REFUSED(409, 5, "The cluster cannot switch to that version", "Choose another version."),
+    SETTING_UNKNOWN(404, 4, "No such setting or change", "Check the Configuration page."),
     SETTING_INVALID(
             400, 2, "The setting's value is not valid", "See the setting's description on the Configuration page."),
     STORE_FULL(507, 5, "The store is full", "Remove content, or increase store.quota in etc/bowline.yaml."),
     SIGN_IN_REQUIRED(401, 3, "Sign-in required", "Sign in, or send an API token."),
     SIGN_IN_FAILED(401, 3, "Wrong name or password", "Try again."),
-    SIGN_IN_THROTTLED(429, 3, "Too many failed sign-ins", "Wait a moment and try again."),
+    SIGN_IN_THROTTLED(429, 3, "Too many sign-in attempts", "Wait a moment and try again."),
     FORBIDDEN(403, 3, "Your role does not allow this action", "Ask an admin for access."),
     CROSS_SITE(403, 3, "The request came from another site", "Use the Local UI of this host, or an API token."),
     HOST_NAME_UNKNOWN(
@@ -317,14 +322,15 @@ public enum Refusal implements RefusalType {
             5,
             "A certificate file cannot be read",
             "Put both cert.pem and key.pem in etc/tls, and make them readable by the agent's user."),
-    REQUEST_INVALID(400, 2, "The request is not valid", "See openapi.json for the expected format."),
+    REQUEST_INVALID(
+            400, 2, "The request is not valid", "Fix the problem and try again. The API is described in openapi.json."),
     REQUEST_TOO_LARGE(413, 2, "The request is too large", "Send a smaller request."),
     REQUEST_TOO_SLOW(
             429,
             5,
             "The request body is arriving too slowly",
             "Send the body without pauses, and reduce the number of concurrent requests."),
-    NOT_FOUND(404, 4, "Not found", "See openapi.json for the available routes."),
+    NOT_FOUND(404, 4, "Not found", "Check the name, id or path. The API is described in openapi.json."),
     METHOD_NOT_ALLOWED(405, 2, "Method not allowed", "See openapi.json for the supported methods."),
     STARTING(503, 7, "A module is starting", "Try again in a few seconds."),
     CANNOT_START(
@@ -332,7 +338,7 @@ public enum Refusal implements RefusalType {
             7,
             "A module cannot start",
             "Fix the reported problem. The agent then recovers automatically, without a restart."),
-    BEING_UPDATED(503, 7, "A module is being updated", "Try again in a second."),
+    BEING_UPDATED(503, 7, "The service is temporarily unavailable", "Try again in a second."),
     INTERNAL(500, 1, "Internal error", "Check the agent's log.");
 
     private final int status;

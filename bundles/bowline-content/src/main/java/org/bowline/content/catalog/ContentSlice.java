@@ -194,7 +194,7 @@ public final class ContentSlice {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         Refusal.CONTENT_UNKNOWN,
-                        "%s was retired concurrently, or identical content is already stored under %d names"
+                        "%s was removed concurrently, or identical content is already stored under %d names"
                                 .formatted(draft.name(), MAX_NAMES)));
     }
 
