@@ -2,9 +2,13 @@ package org.bowline.rest;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.bowline.api.rest.RemoteShell;
 import org.bowline.rest.http.ServletExchange;
 import org.bowline.spi.rest.Role;
@@ -22,6 +26,9 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @RoutePaths("/shell")
 public final class ShellRoutes implements Routes {
+    /** How long output continues after a revocation, so that a client that revokes its own token sees the result. */
+    private static final Duration OUTPUT_GRACE = Duration.ofSeconds(2);
+
     private final RemoteShell shell;
 
     @Activate
@@ -44,24 +51,40 @@ public final class ShellRoutes implements Routes {
         response.setContentType("application/octet-stream");
         response.setHeader("Connection", "close");
         response.flushBuffer();
-        shell.serve(
-                        whileSignedIn(exchange),
-                        response.getOutputStream(),
-                        exchange.actor().name(),
-                        exchange.role().label(),
-                        exchange.remoteAddress())
+        BooleanSupplier signedIn = exchange.client().alive();
+        InputStream in = whileSignedIn(exchange.input(), signedIn);
+        OutputStream out = whileSignedIn(response.getOutputStream(), signedIn, OUTPUT_GRACE);
+        shell.serve(in, out, exchange.actor().name(), exchange.role().label(), exchange.remoteAddress())
                 .ifPresent(exchange.client().forbidden());
     }
 
-    /**
-     * Ends the input once the client's credentials are revoked. Clients send data every few seconds, so even a command
-     * that follows a log stops promptly.
-     */
-    private static InputStream whileSignedIn(ServletExchange exchange) throws IOException {
-        return new FilterInputStream(exchange.input()) {
+    /** Ends the input once the client's credentials are revoked, even if that happens during a blocking read. */
+    static InputStream whileSignedIn(InputStream request, BooleanSupplier signedIn) {
+        return new FilterInputStream(request) {
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
-                return exchange.client().alive().getAsBoolean() ? super.read(bytes, offset, length) : -1;
+                int count = signedIn.getAsBoolean() ? super.read(bytes, offset, length) : -1;
+                return signedIn.getAsBoolean() ? count : -1;
+            }
+        };
+    }
+
+    /** Ends the output after a revocation too, because a client that follows a log does not have to send anything. */
+    static OutputStream whileSignedIn(OutputStream response, BooleanSupplier signedIn, Duration grace) {
+        return new FilterOutputStream(response) {
+            private boolean revoked;
+            private long deadline; // nanoTime
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (!revoked && !signedIn.getAsBoolean()) {
+                    revoked = true;
+                    deadline = System.nanoTime() + grace.toNanos();
+                }
+                if (revoked && System.nanoTime() - deadline >= 0) {
+                    throw new IOException("the client's credentials were revoked");
+                }
+                response.write(bytes, offset, length);
             }
         };
     }

@@ -59,6 +59,17 @@ final class ClientConnection implements Closeable {
         read();
     }
 
+    /** Waits for a remote command that is still running after its client has disconnected. */
+    void awaitCommand() {
+        try {
+            if (session instanceof SingleCommandSession single) {
+                single.awaitCommand();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Reads the socket until either side closes it. */
     private void read() {
         try (socket) {

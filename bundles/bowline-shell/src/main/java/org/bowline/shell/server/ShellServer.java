@@ -184,6 +184,11 @@ public final class ShellServer implements RemoteShell {
             } else {
                 connections.add(connection);
                 connection.serve();
+                // Keep the slot, or a client could run any number of commands by disconnecting early.
+                // Admins are exempt, because their commands may stop the web server, which waits for this thread.
+                if (client.role() != Role.ADMIN) {
+                    connection.awaitCommand();
+                }
             }
         } finally {
             connections.remove(connection);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
@@ -49,6 +50,7 @@ final class SingleCommandSession implements ClientSession {
     private final ModuleCommands commands;
     private final FrameWriter writer;
     private final FrameOutput binary;
+    private final Semaphore idle = new Semaphore(1); // held while the command of a remote client runs
     private volatile List<String> unaudited = List.of(); // the name of a command that has only read so far
     private volatile boolean sendsFile;
     private volatile int code; // the exit code of the last finished job in the line
@@ -156,8 +158,23 @@ final class SingleCommandSession implements ClientSession {
 
     /** Runs a function as a gogo job, which provides the standard streams, the exit code and interruption. */
     private CommandOutcome invoke(Function function) {
-        session.put(REMOTE_COMMAND, function);
+        Function tracked = (same, arguments) -> {
+            if (!idle.tryAcquire()) {
+                throw new ClientGoneException();
+            }
+            try {
+                return function.execute(same, arguments);
+            } finally {
+                idle.release();
+            }
+        };
+        session.put(REMOTE_COMMAND, tracked);
         return execute(REMOTE_COMMAND);
+    }
+
+    /** Waits until the command of a remote client has returned, or prevents it from starting. Call it only once. */
+    void awaitCommand() throws InterruptedException {
+        idle.acquire();
     }
 
     /** Records a job's exit code, which gogo discards, for the whole line and for a group or function in it. */

@@ -12,19 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.shell.FakeContent;
 import org.bowline.shell.FakePairing;
 import org.bowline.shell.server.TestShell.Ran;
+import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.RequiresRole;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.FakeTransports;
 import org.junit.jupiter.api.AutoClose;
@@ -153,14 +159,7 @@ class RemoteRolesTest {
         for (int count = 0; count < 7; count++) {
             Pipe pipe = Pipe.open();
             idle.add(pipe);
-            servers.add(NamedThreads.start(
-                    "test-rest",
-                    () -> shell.server.serve(
-                            Channels.newInputStream(pipe.source()),
-                            OutputStream.nullOutputStream(),
-                            "idle",
-                            "viewer",
-                            "192.0.2.9")));
+            servers.add(NamedThreads.start("test-rest", () -> serveViewer(pipe)));
         }
         await().until(() -> servers.stream().filter(Thread::isAlive).count() == 6);
 
@@ -169,6 +168,50 @@ class RemoteRolesTest {
         for (Pipe pipe : idle) {
             pipe.sink().close();
         }
+    }
+
+    /** A command that ignores interrupts, like one that is busy building a large table. */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(scope = "test", name = "busy")
+    public static final class BusyCommand extends BowlineCommand {
+        static final Semaphore FINISH = new Semaphore(0);
+
+        @Override
+        protected int run(CommandOutput out) {
+            FINISH.acquireUninterruptibly();
+            return OK;
+        }
+    }
+
+    @Test
+    void aCommandKeepsItsSlotAfterItsClientDisconnects() throws Exception {
+        shell.install(BusyCommand.class);
+        Pipe request = Pipe.open();
+        byte[] hello = ApiJson.bytes(Map.of("command", List.of("test:busy")));
+        new ShellFrame(ShellFrame.HELLO, hello).write(request.sink());
+        Thread server = NamedThreads.start("test-rest", () -> serveViewer(request));
+        await().until(BusyCommand.FINISH::hasQueuedThreads);
+
+        request.sink().close();
+        server.join(300);
+        boolean occupied = server.isAlive();
+        BusyCommand.FINISH.release();
+
+        assertThat(occupied).isTrue();
+        await().until(() -> !server.isAlive());
+    }
+
+    @Test
+    void aPromptRefusesAnEndlessLine() throws Exception {
+        Ran ran = shell.run("x".repeat(300_000), "link:join", "-y");
+
+        assertThat(ran.error()).contains(Refusal.REQUEST_TOO_LARGE.title());
+    }
+
+    private void serveViewer(Pipe request) {
+        OutputStream ignored = OutputStream.nullOutputStream();
+        shell.server.serve(Channels.newInputStream(request.source()), ignored, "idle", "viewer", "192.0.2.9");
     }
 
     private Ran run(Role role, String line) throws Exception {

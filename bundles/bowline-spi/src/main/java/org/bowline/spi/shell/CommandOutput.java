@@ -20,6 +20,7 @@ import org.apache.felix.service.command.Process;
 import org.apache.karaf.shell.api.console.Session;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.spi.rest.ApiJson;
 import org.jline.reader.EndOfFileException;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandOutput {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final String PLAIN = "\u001B[0m";
+    private static final int MAX_INPUT_LINE = 1 << 18; // characters
 
     private final Session session;
     private final ShellClient client;
@@ -271,7 +273,19 @@ public final class CommandOutput {
         if (in == null) {
             in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         }
-        return stripped(in.readLine());
+        return stripped(readLine(in));
+    }
+
+    /** Reads a line of limited length, so that a remote client cannot exhaust the heap. */
+    private static String readLine(BufferedReader from) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = from.read(); next >= 0 && next != '\n'; next = from.read()) {
+            if (line.length() == MAX_INPUT_LINE) {
+                throw new RefusedException(Refusal.REQUEST_TOO_LARGE, "The input line is too long");
+            }
+            line.append((char) next);
+        }
+        return line.toString();
     }
 
     private static String stripped(@Nullable String line) {

@@ -81,7 +81,7 @@ public final class Table<T> {
                     .orElseThrow(() -> new UsageException(
                             "Unknown column " + name.strip() + ". Available columns: " + known + ".")));
         }
-        return chosen;
+        return chosen.stream().distinct().toList(); // repeated columns could exhaust the heap
     }
 
     private static <T> String joined(

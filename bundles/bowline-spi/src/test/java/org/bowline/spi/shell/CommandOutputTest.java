@@ -79,6 +79,15 @@ class CommandOutputTest {
     }
 
     @Test
+    void aRepeatedColumnIsPrintedOnce() throws Exception {
+        Table<String> listing = new Table<String>().column("name", row -> row);
+
+        listing.print(screen, "csv", "name,name,NAME", true, List.of("alpha"), "");
+
+        assertThat(text(out)).isEqualTo("alpha\n");
+    }
+
+    @Test
     void tableCellsAreSanitizedAndStayOnOneLine() throws Exception {
         Table<String> listing = new Table<String>()
                 .column("name", row -> row + "\n\t")
