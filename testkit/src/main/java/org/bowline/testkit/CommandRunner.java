@@ -24,10 +24,11 @@ import org.bowline.api.pairing.Pairing;
 import org.bowline.spi.shell.ShellClient;
 
 /**
- * Runs the commands of a module in Karaf's shell as {@code bin/bowline} would in a script, without OSGi or a socket.
+ * Runs a module's commands in Karaf's shell, as if a script had called {@code bin/bowline}, but without OSGi or a
+ * socket.
  */
 public final class CommandRunner {
-    private static final ThreadIOImpl STREAMS = new ThreadIOImpl(); // replaces System.out, so there is only one
+    private static final ThreadIOImpl STREAMS = new ThreadIOImpl(); // shared, because it replaces System.out
 
     static {
         STREAMS.start();
@@ -44,7 +45,7 @@ public final class CommandRunner {
         commands.forEach(new ManagerImpl(factory, factory)::register);
     }
 
-    /** A pairing service that only lists one other host, so that a command can find it by its name. */
+    /** Returns a pairing service that lists a single other host, so that a command can look that host up by name. */
     public static Pairing pairingWith(HostId id, String name) {
         HostRow.Cell cell = new HostRow.Cell("healthy", 100, "", "");
         HostRow row = new HostRow(

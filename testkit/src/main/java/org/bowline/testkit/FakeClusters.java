@@ -82,7 +82,7 @@ public final class FakeClusters implements Clusters {
                 .filter(host -> now.stream().noneMatch(in -> isMember(in, host)))
                 .map(FakeClusters::candidate)
                 .toList();
-        Reason none = new Reason(Refusal.NO_CLUSTER, "There is none.");
+        Reason none = new Reason(Refusal.NO_CLUSTER, "There is no cluster.");
         Reason broken = new Reason(Refusal.PROVIDER_INVALID, "provider.yaml line 4: colour");
         return new ClusterView(
                 now,
@@ -91,7 +91,7 @@ public final class FakeClusters implements Clusters {
                         new ClusterView.ProviderOption("roles-only", Optional.empty(), "Roles only", Optional.empty()),
                         new ClusterView.ProviderOption("programs", Optional.of(PROVIDER), "etcd 3.4", Optional.empty()),
                         new ClusterView.ProviderOption("programs", Optional.of(BROKEN), "broken", Optional.of(broken))),
-                now.map(in -> new Reason(Refusal.CLUSTER_EXISTS, in.name() + " is there.")),
+                now.map(in -> new Reason(Refusal.CLUSTER_EXISTS, in.name() + " already exists.")),
                 now.isEmpty() ? Optional.of(none) : Optional.empty(),
                 now.isEmpty() ? Optional.of(none) : Optional.empty());
     }
@@ -101,7 +101,7 @@ public final class FakeClusters implements Clusters {
     }
 
     private static ClusterView.Candidate candidate(HostId host) {
-        Reason unsynced = new Reason(Refusal.HOST_NOT_SYNCED, "gamma has 40 % of it.");
+        Reason unsynced = new Reason(Refusal.HOST_NOT_SYNCED, "gamma is 40 % synced.");
         return new ClusterView.Candidate(
                 host,
                 nameOf(host),
@@ -127,7 +127,7 @@ public final class FakeClusters implements Clusters {
                         .toList(),
                 List.of("All hosts stay linked."),
                 change instanceof ClusterChange.Remove
-                        ? List.of("Two control-plane nodes withstand no failure.")
+                        ? List.of("Two control-plane nodes cannot tolerate a failure.")
                         : List.of(),
                 missing);
     }
@@ -139,12 +139,12 @@ public final class FakeClusters implements Clusters {
         } else if (change instanceof ClusterChange.Add add) {
             add.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.label()));
         } else if (change instanceof ClusterChange.Remove remove) {
-            named.put(remove.node(), "Goes back to Ready");
+            named.put(remove.node(), "Returns to Ready");
         } else if (change instanceof ClusterChange.Replace replace) {
-            named.put(replace.node(), "Goes back to Ready");
-            named.put(replace.by(), "Takes its role");
+            named.put(replace.node(), "Returns to Ready");
+            named.put(replace.by(), "Takes over the role");
         } else {
-            named.put(ALPHA, "Leads alone");
+            named.put(ALPHA, "Becomes the only leader");
         }
         return named;
     }
@@ -196,7 +196,9 @@ public final class FakeClusters implements Clusters {
                 Map.of("client", "https://" + address(host) + ":2379"),
                 Optional.empty(),
                 role == NodeRole.CONTROL_PLANE,
-                last ? Optional.of(new Reason(Refusal.CONTROL_PLANE_LAST, "alpha is the last.")) : Optional.empty());
+                last
+                        ? Optional.of(new Reason(Refusal.CONTROL_PLANE_LAST, "alpha is the last control-plane node."))
+                        : Optional.empty());
     }
 
     private static Details with(Details was, State state, NodeState others, String reason) {
@@ -225,7 +227,7 @@ public final class FakeClusters implements Clusters {
                 was.role(),
                 state,
                 reason,
-                reason.isEmpty() ? "" : "Look at its log.",
+                reason.isEmpty() ? "" : "Check the log.",
                 was.facts(),
                 was.outdated(),
                 was.deciding(),

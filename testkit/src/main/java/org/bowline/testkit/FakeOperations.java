@@ -41,8 +41,8 @@ public final class FakeOperations implements Operations {
                 since,
                 status.finished() ? Optional.of(since.plusSeconds(9)) : Optional.empty(),
                 List.of(new Operation.Step(Optional.of(FakeClusters.BETA), "beta", status, since, "")),
-                reason.isEmpty() ? Optional.empty() : Optional.of(new Operation.Cause("", reason, "Look at beta.")),
-                status.finished() ? Optional.empty() : Optional.of("Undoes it.")));
+                reason.isEmpty() ? Optional.empty() : Optional.of(new Operation.Cause("", reason, "Check beta.")),
+                status.finished() ? Optional.empty() : Optional.of("Reverts the change.")));
         watchers.forEach(Runnable::run);
     }
 

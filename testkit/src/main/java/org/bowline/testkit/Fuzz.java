@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a message parser with random input: valid messages, valid messages with altered values, and malformed ones. The
+ * Feeds random input to a message parser: valid messages, valid messages with altered values, and malformed ones. The
  * parser must return a result or throw an {@link IOException}. The test fails on any other exception, on memory use out
  * of proportion to the input, on excessive CPU time, and on text that cannot be encoded.
  *
  * <p>Each run uses the same 1000 messages. {@code -Dfuzz.seed=5} selects different ones and
- * {@code -Dfuzz.rounds=10000000} more of them. A failure prints the values that reproduce it.
+ * {@code -Dfuzz.rounds=10000000} increases their number. A failure prints the values that reproduce it.
  */
 public final class Fuzz {
     private static final long SEED = Long.getLong("fuzz.seed", 1);
@@ -31,8 +31,8 @@ public final class Fuzz {
 
     private static final long BASE_MEMORY = 768 << 10; // bytes allowed for any input
     private static final long MEMORY_PER_BYTE = 300; // a JSON tree needs the most
-    private static final long MAX_CPU_TIME = TimeUnit.SECONDS.toNanos(2); // CPU time
-    private static final int MAX_PRINTED_BYTES = 300; // bytes of a message in a failure
+    private static final long MAX_CPU_TIME = TimeUnit.SECONDS.toNanos(2); // nanoseconds
+    private static final int MAX_PRINTED_BYTES = 300; // how much of a message is printed on failure
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -69,7 +69,7 @@ public final class Fuzz {
     private final Random random;
 
     private Fuzz(long seed) {
-        random = new Random(seed * 0x9e3779b97f4a7c15L); // consecutive seeds would start alike
+        random = new Random(seed * 0x9e3779b97f4a7c15L); // otherwise consecutive seeds give similar first values
     }
 
     /** Parses one message, as the agent does. */
@@ -93,7 +93,7 @@ public final class Fuzz {
             try {
                 reader.read(message);
             } catch (IOException e) {
-                throw new AssertionError("rejects a valid message: " + describe(message), e);
+                throw new AssertionError("the reader rejected a valid message: " + describe(message), e);
             }
         }
         for (long round = 0; round < ROUNDS; round++) {
@@ -102,23 +102,23 @@ public final class Fuzz {
             try {
                 read(reader, message);
             } catch (RuntimeException | Error e) {
-                throw new AssertionError("-Dfuzz.seed=" + seed + " -Dfuzz.rounds=1 brings " + describe(message), e);
+                throw new AssertionError("-Dfuzz.seed=" + seed + " -Dfuzz.rounds=1 fails on " + describe(message), e);
             }
         }
     }
 
     /**
-     * Feeds that reader with inputs that are built to be expensive, one for each 100 rounds.
+     * Passes deliberately expensive inputs to the reader, one for every 100 rounds.
      *
-     * @param inputs makes an input from a seed
-     * @param budget bytes that the reader may allocate for one input, including garbage
+     * @param inputs generates an input from a seed
+     * @param budget the number of bytes that the reader may allocate for one input, including garbage
      */
     public static void amplify(Reader reader, LongFunction<byte[]> inputs, long budget) {
         for (long seed = SEED; seed < SEED + Math.max(1, ROUNDS / 100); seed++) {
             try {
                 requireWithin(budget, reader, inputs.apply(seed));
             } catch (RuntimeException | Error e) {
-                throw new AssertionError("fails with -Dfuzz.seed=" + seed + " -Dfuzz.rounds=1", e);
+                throw new AssertionError("the reader failed with -Dfuzz.seed=" + seed + " -Dfuzz.rounds=1", e);
             }
         }
     }
@@ -144,7 +144,7 @@ public final class Fuzz {
         if (allocatedBytes(reader, message) > max) {
             long again = allocatedBytes(reader, message); // the first run may have included class loading
             if (again > max) {
-                throw new AssertionError("takes " + again + " bytes of memory");
+                throw new AssertionError("the reader allocated " + again + " bytes of memory");
             }
         }
     }
@@ -162,10 +162,10 @@ public final class Fuzz {
         }
         long took = THREADS.getThreadAllocatedBytes(thread) - memory;
         if (THREADS.getCurrentThreadCpuTime() - time > MAX_CPU_TIME) {
-            throw new AssertionError("uses too much CPU time");
+            throw new AssertionError("the reader used too much CPU time");
         }
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(said)) {
-            throw new AssertionError("accepts an unpaired surrogate, which JSON cannot encode");
+            throw new AssertionError("the reader accepted an unpaired surrogate, which JSON cannot encode");
         }
         return took;
     }

@@ -8,7 +8,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.transport.Channel;
 
-/** One end of a channel in memory. Closing one end lets the other read what was written before. */
+/**
+ * One end of an in-memory channel. After one end is closed, the other can still read any data that was already written.
+ */
 final class LoopbackChannel implements Channel {
     private final Identity peer;
     private final String protocol;

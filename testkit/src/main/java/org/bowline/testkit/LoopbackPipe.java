@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.base.io.BulkInputStream;
 import org.bowline.base.io.BulkOutputStream;
 
-/** One direction of a loopback channel: a bounded buffer that a reader or a writer waits on. */
+/** One direction of a loopback channel, implemented as a bounded, blocking buffer. */
 final class LoopbackPipe {
     private static final int CAPACITY = 64 << 10; // bytes
 

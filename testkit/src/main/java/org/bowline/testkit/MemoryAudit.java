@@ -12,7 +12,7 @@ import org.bowline.api.audit.AuditPage;
 import org.bowline.api.audit.AuditVerdict;
 import org.bowline.api.identity.HostId;
 
-/** An in-memory audit log of a single host. */
+/** An in-memory audit log for a single host. */
 public final class MemoryAudit implements Audit {
     private final HostId self;
     private final List<AuditEvent> events = new CopyOnWriteArrayList<>();
@@ -31,7 +31,7 @@ public final class MemoryAudit implements Audit {
         events.add(event);
     }
 
-    /** All entries have the same timestamp, so {@code before} excludes either all or none. */
+    /** All entries have the same timestamp, so {@code before} excludes either all of them or none. */
     @Override
     public AuditPage localPage(int maxEntries, Optional<Instant> before) {
         List<AuditEvent> all = events();

@@ -13,7 +13,7 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 
-/** A store with the content that a test has put there. */
+/** An in-memory content store that tests populate directly. */
 public final class MemoryContentStore implements ContentStore {
     private final Map<Digest, byte[]> contents = new ConcurrentHashMap<>();
 
@@ -43,7 +43,7 @@ public final class MemoryContentStore implements ContentStore {
     public InputStream open(Digest content, long offset) throws RefusedException {
         byte[] bytes = contents.get(content);
         if (bytes == null) {
-            throw new RefusedException(Refusal.CONTENT_NOT_HERE, "not here");
+            throw new RefusedException(Refusal.CONTENT_NOT_HERE, "The content is not stored on this host");
         }
         int from = (int) Math.min(offset, bytes.length);
         return new ByteArrayInputStream(bytes, from, bytes.length - from);

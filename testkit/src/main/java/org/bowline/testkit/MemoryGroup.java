@@ -116,7 +116,7 @@ public final class MemoryGroup implements Group {
         watchers.forEach(Runnable::run);
     }
 
-    /** A removed follower sees its feed as refused. */
+    /** A follower that has been removed from the group reports its feed as refused. */
     @Override
     public GroupView view() {
         MemoryReplicatedState now = state;
@@ -157,20 +157,23 @@ public final class MemoryGroup implements Group {
         return now.voters().equals(Set.of(self.id()));
     }
 
-    /** Simulates losing the leader (or, for a voter, the quorum) for that long; empty ends this. */
+    /**
+     * Simulates having lost the leader (or, for a voter, the quorum) for the given time. Pass empty to end the
+     * simulation.
+     */
     public void loseLeader(Optional<Duration> since) {
         leaderLost = since;
         changed();
     }
 
-    /** Simulates this host going down, so that another voter leads, or coming back. */
+    /** Simulates this host going offline, so that another voter becomes the leader, or coming back online. */
     public void setOffline(boolean off) {
         MemoryReplicatedState now = state;
         now.setOffline(self.id(), off);
         now.watchers.forEach(Runnable::run);
     }
 
-    /** Simulates a host that reports this revision but has empty slices; empty ends this. */
+    /** Simulates a host that reports the given revision but has empty slices. Pass empty to end the simulation. */
     public void simulateMissingState(OptionalLong revision) {
         fedUpTo = revision;
         changed();
@@ -313,7 +316,7 @@ public final class MemoryGroup implements Group {
         return stranded.contains(member);
     }
 
-    /** Makes this host report that these members lost contact because it was down. */
+    /** Makes this host report that the given members lost contact with it because it was down. */
     public void returnFromOutage(HostId... members) {
         stranded = Set.of(members);
     }
@@ -372,7 +375,7 @@ public final class MemoryGroup implements Group {
         restoring = true;
     }
 
-    /** One file, {@code current}, with the group's id. */
+    /** Returns a single file, {@code current}, that contains the group id. */
     @Override
     public Map<String, byte[]> backup() {
         return Map.of("current", view().id().getBytes(StandardCharsets.US_ASCII));

@@ -21,7 +21,7 @@ public final class MemoryPresence implements Presence {
         private final Map<HostId, PresenceReport> reports = new ConcurrentHashMap<>();
         private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
-        /** Shows that host as unreachable, or reachable again. */
+        /** Marks the given host as reachable or unreachable. */
         public void reachable(HostId host, boolean reachable) {
             reports.computeIfPresent(
                     host, (id, was) -> new PresenceReport(was.bootId(), was.values(), was.age(), reachable));
@@ -91,17 +91,17 @@ public final class MemoryPresence implements Presence {
         withdrawn = true;
     }
 
-    /** Returns the hosts that the group last asked to connect to. */
+    /** Returns the hosts to connect to, as last configured by the group. */
     public Set<HostId> dialTargets() {
         return dialTargets;
     }
 
-    /** Returns the hosts whose reports about others the group last declared trustworthy. */
+    /** Returns the hosts that may report on other hosts, as last configured by the group. */
     public Set<HostId> leaders() {
         return leaders;
     }
 
-    /** Whether the group last asked this host to decide who is reachable. */
+    /** Returns whether this host acts as a failure detector, as last configured by the group. */
     public boolean isDetector() {
         return isDetector;
     }

@@ -21,7 +21,7 @@ import org.bowline.api.identity.HostId;
 
 /** The state of one in-memory group, shared by the {@link MemoryGroup}s of its members. */
 final class MemoryReplicatedState {
-    /** One value as it was committed. */
+    /** A committed value. */
     record Stored(byte[] value, long revision, Actor actor, HostId host, Instant time) {}
 
     final String id;
@@ -42,7 +42,7 @@ final class MemoryReplicatedState {
         members.put(founder.id(), linked(founder, revision));
     }
 
-    /** Copies another group's state after a takeover, with the new leader. */
+    /** Copies another group's state after a takeover, and makes the host that took over the leader. */
     MemoryReplicatedState(Takeover takeover, MemoryReplicatedState old) {
         this.id = takeover.group();
         this.founder = takeover.by();
@@ -67,7 +67,7 @@ final class MemoryReplicatedState {
         }
     }
 
-    /** Marks a host as down, so that it cannot lead, or as up again. */
+    /** Marks a host as offline or online. An offline host cannot be the leader. */
     void setOffline(HostId host, boolean off) {
         if (off) {
             offline.add(host);

@@ -26,7 +26,7 @@ import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 
-/** Two group settings and one host setting, for REST and shell tests. Values are stored but not applied. */
+/** Fake settings for REST and shell tests: two shared and one host-local. Values are stored but not applied. */
 public final class MemorySettings implements Settings {
     /** The group's time servers. */
     public static final String NTP = "bowline.ntp";
@@ -70,7 +70,7 @@ public final class MemorySettings implements Settings {
         return new Setting(
                 pid,
                 name(pid),
-                "What " + name(pid) + " is good for.",
+                "A description of " + name(pid) + ".",
                 host ? Scope.HOST : Scope.GROUP,
                 List.of(field(pid)),
                 values.getOrDefault(pid, Map.of()),
@@ -78,7 +78,7 @@ public final class MemorySettings implements Settings {
                 host ? Optional.empty() : closed,
                 List.of(
                                 new HostStatus(SELF, "edge-1", State.APPLIED, "", ""),
-                                new HostStatus(SELF, "edge-2", State.FAILED, "disk full", "Free some."))
+                                new HostStatus(SELF, "edge-2", State.FAILED, "disk full", "Free some space."))
                         .subList(0, host ? 1 : 2));
     }
 
@@ -93,7 +93,7 @@ public final class MemorySettings implements Settings {
         return new Field(
                 id,
                 id,
-                "What to enter.",
+                "A description of the field.",
                 Type.TEXT,
                 pid.equals(NTP),
                 options,
@@ -110,7 +110,7 @@ public final class MemorySettings implements Settings {
         for (Map.Entry<String, List<String>> one : desired.entrySet()) {
             List<String> before = now.values().get(one.getKey());
             if (before == null) {
-                throw new RefusedException(Refusal.SETTING_INVALID, "No field " + one.getKey());
+                throw new RefusedException(Refusal.SETTING_INVALID, "Unknown field " + one.getKey());
             }
             if (!before.equals(one.getValue())) {
                 changes.add(new FieldChange(one.getKey(), one.getKey(), before, one.getValue()));
@@ -122,7 +122,7 @@ public final class MemorySettings implements Settings {
 
     private Setting known(String pid) throws RefusedException {
         if (!values.containsKey(pid)) {
-            throw new RefusedException(Refusal.SETTING_UNKNOWN, "No setting is called " + pid);
+            throw new RefusedException(Refusal.SETTING_UNKNOWN, "There is no setting named " + pid);
         }
         return setting(pid);
     }
@@ -136,7 +136,7 @@ public final class MemorySettings implements Settings {
             throw new RefusedException(reason.refusal(), reason.detail());
         }
         if (revision != ANY_REVISION && revision != plan.revision()) {
-            throw new StaleSettingException("Changed since", setting(pid), desired);
+            throw new StaleSettingException("The setting was changed concurrently", setting(pid), desired);
         }
         Map<String, List<String>> next = new LinkedHashMap<>(setting(pid).values());
         next.putAll(desired);
@@ -185,7 +185,7 @@ public final class MemorySettings implements Settings {
         return journal.stream()
                 .filter(line -> line.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new RefusedException(Refusal.SETTING_UNKNOWN, "No change " + id));
+                .orElseThrow(() -> new RefusedException(Refusal.SETTING_UNKNOWN, "Unknown change " + id));
     }
 
     @Override

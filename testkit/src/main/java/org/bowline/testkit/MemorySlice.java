@@ -12,13 +12,13 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Slice;
 import org.bowline.base.json.Json;
 
-/** A slice of the host's current group. As in the real one, values are stored as JSON and decoded once. */
+/** A slice of the host's current group. As in the real implementation, values are stored as JSON and decoded once. */
 final class MemorySlice<T> implements Slice<T> {
     private final String name;
     private final Class<T> type;
     private final Supplier<MemoryReplicatedState> state;
     private Map<String, MemoryReplicatedState.Stored> stored = Map.of(); // guarded by this
-    private Map<String, Entry<T>> decoded = Map.of(); // of stored; guarded by this
+    private Map<String, Entry<T>> decoded = Map.of(); // decoded from stored; guarded by this
 
     MemorySlice(String name, Class<T> type, Supplier<MemoryReplicatedState> state) {
         this.name = name;
@@ -67,7 +67,7 @@ final class MemorySlice<T> implements Slice<T> {
             T value = Json.MAPPER.readValue(stored.value(), type);
             return new Entry<>(value, stored.revision(), stored.actor(), stored.host(), stored.time());
         } catch (IOException e) {
-            throw new UncheckedIOException("slice " + name + " is not of " + type, e);
+            throw new UncheckedIOException("slice " + name + " contains a value that is not an instance of " + type, e);
         }
     }
 }

@@ -8,8 +8,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * Creates each {@code @TempDir} in {@code /dev/shm}, where syncing and creating files costs almost nothing. Falls back
- * to the usual place if that is small, as in containers, or mounted noexec. See {@code junit-platform.properties}.
+ * Creates each {@code @TempDir} in {@code /dev/shm}, where creating and syncing files is very cheap. Falls back to the
+ * default location if {@code /dev/shm} is too small, as it is in containers, or is mounted noexec. See {@code
+ * junit-platform.properties}.
  */
 public final class MemoryTempDirs implements TempDirFactory {
     private static final Path MEMORY = Path.of("/dev/shm");

@@ -11,7 +11,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.identity.TrustedHost;
 
-/** In-memory trust, initialised with the hosts that the test specifies. */
+/** An in-memory list of trusted hosts, initialised by the test. */
 public final class MemoryTrust implements Trust {
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private volatile Map<HostId, TrustedHost> members = Map.of();

@@ -29,7 +29,7 @@ public final class OperationHistory<S> {
      * An operation that took effect at some point between its start and its end.
      *
      * @param name a human-readable name
-     * @param end nano time; infinitely late if the outcome is unknown
+     * @param end the end time in nanoseconds, or {@link Long#MAX_VALUE} if the outcome is unknown
      */
     public record Operation<S>(String name, Effect<S> effect, long begin, long end) {}
 
@@ -68,7 +68,7 @@ public final class OperationHistory<S> {
     }
 
     /**
-     * Whether some sequential order explains all operations.
+     * Returns whether there is a sequential order that is consistent with all recorded operations.
      *
      * @param first the initial state
      */

@@ -39,7 +39,7 @@ public final class ScriptedChannel implements Channel {
         this.output = output;
     }
 
-    /** Returns peers that send the given bytes on every channel. */
+    /** Returns a {@link Peers} implementation whose channels all return the given bytes. */
     public static Peers peers(byte[] response) {
         return new Peers() {
             @Override

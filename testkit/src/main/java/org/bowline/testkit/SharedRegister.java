@@ -3,7 +3,7 @@ package org.bowline.testkit;
 import java.util.Optional;
 import org.bowline.testkit.OperationHistory.Effect;
 
-/** One value that hosts share, with the effects of their operations for an {@link OperationHistory}. */
+/** Models a single value that hosts share, and defines its operations for use in an {@link OperationHistory}. */
 public final class SharedRegister {
     /** The initial value. */
     public static final String NOTHING = "";

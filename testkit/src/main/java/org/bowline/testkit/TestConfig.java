@@ -11,7 +11,7 @@ public final class TestConfig {
 
     /**
      * @param type the component's {@code @interface Config}
-     * @param values by the names of its methods
+     * @param values the configuration values, keyed by method name
      */
     public static <A extends Annotation> A of(Class<A> type, Map<String, ?> values) {
         Object config = Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {

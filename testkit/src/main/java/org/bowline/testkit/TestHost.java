@@ -25,7 +25,9 @@ public final class TestHost implements Host {
         this.facts = facts;
     }
 
-    /** A host that may be linked: agent mode, Debian 12, multi-node, airgap. */
+    /**
+     * Returns a host that is eligible for linking: it runs Debian 12 in agent mode, with multi-node and airgap enabled.
+     */
     public static TestHost linkable(String name, Path data, Endpoint... endpoints) {
         return new TestHost(data, linkableFacts(name, endpoints));
     }
@@ -73,7 +75,7 @@ public final class TestHost implements Host {
     @Override
     public void prefer(String transport) {
         if (!transports().contains(transport)) {
-            throw new IllegalArgumentException("no transport " + transport);
+            throw new IllegalArgumentException("this host does not offer the transport " + transport);
         }
         facts = facts.withEndpoints(facts.endpoints().stream()
                 .sorted(Comparator.comparing(at -> !at.transport().equals(transport)))

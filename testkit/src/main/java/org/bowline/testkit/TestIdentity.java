@@ -18,7 +18,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.TrustedHost;
 
-/** A fresh P-256 key that never touches a disk, with a real certificate around it. */
+/** A test identity with a newly generated, in-memory P-256 key and a real certificate. */
 public final class TestIdentity implements Identity {
     private static final byte[] ECDSA_SHA256 = {
         0x30, 0x0a, 0x06, 0x08, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 0x04, 0x03, 0x02
@@ -36,7 +36,7 @@ public final class TestIdentity implements Identity {
             id = HostId.of(keys.getPublic());
             certificate = selfSigned();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has P-256", e);
+            throw new IllegalStateException("this JVM cannot generate a P-256 key", e);
         }
     }
 
@@ -67,7 +67,7 @@ public final class TestIdentity implements Identity {
         }
     }
 
-    /** The public key, DER SubjectPublicKeyInfo in base64. */
+    /** Returns the public key as a base64-encoded DER SubjectPublicKeyInfo. */
     public String key() {
         return Base64.getEncoder().encodeToString(keys.getPublic().getEncoded());
     }

@@ -28,7 +28,7 @@ public final class TestImages {
     private final List<ObjectNode> listed = new ArrayList<>();
     private final List<Object> saved = new ArrayList<>();
 
-    /** A tar with one file of random bytes. */
+    /** Returns a tar archive that contains a single file of random bytes. */
     public static byte[] layer(int size, long seed) {
         byte[] bytes = new byte[size];
         new Random(seed).nextBytes(bytes);
@@ -70,7 +70,7 @@ public final class TestImages {
         return descriptor;
     }
 
-    /** Adds an artifact that is attached to an image, as a signature is. */
+    /** Adds an artifact that is attached to an image, such as a signature. */
     public ObjectNode attachment(String artifactType, ObjectNode subject) {
         ObjectNode empty = blob("application/vnd.oci.empty.v1+json", json(Map.of()));
         return manifest(
@@ -82,7 +82,7 @@ public final class TestImages {
         return manifest(INDEX, Map.of("manifests", List.of(images)));
     }
 
-    /** Adds a manifest with any fields, and returns its descriptor. */
+    /** Adds a manifest with arbitrary fields, and returns its descriptor. */
     public ObjectNode manifest(String type, Map<String, Object> fields) {
         Map<String, Object> all = new TreeMap<>(fields);
         all.putAll(Map.of("schemaVersion", 2, "mediaType", type));
@@ -102,7 +102,7 @@ public final class TestImages {
         return descriptor.path("digest").asText();
     }
 
-    /** Adds an image as {@code docker save} did before version 25. */
+    /** Adds an image in the format that {@code docker save} used before Docker 25. */
     public TestImages save(String name, byte[]... layers) {
         List<String> paths = new ArrayList<>();
         for (byte[] layer : layers) {
@@ -129,7 +129,7 @@ public final class TestImages {
         return tar(layout(""));
     }
 
-    /** Returns all files of the archive, index files last, with a prefix before each path. */
+    /** Returns all files in the archive, with the index files last. The prefix is prepended to each path. */
     public Map<String, byte[]> layout(String prefix) {
         Map<String, byte[]> all = new LinkedHashMap<>(files);
         if (!listed.isEmpty()) {
@@ -144,7 +144,7 @@ public final class TestImages {
         return moved;
     }
 
-    /** A tar of any files. */
+    /** Builds a tar archive from arbitrary files. */
     public static byte[] tar(Map<String, byte[]> files) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         files.forEach((path, bytes) -> {

@@ -7,7 +7,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 
-/** Looks up a test's services as OSGi would. */
+/** Simulates OSGi service lookups for the services that a test provides. */
 public final class TestServices {
     private TestServices() {}
 
@@ -32,7 +32,7 @@ public final class TestServices {
         return proxy(ServiceReference.class, (self, method, arguments) -> service);
     }
 
-    /** An implementation of a large interface, of which a test calls only a few methods. */
+    /** Creates a partial implementation of a large interface, for tests that call only a few of its methods. */
     public static <T> T proxy(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }

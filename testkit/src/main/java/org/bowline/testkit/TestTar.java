@@ -34,12 +34,15 @@ public final class TestTar {
         return this;
     }
 
-    /** Returns the archive with its end mark. */
+    /** Returns the archive, including the end-of-archive marker. */
     public byte[] end() {
         return Arrays.copyOf(out.toByteArray(), out.size() + 2 * TarHeader.BLOCK);
     }
 
-    /** Returns a copy of an archive in which every header has a valid checksum, so that changed fields are parsed. */
+    /**
+     * Returns a copy of an archive with all header checksums recomputed, so that a reader does not reject modified
+     * headers.
+     */
     public static byte[] withValidChecksums(byte[] archive) {
         byte[] copy = archive.clone();
         for (int at = 0; at + TarHeader.BLOCK <= copy.length; at += TarHeader.BLOCK) {

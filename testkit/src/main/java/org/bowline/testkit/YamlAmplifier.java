@@ -19,12 +19,12 @@ public final class YamlAmplifier {
     private YamlAmplifier() {}
 
     /**
-     * Returns one such input, the same for the same seed.
+     * Returns an amplified input. The same seed always gives the same result.
      *
-     * @param size bytes, approximately
+     * @param size the approximate size in bytes
      */
     public static byte[] amplify(long seed, String valid, int size) {
-        Random random = new Random(seed * 0x9e3779b97f4a7c15L); // consecutive seeds would start alike
+        Random random = new Random(seed * 0x9e3779b97f4a7c15L); // otherwise consecutive seeds give similar first values
         List<String> lines = new ArrayList<>(valid.lines().toList());
         int start = 1 + random.nextInt(lines.size() - 1);
         int end = start + 1;

@@ -1,4 +1,4 @@
-/** Fakes of the module interfaces for unit tests, and checkers for the behaviour of hosts. */
+/** Fake implementations of the module interfaces for unit tests, and checkers that verify the behaviour of hosts. */
 @NullMarked
 package org.bowline.testkit;
 

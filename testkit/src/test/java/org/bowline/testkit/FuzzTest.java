@@ -49,9 +49,9 @@ class FuzzTest {
                             return one.name().charAt(0);
                         },
                         JSON))
-                .hasMessageContaining("-Dfuzz.rounds=1 brings");
+                .hasMessageContaining("-Dfuzz.rounds=1 fails on");
         assertThatThrownBy(() -> Fuzz.feed(FuzzTest::person, JSON))
-                .hasMessageContaining("-Dfuzz.rounds=1 brings")
-                .hasRootCauseMessage("accepts an unpaired surrogate, which JSON cannot encode");
+                .hasMessageContaining("-Dfuzz.rounds=1 fails on")
+                .hasRootCauseMessage("the reader accepted an unpaired surrogate, which JSON cannot encode");
     }
 }

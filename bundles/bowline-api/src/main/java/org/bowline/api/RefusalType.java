@@ -14,7 +14,7 @@ public interface RefusalType {
     /** Returns the HTTP status code. */
     int status();
 
-    /** Returns a one-sentence summary without a final period. It is the same for every refusal of this type. */
+    /** Returns a one-sentence summary without a final period. The title is the same for every refusal of this type. */
     String title();
 
     /** Returns what the user should do to resolve the problem. */

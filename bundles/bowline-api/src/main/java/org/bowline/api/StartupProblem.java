@@ -13,8 +13,8 @@ public final class StartupProblem {
     public static final String INSTALLER_FILTER = "(bowline.installer=hindrance)";
 
     /**
-     * The service property that marks a {@link Supplier} of a module's startup problem. A module that starts on its own
-     * thread registers such a supplier for the installer. It supplies an empty string while there is no problem.
+     * The service property that identifies a {@link Supplier} of startup problems. A module that starts in a background
+     * thread registers such a supplier for the installer. The supplier returns an empty string if there is no problem.
      */
     public static final String MODULE_PROPERTY = "bowline.hindrance";
 

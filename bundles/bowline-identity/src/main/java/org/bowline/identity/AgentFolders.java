@@ -30,7 +30,7 @@ public record AgentFolders(Path base, Path etc, Path data) {
             Files.createDirectories(data);
             Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
         }
-        if (context.getProperty("bowline.base") == null) { // without the launcher, no umask protects bowline.yaml
+        if (context.getProperty("bowline.base") == null) { // no launcher, so no umask protects bowline.yaml
             Files.createDirectories(base);
             Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwx------"));
         }

@@ -174,7 +174,10 @@ public final class DiskIdentity implements Identity {
                 .orElseThrow(() -> new GeneralSecurityException("the key is not a P-256 key"));
     }
 
-    /** The key may have been exposed, so the operator must decide whether to keep using it. */
+    /**
+     * Fails if other users can access the key. It may have been exposed, so the operator must decide whether to keep
+     * using it.
+     */
     private static void requireOwnerOnly(Path key) throws IOException {
         if (Files.exists(key) && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(key))) {
             throw new IOException(

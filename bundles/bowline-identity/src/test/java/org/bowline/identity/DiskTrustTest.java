@@ -98,7 +98,7 @@ class DiskTrustTest {
         Files.writeString(data.resolve("identity/members.json"), "{\"revision\": 1, \"mem");
 
         assertThat(new DiskTrust(data, SELF).find(OTHER.id()))
-                .as("read from the copy")
+                .as("the members are read from the backup copy")
                 .isPresent();
 
         Files.writeString(data.resolve("identity/members.json"), "");

@@ -21,7 +21,7 @@ class IdentityBackupPartTest {
         IdentityBackupPart check = new IdentityBackupPart();
         check.prepareRestore(data.resolve("identity"), own.id());
         assertThat(Files.deleteIfExists(data.resolve("identity/host.key.copy")))
-                .as("the copy is made")
+                .as("the restore creates the backup copy")
                 .isTrue();
         assertThat(check.includes("renew")).isFalse();
         assertThatIOException().isThrownBy(() -> check.prepareRestore(data.resolve("identity"), other.id()));

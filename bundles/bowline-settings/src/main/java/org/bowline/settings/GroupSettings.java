@@ -251,7 +251,10 @@ public final class GroupSettings implements Settings, HealthCheck {
         return views.setting(written.form());
     }
 
-    /** Returns the changed fields, which are empty if the setting already had the requested values. */
+    /**
+     * Writes the change and returns the changed fields. The list is empty if the setting already had the requested
+     * values.
+     */
     private Written write(Form form, Actor actor, Edit edit) throws IOException {
         SettingStore store = views.store(form.scope());
         return Attempt.retryOnConflict(
@@ -295,7 +298,7 @@ public final class GroupSettings implements Settings, HealthCheck {
         return List.of("system");
     }
 
-    /** Reports a setting that this host could not apply, or a form that is ignored. */
+    /** Reports a setting that this host could not apply, or a form that was ignored. */
     @Override
     public Optional<Problem> problem() {
         return views.hosts().faults().entrySet().stream()

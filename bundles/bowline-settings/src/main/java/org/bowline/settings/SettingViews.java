@@ -124,7 +124,10 @@ record SettingViews(
                 .toList();
     }
 
-    /** Merges the shared and host-local journals by time. Each keeps its internal order, even if clocks disagree. */
+    /**
+     * Merges the shared and host-local journals by time. The order within each journal is preserved, even if clocks
+     * disagree.
+     */
     List<SettingChange> journal() {
         List<JournalEntry> shared = new ArrayList<>(store(Scope.GROUP).journal());
         List<JournalEntry> local = new ArrayList<>(store(Scope.HOST).journal());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Forms that modules register and unregister while the agent runs. Their definitions are test resources. */
+/** Tests forms that modules register and unregister at runtime. The form definitions are in the test resources. */
 class PluginFormsTest {
     private static final String HELLO = "com.example.hello";
     private static final String LOCAL = "com.example.local";
@@ -107,7 +107,7 @@ class PluginFormsTest {
         leader.awaitState(leader, HELLO, State.APPLIED);
 
         leader.forms.removeForm(hello);
-        for (String tag : List.of("one", "two")) { // the second round proves that the first has ended
+        for (String tag : List.of("one", "two")) { // the second round proves that the first has finished
             leader.change("bowline.tags", "tags", tag);
             leader.awaitState(leader, "bowline.tags", State.APPLIED);
         }

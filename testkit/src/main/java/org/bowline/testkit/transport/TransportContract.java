@@ -42,10 +42,10 @@ public abstract class TransportContract {
         this.factory = factory;
     }
 
-    /** Part of a stack trace in which a thread of this transport waits for the peer. */
+    /** Returns part of the stack trace of a thread that is blocked in this transport while waiting for the peer. */
     protected abstract String blockingStackFrame();
 
-    /** For transports that implement the optional {@link Channel#connectTime}. */
+    /** Call this from the tests of transports that implement the optional {@link Channel#connectTime}. */
     protected final void assertReportsConnectTime() throws Exception {
         long began = System.nanoTime();
         try (Channel dialled = left.dial(right, "raft/1");
@@ -200,7 +200,7 @@ public abstract class TransportContract {
                 () -> {
                     try {
                         call.run();
-                        ended.complete(new AssertionError("it did not fail"));
+                        ended.complete(new AssertionError("the call did not fail"));
                     } catch (Exception e) {
                         ended.complete(e);
                     }
@@ -286,7 +286,7 @@ public abstract class TransportContract {
 
     @Test
     protected void listensAgainOnTheSamePort() {
-        await().ignoreExceptions() // another process may have bound the port in between
+        await().ignoreExceptions() // another process may have bound the port in the meantime
                 .untilAsserted(this::listenAgain);
     }
 
@@ -392,6 +392,6 @@ public abstract class TransportContract {
     private static void assumeIpv6() throws IOException {
         assumeTrue(
                 NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null,
-                "this machine has no ::1, so IPv6 is not tested here");
+                "skipping the IPv6 test because this machine does not have the address ::1");
     }
 }

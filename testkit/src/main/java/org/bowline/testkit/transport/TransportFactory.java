@@ -6,9 +6,9 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.transport.Transport;
 
-/** Makes and stops the transports under test. */
+/** Creates and stops the transports under test. */
 public interface TransportFactory {
-    /** @param config values of the transport's configuration by name; the others have their defaults */
+    /** @param config the transport's configuration values by name; defaults apply to any that are omitted */
     Transport create(Identity identity, Trust trust, Map<String, Object> config);
 
     void stop(Transport transport) throws IOException;

@@ -23,7 +23,10 @@ import org.bowline.testkit.TestIdentity;
 public final class TransportHost implements AutoCloseable {
     public static final Duration LIMIT = AwaitDefaults.LIMIT;
 
-    /** The default configuration, but with any free loopback port and a handshake timeout that suits a busy machine. */
+    /**
+     * The default configuration, with an ephemeral loopback port and a handshake timeout that is long enough for a busy
+     * machine.
+     */
     public static final Map<String, Object> CONFIG =
             Map.of("port", 0, "bind", "127.0.0.1", "handshake_timeout_ms", 600_000);
 
@@ -48,14 +51,14 @@ public final class TransportHost implements AutoCloseable {
         listener = transport.listen(accepted::add);
     }
 
-    /** {@link #CONFIG} with these values. */
+    /** Returns {@link #CONFIG} with the given overrides. */
     public static Map<String, Object> with(Map<String, Object> changed) {
         Map<String, Object> config = new HashMap<>(CONFIG);
         config.putAll(changed);
         return config;
     }
 
-    /** Makes these hosts members of one group. */
+    /** Makes the given hosts members of the same group. */
     public static void link(TransportHost... hosts) {
         List<TrustedHost> members =
                 Stream.of(hosts).map(host -> host.identity.trusted()).toList();
@@ -83,7 +86,7 @@ public final class TransportHost implements AutoCloseable {
         return transport.open(endpoint, expected, protocol, LIMIT);
     }
 
-    /** The next channel that was accepted. */
+    /** Waits for the next accepted channel and returns it. */
     public Channel accepted() throws InterruptedException {
         Channel channel = accepted.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (channel == null) {
@@ -92,7 +95,7 @@ public final class TransportHost implements AutoCloseable {
         return channel;
     }
 
-    /** Whether the test has taken all accepted channels. */
+    /** Returns whether the test has consumed all accepted channels. */
     public boolean hasNoPendingChannels() {
         return accepted.isEmpty();
     }

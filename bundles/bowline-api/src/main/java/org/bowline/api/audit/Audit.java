@@ -13,7 +13,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * their latest hashes, so that they can detect a log that was truncated or rewritten.
  *
  * <p>Thread-safe. Reading the local log blocks on disk I/O. Reading the logs of other hosts also blocks on the network,
- * for up to 5 s for a page and up to 2 minutes for a whole log.
+ * with a timeout of 5 s for a page and 2 minutes for a whole log.
  */
 @ProviderType
 public interface Audit {

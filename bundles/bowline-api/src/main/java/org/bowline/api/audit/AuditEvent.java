@@ -6,7 +6,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 
 /**
- * An action that was performed, was refused or failed. An event must never contain any part of a secret, such as a
+ * A record of a successful, refused or failed action. An event must never contain any part of a secret, such as a
  * token, password, key or setup code.
  *
  * @param actor who requested the action
@@ -45,7 +45,7 @@ public record AuditEvent(Actor actor, String action, String subject, Outcome out
         return new AuditEvent(actor, action, subject, Outcome.DONE, "", detail);
     }
 
-    /** Creates an event for an action that was refused or failed, depending on the type of the exception. */
+    /** Creates an event for a refused or failed action, depending on the type of the exception. */
     public static AuditEvent failed(Actor actor, String action, String subject, IOException failure) {
         return failure instanceof RefusedException refused
                 ? refused(actor, action, subject, refused.refusal().code(), refused.detail())

@@ -8,7 +8,7 @@ import org.bowline.api.identity.HostId;
  *
  * @param host the host that wrote the line
  * @param number the line number in that host's log; starts at 1 and has no gaps
- * @param time the time according to that host's clock, which may be years off
+ * @param time the time according to that host's clock, which may be wrong by years
  * @param event the recorded event
  * @param hash the hex-encoded SHA-256 hash of the line as stored; the next line includes this hash
  */

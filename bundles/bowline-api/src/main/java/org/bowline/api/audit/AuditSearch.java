@@ -87,7 +87,7 @@ public record AuditSearch(
 
     /**
      * Returns an index at which the page can end without separating lines that have the same timestamp. The next page
-     * starts strictly before the last timestamp, so it would otherwise skip some of them.
+     * starts strictly before the last timestamp, so splitting such lines would cause some to be skipped.
      */
     private static int pageEnd(List<AuditLine> found, int limit) {
         Instant firstExcluded = found.get(limit).time();

@@ -74,7 +74,7 @@ public record Cluster(
         /** The node has reported that its role is running. */
         @JsonProperty("joined")
         JOINED,
-        /** The node is being removed. It is first expelled by the remaining nodes. */
+        /** The node is being removed. As a first step, the remaining nodes expel it. */
         @JsonProperty("leaving")
         LEAVING
     }
@@ -85,7 +85,7 @@ public record Cluster(
      * @param driver the name of the {@link RoleDriver}
      * @param content the content item that the driver runs, or null if it does not need one
      * @param title a human-readable title, such as {@code etcd 3.4}
-     * @param images the {@linkplain RoleDriver#images image digests} at the time when this version was selected
+     * @param images the {@linkplain RoleDriver#images image digests} at the time this version was selected
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Provider(
@@ -102,11 +102,11 @@ public record Cluster(
      * A host that has a role in the cluster.
      *
      * @param host the host id
-     * @param link the host's link number at the time when the role was assigned
+     * @param link the host's link number at the time the role was assigned
      * @param role the node's role
      * @param first whether this node bootstrapped the cluster
      * @param stage the lifecycle stage
-     * @param why the reason why the last attempt to join or leave failed; empty if it did not fail
+     * @param why the error from the last attempt to join or leave; empty if there was none
      * @param restarts the number of restarts that operators have requested
      */
     public record Node(HostId host, long link, NodeRole role, boolean first, Stage stage, String why, int restarts) {
@@ -155,7 +155,7 @@ public record Cluster(
         return new Cluster(id, name, provider, by, phase, hash, since, nodes, upgrade);
     }
 
-    /** Returns a copy that is being deleted by the given host. */
+    /** Returns a copy that is marked as being deleted by the given host. */
     public Cluster deletedBy(HostId host) {
         return new Cluster(id, name, provider, host, Phase.DELETING, secretHash, since, nodes, upgrade);
     }
@@ -183,7 +183,9 @@ public record Cluster(
                 .orElse(provider);
     }
 
-    /** Returns the node that is currently being upgraded, or empty if there is none. Leaving nodes are skipped. */
+    /**
+     * Returns the node that is currently being upgraded, or empty if there is none. Nodes that are leaving are skipped.
+     */
     public Optional<HostId> upgrading() {
         return upgrade.steps().stream()
                 .filter(step -> step.version().equals(provider))

@@ -10,7 +10,7 @@ import org.bowline.api.pairing.ActionPlan;
  * The result of a dry run of a cluster change, shown before the user confirms it.
  *
  * @param changes the changes on each host
- * @param stays one line for each thing that remains unchanged
+ * @param stays descriptions of what remains unchanged, one per line
  * @param warnings one line for each risk or drawback; warnings do not block the change
  * @param missing the unmet prerequisites; empty if the change is allowed
  */

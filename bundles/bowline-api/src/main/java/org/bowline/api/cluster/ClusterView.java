@@ -110,8 +110,8 @@ public record ClusterView(
      * @param fix the suggested fix; empty if no action is needed
      * @param facts the information that the role publishes; see {@link RoleState#facts}
      * @param outdated the title of the version that the node runs until it is upgraded; empty if it is up to date
-     * @param deciding whether the node is already a voter, which every control-plane node becomes
-     * @param cannotRemove why the node cannot be removed from this host; empty if that is allowed
+     * @param deciding whether the node is already a voter; every control-plane node eventually becomes one
+     * @param cannotRemove why this host cannot remove the node; empty if that is allowed
      */
     public record Node(
             HostId host,

@@ -14,7 +14,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * and resumes them after a crash.
  *
  * <p>Thread-safe. {@link #view} does not block. {@link #plan} may read content and query other hosts. {@link #change}
- * also waits for the commit, but not for the hosts to apply it.
+ * also waits for the commit, but not for the hosts to apply the change.
  */
 @ProviderType
 public interface Clusters {
@@ -27,8 +27,8 @@ public interface Clusters {
     /**
      * Commits a change.
      *
-     * <p>The commit requires that the cluster and the link number of each affected host are unchanged, so a host cannot
-     * be given a role and be unlinked concurrently.
+     * <p>The commit succeeds only if the cluster and the link number of each affected host are unchanged, so a host
+     * cannot be given a role and be unlinked concurrently.
      *
      * @throws org.bowline.api.RefusedException for the first unmet prerequisite in the {@link #plan}, or if the group
      *     refuses the commit
@@ -46,7 +46,7 @@ public interface Clusters {
     void change(ClusterChange change, Actor actor, Guard guard) throws IOException;
 
     /**
-     * A caller's condition for a change, such as a permission that depends on what the cluster runs.
+     * A caller-defined precondition for a change, such as a permission that depends on what the cluster runs.
      *
      * @since 2.1
      */

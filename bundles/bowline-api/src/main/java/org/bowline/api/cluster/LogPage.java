@@ -8,7 +8,7 @@ import org.bowline.api.UntrustedText;
  * A page of log output from the programs on one node.
  *
  * @param lines the lines, oldest first, stripped of colours and control characters and truncated to {@link #MAX_LINE}
- * @param cursor an opaque, driver-specific value for requesting the lines that follow
+ * @param cursor an opaque, driver-specific value for requesting subsequent lines
  */
 public record LogPage(List<String> lines, String cursor) {
     /** The maximum number of lines in a page. */

@@ -9,8 +9,8 @@ import org.bowline.api.peers.HealthCheck;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Runs a node's role in a cluster. Register a driver as a service; the cluster module discovers it by the whiteboard
- * pattern. A cluster keeps the same driver for its entire lifetime.
+ * Runs a node's role in a cluster. Register a driver as a service; the cluster module discovers it through the
+ * whiteboard pattern. A cluster keeps the same driver for its entire lifetime.
  *
  * <p>{@link #reconcile} and {@link #stop} are called sequentially on a single thread. All other methods may be called
  * concurrently with them. A call may take up to a minute, and delays only this host's role. Processes that a driver
@@ -82,7 +82,7 @@ public interface RoleDriver {
      * the driver must keep the data, and must report the role as running only once the new version is running.
      *
      * @return the current state of the role
-     * @throws IOException if the desired state cannot be reached now; the call is retried
+     * @throws IOException if the desired state cannot currently be reached; the call is retried
      */
     RoleState reconcile(Assignment desired) throws IOException;
 
@@ -121,7 +121,7 @@ public interface RoleDriver {
 
     /**
      * Prepares the cluster for a new node. It is called on one control-plane node before the new node starts its role,
-     * and again if that node fails to start. It is not called for the first node.
+     * and again if the new node fails to start. It is not called for the first node.
      *
      * @param own this host's assignment
      * @param node the joining node

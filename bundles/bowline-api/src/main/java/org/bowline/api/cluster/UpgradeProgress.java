@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * is running the new version.
  *
  * @param previous the version that a rollback would restore, or null if there is none
- * @param steps the nodes that have not yet run the cluster's version, in upgrade order
+ * @param steps the nodes that are not yet running the cluster's version, in upgrade order
  * @param done the nodes that have been upgraded; empty once the upgrade is complete
  * @param undoing whether an unfinished upgrade is being rolled back. In that case a failed node does not block the
  *     others, because it may depend on a node that has not been rolled back yet

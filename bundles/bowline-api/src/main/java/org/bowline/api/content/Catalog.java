@@ -56,7 +56,7 @@ public interface Catalog {
     /** Returns the hosts that report less free space than the given number of bytes, sorted by name. */
     List<Shortage> shortages(long bytes);
 
-    /** Retries failed transfers on this host immediately, and releases its quarantined content. */
+    /** Retries failed transfers on this host immediately, and releases all content from quarantine. */
     void retryNow();
 
     /** Registers a change listener, which must not block. It is called at most 20 times per second. */

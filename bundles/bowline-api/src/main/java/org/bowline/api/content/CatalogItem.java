@@ -23,7 +23,8 @@ import org.bowline.api.identity.HostId;
  * @param otherNames additional names for the same content, in upload order
  * @param images the images in the item, if it is an image archive
  * @param precedence if two image archives contain the same tag, the one with the higher precedence is served
- * @param note why the item is treated as a plain file although it looks like images or a provider; usually empty
+ * @param note why the item is treated as a plain file even though it looks like an image archive or a provider; usually
+ *     empty
  */
 public record CatalogItem(
         Digest digest,

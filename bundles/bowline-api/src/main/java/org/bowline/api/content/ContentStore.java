@@ -30,11 +30,11 @@ public interface ContentStore {
 
     /**
      * Runs code that interprets content, on the calling thread. Content is untrusted, so the parser must limit its own
-     * memory and time. If the agent crashes during this call anyway, the content is quarantined on this host at the
-     * next start: it is reported as Not Synced, and is not parsed again until {@link Catalog#retryNow}. Its bytes can
-     * still be opened.
+     * memory and time. If the agent nevertheless crashes during this call, the content is quarantined on this host at
+     * the next start: it is reported as Not Synced, and is not parsed again until {@link Catalog#retryNow}. Its bytes
+     * can still be opened.
      *
-     * @param content does not have to be in the store
+     * @param content the digest of the content, which does not have to be in the store
      * @return the parser's result
      * @throws org.bowline.api.RefusedException {@code CONTENT_QUARANTINED}, without running the parser
      * @since 3.3

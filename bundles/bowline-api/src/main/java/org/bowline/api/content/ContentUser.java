@@ -26,8 +26,8 @@ public interface ContentUser {
      * @param users maps the digest of a content item or an {@link Image} to a description of what uses it, such as
      *     {@code cluster edge}. An archive that contains a needed image can be removed only if another archive also
      *     contains that image
-     * @param unchanged preconditions that fail if these needs have changed. They are committed with the removal, so it
-     *     cannot remove content that a concurrent change on another leader needs
+     * @param unchanged preconditions that fail if these needs have changed. They are committed with the removal, so a
+     *     removal cannot affect content that is needed by a concurrent change on another leader
      */
     record Needs(Map<Digest, String> users, List<Precondition> unchanged) {
         public Needs {

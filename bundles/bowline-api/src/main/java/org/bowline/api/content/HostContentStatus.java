@@ -8,7 +8,7 @@ import org.bowline.api.UntrustedText;
  * The sync status of one content item on one host.
  *
  * @param state the sync state
- * @param bytesLeft the number of bytes that the host still lacks
+ * @param bytesLeft the number of bytes that remain to be transferred
  * @param source the name of the host that the item is being fetched from; empty if there is none
  * @param bytesPerSecond the current transfer rate, or 0 if there is no transfer
  * @param reason why the item is not synced; empty if it is
@@ -43,7 +43,7 @@ public record HostContentStatus(
         /** The item is being transferred, or is queued for transfer. */
         @JsonProperty("syncing")
         SYNCING,
-        /** The item could not be synced; the reason explains why. */
+        /** The item could not be synced; see the {@code reason} field for details. */
         @JsonProperty("not-synced")
         NOT_SYNCED
     }

@@ -14,12 +14,12 @@ import org.bowline.api.DisplayName;
  * @param digest the digest of the image index, or of the image manifest if there is no index
  * @param platforms the platforms whose layers are in the archive, such as {@code linux/amd64}; empty for an artifact
  * @param size the total size of the manifests, configurations and layers in bytes
- * @param converted whether Bowline generated the image manifest because a {@code docker save} archive has none. If so,
- *     the digest differs from the one in the original registry
+ * @param converted whether Bowline generated the image manifest because the {@code docker save} archive did not include
+ *     one. If so, the digest differs from the one in the original registry
  */
 public record Image(List<String> names, Digest digest, List<String> platforms, long size, boolean converted) {
 
-    /** The maximum number of images in an archive. All of them are stored in a single value in the replicated log. */
+    /** The maximum number of images in an archive. The image list is stored as a single value in the replicated log. */
     public static final int MAX_PER_ARCHIVE = 200;
 
     /** The maximum length of an image name in characters. */

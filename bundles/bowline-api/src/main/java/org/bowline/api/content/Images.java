@@ -106,7 +106,7 @@ public interface Images {
      *
      * @param size in bytes
      * @param manifestType the media type of a manifest or an index; empty for other blobs
-     * @param referrer present for a manifest that is attached to another one
+     * @param referrer the referrer data, if the blob is a manifest that is attached to another manifest
      */
     record Blob(Digest digest, long size, Optional<String> manifestType, Optional<Referrer> referrer) {
 

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * this as a service.
  *
  * <p>It is called on the upload's thread, inside {@link ContentStore#parse}, and may be called concurrently. Content is
- * not validated if a joining host brings it, or if it is uploaded while the service is unavailable.
+ * not validated if it is contributed by a joining host, or if it is uploaded while the service is unavailable.
  *
  * @since 3.3
  */

@@ -28,8 +28,8 @@ public interface Uploads {
      *     segments
      * @param length the size in bytes, if known
      * @throws org.bowline.api.RefusedException {@code USE_THE_LEADER}, {@code SUPERSEDED},
-     *     {@code CONTENT_NAME_INVALID}, {@code STORE_FULL}, or {@code UPLOADS_TOO_MANY} if 64 uploads are open in total
-     *     or 32 for this user
+     *     {@code CONTENT_NAME_INVALID}, {@code STORE_FULL}, or {@code UPLOADS_TOO_MANY} if 64 uploads are already open
+     *     in total, or 32 for this user
      */
     Upload create(String name, OptionalLong length, Actor actor) throws IOException;
 
@@ -60,7 +60,7 @@ public interface Uploads {
     /**
      * Uploads a file in a single request, or resumes such an upload. If the length is known and the request is
      * interrupted, the partial data is kept for the same user, name and length. The user can then resume at the offset
-     * that {@link #findInterrupted} returns, or start again.
+     * returned by {@link #findInterrupted}, or start again.
      *
      * @param from 0, or the offset at which to resume
      * @param bytes read to the end; the caller closes it

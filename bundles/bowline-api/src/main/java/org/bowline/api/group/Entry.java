@@ -11,6 +11,6 @@ import org.bowline.api.identity.HostId;
  * @param revision the revision of the commit that wrote the value; revisions increase with every commit
  * @param actor who requested the commit
  * @param host the host on which the commit was requested
- * @param time the commit time according to that host's clock, which may be years off
+ * @param time the commit time according to that host's clock, which may be wrong by years
  */
 public record Entry<T>(T value, long revision, Actor actor, HostId host, Instant time) {}

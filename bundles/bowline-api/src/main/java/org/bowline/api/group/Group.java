@@ -40,8 +40,8 @@ public interface Group {
     /**
      * Commits one atomic log entry, and waits until it has been applied on this host.
      *
-     * <p>While a takeover challenges this group, only one kind of commit is allowed: expelling the host that took over,
-     * and removing values whose keys end in {@code /} and that host's id. Such a commit ends the challenge.
+     * <p>While this group is challenged by a takeover, only one kind of commit is allowed: expelling the host that took
+     * over, and removing values whose keys end in {@code /} and that host's id. Such a commit ends the challenge.
      *
      * @return the revision of the entry
      * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if a precondition failed (the conflicting change
@@ -57,7 +57,7 @@ public interface Group {
     Invitation invitation(HostId member) throws IOException;
 
     /**
-     * Returns a host's membership status in the given group. Any authenticated peer may request this, even a
+     * Returns a host's membership status in the given group. Any authenticated peer may request the status, even a
      * non-member.
      */
     MembershipStatus membershipStatus(HostId host, String groupId);
@@ -80,9 +80,9 @@ public interface Group {
     void leave() throws IOException;
 
     /**
-     * Makes this host the only voter of a new group in the next generation. The new group has the same members and this
-     * host's copy of the state. The takeover is signed and persisted before this returns. The other members follow once
-     * the pairing module has announced it to them.
+     * Makes this host the only voter of a new group with the next generation number. The new group has the same members
+     * and this host's copy of the state. The takeover is signed and persisted before this returns. The other members
+     * follow once the pairing module has announced the takeover to them.
      *
      * @return the takeover, which is the new group's {@link GroupView#origin}
      * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} unless this host has been without a leader (or,
@@ -94,12 +94,12 @@ public interface Group {
     /**
      * Processes a takeover that another host has announced. Repeating an announcement has no effect.
      *
-     * <p>An eligible follower follows the takeover before this returns. A voter follows it only through
+     * <p>An eligible follower switches to the new group before this method returns. A voter switches only through
      * {@link #yieldTo}, and until then stops accepting changes ({@link GroupView#challenge}). However, a voter
      * continues to accept changes if it was running the whole time and no other member follows the host that took over
      * ({@link GroupView#claim}).
      *
-     * @param from the authenticated sender. A follower follows immediately if the sender is one of its voters, and
+     * @param from the authenticated sender. A follower switches immediately if the sender is one of its voters, and
      *     otherwise only after its leader has been unreachable for {@link #LEADER_LOST_TIMEOUT}
      * @throws org.bowline.api.RefusedException {@code LEADER_REACHABLE} if this follower can still reach its leader, or
      *     if this voter has sent the feed to the host that took over within the last {@link #LEADER_LOST_TIMEOUT};
@@ -110,7 +110,8 @@ public interface Group {
     void onTakeover(Takeover takeover, HostId from) throws IOException;
 
     /**
-     * Follows the takeover that challenges this voter's group. Changes that only this host accepted are set aside.
+     * Steps down as a voter and follows the takeover that challenges this group. Changes that only this host accepted
+     * are set aside.
      *
      * @throws org.bowline.api.RefusedException {@code NOT_CHALLENGED} if no takeover challenges the group
      */
@@ -119,8 +120,8 @@ public interface Group {
     /**
      * Returns whether the given member lost contact with this voter because this host was down. That is the case if the
      * agent was stopped or frozen for at least {@link #LEADER_LOST_TIMEOUT}, the member was in contact until then, and
-     * it has not returned to this group since. A member cannot cause this by disconnecting itself. Always false on a
-     * follower. Does not block.
+     * the member has not returned to this group since. A member cannot cause this by disconnecting itself. Always false
+     * on a follower. Does not block.
      *
      * @since 1.4
      */

@@ -23,12 +23,12 @@ import org.bowline.api.identity.HostId;
  * @param members all hosts, including this one, sorted by id
  * @param revision the latest revision applied on this host
  * @param feed the state of a follower's connection to the feed
- * @param leaderLost how long a follower has been without a feed, or a voter without a quorum, counted from the start of
- *     the agent at the earliest; empty while there is a leader
+ * @param leaderLost how long a follower has been without a feed, or a voter without a quorum, not counting the time
+ *     before the agent started; empty while there is a leader
  * @param origin the takeover that created this group; empty for a first-generation group
  * @param claim a higher-ranking takeover of this group that this voter does not follow; empty on a follower
- * @param challenge the claim, if this host was down for the members that follow it. Changes are refused until this host
- *     also follows it or takes over again
+ * @param challenge the claim, if its followers lost contact with this host because this host was down. Changes are
+ *     refused until this host also follows the claim or takes over again
  * @param silent the voters that this voter cannot reach; empty on a follower
  */
 public record GroupView(
@@ -76,12 +76,14 @@ public record GroupView(
     }
 
     /**
-     * The grace period for a leader election. Elections of up to 6 s were measured when only the previous leader could
-     * be re-elected.
+     * The grace period for a leader election. In tests, elections took up to 6 s when the previous leader was the only
+     * eligible candidate.
      */
     private static final Duration ELECTION_GRACE = Duration.ofSeconds(8);
 
-    /** Messages show a fixed time, because an elapsed time would trigger an update of every page each second. */
+    /**
+     * Messages show a time of day rather than an elapsed time, which would force every page to update once a second.
+     */
     private static final DateTimeFormatter TIME_OF_DAY =
             DateTimeFormatter.ofPattern("HH:mm 'UTC'").withZone(ZoneOffset.UTC);
 
@@ -145,7 +147,8 @@ public record GroupView(
 
     /**
      * Returns whether this host has received the group's state. A host that has just linked or followed a takeover has
-     * no state until the feed arrives, so the absence of a value means nothing until this returns true.
+     * no state until the feed delivers it. Until this method returns true, a missing value may simply not have arrived
+     * yet.
      */
     public boolean hasState() {
         long inherited = origin.map(takeover -> takeover.parent().revision()).orElse(0L);

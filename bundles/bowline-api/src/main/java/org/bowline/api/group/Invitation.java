@@ -11,7 +11,7 @@ import org.bowline.api.identity.HostId;
  * @param groupId the id of the group to join
  * @param generation the generation of that group
  * @param link the joining host's link number
- * @param voters the hosts from which it can receive the feed
+ * @param voters the hosts from which the joining host can receive the feed
  * @param members all members at that revision, including the joining host
  */
 public record Invitation(String groupId, long generation, long link, Set<HostId> voters, List<Member> members) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the membership state
  * @param groupId the id of the responding host's group
  * @param generation the generation of that group
- * @param revision the link number of a member, or the revision since which a host has not been a member
+ * @param revision the link number of a member, or the revision at which the host stopped being a member
  * @param successor the takeover that the responding host follows if the requested group was taken over; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -3,7 +3,7 @@ package org.bowline.api.group;
 import java.util.Objects;
 
 /**
- * A condition that must hold when a log entry is applied. If it does not, the whole entry has no effect.
+ * A condition that must hold when a log entry is applied. Otherwise, none of the entry's changes are applied.
  *
  * @param slice the slice name, which may belong to another module. Use {@link #MEMBERS} with a host id as the key to
  *     check a member's link number
@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param revision the revision that the value must have, or {@link #ABSENT} if the key must not exist
  */
 public record Precondition(String slice, String key, long revision) {
-    /** The revision that requires the key to be absent. */
+    /** A special revision which means that the key must not exist. */
     public static final long ABSENT = 0;
 
     /** The name of the built-in slice of members. It can be used only in preconditions. */

@@ -36,12 +36,12 @@ public interface Slice<T> {
     /** Returns a change that removes a value. It takes effect when it is committed. */
     Change remove(String key);
 
-    /** Returns a precondition that the value for the key still has the revision of {@code entry}. */
+    /** Returns a precondition that holds if the value for the key still has the same revision as {@code entry}. */
     default Precondition unchanged(String key, Entry<T> entry) {
         return new Precondition(name(), key, entry.revision());
     }
 
-    /** Returns a precondition that the key is absent. */
+    /** Returns a precondition that holds if the key is absent. */
     default Precondition absent(String key) {
         return new Precondition(name(), key, Precondition.ABSENT);
     }

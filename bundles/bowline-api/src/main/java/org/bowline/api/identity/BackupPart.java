@@ -27,7 +27,8 @@ public interface BackupPart {
     long SMALL_FILE = 4 << 20;
 
     /**
-     * The size limit in bytes for a file that is restored without its module. The default heap can hold two of them.
+     * The size limit in bytes for a file that is restored without its module. Two files of this size fit in the default
+     * heap.
      */
     long LARGE_FILE = 128 << 20;
 
@@ -63,8 +64,8 @@ public interface BackupPart {
     }
 
     /**
-     * Returns whether a file is named after its SHA-256 hash. If such a file is damaged, a restore skips and reports
-     * it.
+     * Returns whether a file is named after its SHA-256 hash. If such a file is damaged, the restore skips the file and
+     * reports it.
      */
     default boolean isNamedByDigest(String path) {
         return false;
@@ -77,7 +78,7 @@ public interface BackupPart {
 
     /**
      * Validates the unpacked files before they replace anything, using the same parsers as the module does at startup.
-     * It may add files.
+     * This method may add files.
      *
      * @param directory the directory with the untrusted files; it might not exist
      * @param host the host that the backup claims to come from

@@ -17,7 +17,7 @@ public interface Host {
     /** Returns the description of this host that is sent to other hosts. */
     HostFacts facts();
 
-    /** Returns the directory that contains all state. Each module owns the subdirectory that is named after it. */
+    /** Returns the directory that contains all state. Each module owns a subdirectory with the module's name. */
     Path data();
 
     /**

@@ -18,7 +18,7 @@ import java.util.Optional;
  * host's public key (DER SubjectPublicKeyInfo, RFC 5280), encoded as 26 characters of unpadded lower-case base32 (RFC
  * 4648).
  *
- * <p>The id is sufficient to recognise the key, so tokens pin it and peers prove it in every handshake.
+ * <p>The id uniquely identifies the key. Tokens pin the id, and peers prove ownership of the key in every handshake.
  */
 public record HostId(@JsonValue String value) implements Comparable<HostId> {
     /** The length of an id in characters. */
@@ -80,7 +80,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
     }
 
     /**
-     * Returns whether the host with this id created the signature with {@link Identity#sign}.
+     * Returns whether the signature was created by the host with this id, using {@link Identity#sign}.
      *
      * @param key the host's base64-encoded public key from the member list; any other key yields false
      */

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * The hosts that this host trusts. A peer is trusted if and only if its key is in the group's member list. Only the
- * group module updates the list, and it is loaded before the first connection is accepted.
+ * group module updates the list, which is loaded before the first connection is accepted.
  *
  * <p>Thread-safe. Only {@link #replace} blocks, on disk I/O.
  */

@@ -10,12 +10,12 @@ import org.bowline.api.identity.HostId;
  * A long-running action, as seen from this host. Times are according to this host's clock, unless another host received
  * the request.
  *
- * @param id the operation id, which remains valid after the operation has ended
+ * @param id the operation id, which remains valid after the operation has finished
  * @param kind {@code link}, {@code update}, {@code cluster}, or a kind defined by a plug-in
  * @param title a human-readable title, such as {@code Link to edge-1}
  * @param status the current status
  * @param since the start time
- * @param ended the end time; empty until the operation has ended
+ * @param ended the end time; empty until the operation has finished
  * @param steps the steps, in order
  * @param reason why the operation is paused or has failed; empty if there is no problem
  * @param cancelling a description of what cancelling would do; empty if the operation cannot be cancelled
@@ -48,7 +48,7 @@ public record Operation(
         /** Finished successfully. */
         @JsonProperty("completed")
         COMPLETED,
-        /** Finished unsuccessfully, and left everything unchanged. */
+        /** Failed without changing anything. */
         @JsonProperty("failed")
         FAILED;
 

@@ -10,7 +10,7 @@ import org.bowline.api.Reason;
  *
  * @param action the planned action
  * @param changes the changes on each host, starting with the host that performs the action
- * @param stays one line for each thing that remains unchanged
+ * @param stays descriptions of what remains unchanged, one per line
  * @param refused why the action is not allowed now; empty if it is allowed
  */
 public record ActionPlan(Action action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
@@ -30,7 +30,7 @@ public record ActionPlan(Action action, List<Change> changes, List<String> stays
         /** Makes this host the leader of a group whose leader was lost. */
         @JsonProperty("take-over")
         TAKE_OVER,
-        /** Makes this challenged leader follow the host that took over. */
+        /** Makes this leader step down and follow the host that took over. */
         @JsonProperty("yield")
         YIELD,
         /** Stops token generation on this host. */

@@ -10,12 +10,12 @@ import org.bowline.api.operation.Operation.Status;
  * This host's leader status and the related actions that are available.
  *
  * @param leading whether this host is a leader
- * @param token the current token; present on a leader unless {@code cannotStart} or {@code challenge} prevents it
+ * @param token the current token; present on a leader unless blocked by {@code cannotStart} or {@code challenge}
  * @param cannotStart why Generate token is disabled; empty if it is allowed
  * @param cannotStop why Stop token generation is disabled; empty if it is allowed
  * @param cannotTakeOver why Take over is disabled; empty if it is allowed
  * @param challenge a takeover of this group by another host; empty if there is none
- * @param joining the hosts that are linking to this leader, or that finished in the last few minutes
+ * @param joining the hosts that are linking to this leader, or that finished linking in the last few minutes
  */
 public record LeaderView(
         boolean leading,
@@ -37,7 +37,7 @@ public record LeaderView(
      * @param address the joining host's IP address
      * @param status the status of the link; pending if the host has only requested a preview
      * @param checks the results of the pre-flight checks on both hosts
-     * @param reason why the link failed; empty if it did not
+     * @param reason why the link failed; empty if it has not failed
      */
     public record Joining(
             HostId host,

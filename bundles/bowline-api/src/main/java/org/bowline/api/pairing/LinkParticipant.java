@@ -8,7 +8,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * Lets a module transfer its data from a joining host to the group. Register it as a service; the pairing module
- * discovers it by the whiteboard pattern, and sends the offer as part of the authenticated exchange.
+ * discovers it through the whiteboard pattern, and sends the offer as part of the authenticated exchange.
  */
 @ConsumerType
 public interface LinkParticipant {
@@ -35,11 +35,12 @@ public interface LinkParticipant {
         return new byte[0];
     }
 
-    /** Called on the joining host. Returns one human-readable line for each thing that it would add to the group. */
+    /** Called on the joining host. Returns human-readable lines that describe what the host would add to the group. */
     List<String> contributions();
 
     /**
-     * Called on the joining host. Returns one human-readable line for each thing that the group's data would override.
+     * Called on the joining host. Returns human-readable lines that describe which local data would be overridden by
+     * the group's data.
      */
     default List<String> overridden() {
         return List.of();

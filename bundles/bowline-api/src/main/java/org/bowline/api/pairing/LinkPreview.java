@@ -19,8 +19,8 @@ import org.bowline.api.identity.HostId;
  * @param members the current number of hosts in that group
  * @param left the time until the token expires, according to the leader's clock
  * @param checks the pre-flight checks, in the order in which they are run
- * @param brings one line for each thing that this host would add to the group
- * @param givesWay one line for each thing on this host that the group's data would override
+ * @param brings descriptions of what this host would add to the group, one per line
+ * @param givesWay descriptions of the local data that the group's data would override, one per line
  */
 public record LinkPreview(
         HostId leader,

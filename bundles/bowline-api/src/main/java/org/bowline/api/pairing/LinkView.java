@@ -38,7 +38,7 @@ public record LinkView(
      * @param leader the leader's name, or its address until the name is known
      * @param status the current status
      * @param steps the steps, in order
-     * @param reason why the link failed; empty if it did not
+     * @param reason why the link failed; empty if it has not failed
      */
     public record Operation(String id, String leader, Status status, List<Step> steps, Optional<Reason> reason) {
         public Operation {

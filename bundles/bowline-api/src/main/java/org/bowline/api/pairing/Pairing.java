@@ -37,7 +37,7 @@ public interface Pairing {
 
     /**
      * Returns a token that a user is about to copy to another host. If the current token is about to expire, a new one
-     * is generated, and the old one remains valid for the rest of its two minutes.
+     * is generated, and the old one remains valid for the rest of its two-minute lifetime.
      *
      * @param reachedAt see {@link #leader(String)}
      * @throws RefusedException {@code NOT_LEADING} if this host is not generating tokens
@@ -57,7 +57,7 @@ public interface Pairing {
     LeaderView startLeading(Actor actor) throws IOException;
 
     /**
-     * Implements Stop token generation: ends the leader status and immediately invalidates the current token.
+     * Implements Stop token generation: gives up the leader status and immediately invalidates the current token.
      *
      * <p>The host must not have followers or a cluster.
      */
@@ -71,14 +71,14 @@ public interface Pairing {
 
     /**
      * Links this host to the leader that generated the token. A malformed token is refused immediately, without any
-     * network traffic. Otherwise linking continues in the background, and ends as Completed or Failed in
-     * {@link #link()}.
+     * network traffic. Otherwise linking continues in the background, and finishes with the status Completed or Failed
+     * in {@link #link()}.
      */
     LinkView.Operation link(String token, Actor actor) throws IOException;
 
     /**
-     * Starts linking with a reusable token, which the leader checks with its {@link TokenAuthority}. The link ends as
-     * Completed or Failed in {@link #link()}.
+     * Starts linking with a reusable token, which the leader checks with its {@link TokenAuthority}. The operation
+     * finishes with the status Completed or Failed in {@link #link()}.
      *
      * @param pin the leader's id; the secret is sent only to the host that has the matching key
      * @throws RefusedException if this host cannot be linked now; this refusal is not audited
@@ -114,13 +114,15 @@ public interface Pairing {
     LeaderView takeOver(Actor actor) throws IOException;
 
     /**
-     * Makes this challenged leader follow the host that took over. Changes that only this host accepted are set aside.
+     * Makes this leader step down and follow the host that took over. Changes that only this host accepted are set
+     * aside.
      */
     LinkView yield(Actor actor) throws IOException;
 
     /**
-     * Gives a new identity to this host because its disk was cloned from another host. This host leaves the group
-     * without notifying it, because the original host may still be a member. Its services then restart.
+     * Generates a new identity for this host, for use when its disk was cloned from another host. This host leaves the
+     * group without notifying the other members, because the original host may still be one of them. This host's
+     * services then restart.
      *
      * @since 1.3
      */

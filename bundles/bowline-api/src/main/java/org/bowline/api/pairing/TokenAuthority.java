@@ -7,8 +7,8 @@ import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * Lets a leader admit hosts that present reusable tokens, such as join tokens. A module registers this as a service.
- * The pairing module uses the highest-ranked service, and refuses reusable tokens if there is none. It also enforces
- * the linking rules, limits failed attempts, and passes on only the hex-encoded SHA-256 hash of a secret.
+ * The pairing module uses the highest-ranked service, and refuses reusable tokens if there is none. The pairing module
+ * also enforces the linking rules, limits failed attempts, and passes on only the hex-encoded SHA-256 hash of a secret.
  *
  * <p>Called concurrently on the threads that serve other hosts. Must not block.
  */

@@ -22,7 +22,7 @@ public interface Presence {
     int MAX_VALUE = 1024;
 
     /**
-     * The key under which a host reports clones, which are machines that use another host's key. Each line contains the
+     * The key under which a host reports clones, meaning machines that use another host's key. Each line contains the
      * host id and the clone's address, separated by a space.
      */
     String COPIES = "copies";
@@ -69,9 +69,9 @@ public interface Presence {
     /**
      * Sets the hosts to connect to and the hosts whose reports are authoritative. Only the group module calls this.
      *
-     * @param dial the hosts to keep a presence channel to. A follower connects to its leader, and a leader connects to
-     *     the other leaders and to members that it receives nothing from. Without a leader, a host connects to all
-     *     members
+     * @param dial the hosts with which to keep a presence channel open. A follower connects to its leader, and a leader
+     *     connects to the other leaders and to members that it is not hearing from. Without a leader, a host connects
+     *     to all members
      * @param leaders the group's voters, excluding this host. Only they may report on other hosts; any other peer may
      *     report only on itself
      * @param detector whether this host detects unreachable hosts and forwards merged changes, as a leader does

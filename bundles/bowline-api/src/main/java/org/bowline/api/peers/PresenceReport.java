@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param bootId the boot id of the reporting agent
  * @param values the values by key; the arrays must not be modified
  * @param age the time since any host last received a message from this host
- * @param reachable the leaders' assessment: false after missed heartbeats, and true again after regular ones
+ * @param reachable the leaders' assessment: false after missed heartbeats, and true again once they resume
  */
 public record PresenceReport(String bootId, Map<String, byte[]> values, Duration age, boolean reachable) {
     /**

@@ -40,7 +40,8 @@ public interface Accounts {
     /**
      * A user who can sign in on this host.
      *
-     * @param hidesGroupUser whether this user shadows a group user of the same name, who then cannot sign in here
+     * @param hidesGroupUser whether this user shadows a group user of the same name, which prevents the group user from
+     *     signing in on this host
      */
     record UserRow(String name, String role, UserScope scope, boolean hidesGroupUser) {}
 

@@ -16,7 +16,8 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface RemoteShell {
     /**
-     * Serves a client until it disconnects or {@code in} fails. Neither stream is closed or used afterwards.
+     * Serves a client until it disconnects or {@code in} fails. The streams are not closed, and are not used after this
+     * method returns.
      *
      * @param in the frames from the client
      * @param out receives the frames for the client, and is flushed after each one

@@ -13,8 +13,8 @@ import org.osgi.annotation.versioning.ProviderType;
  * installed, and otherwise a certificate for its own key. The caller must verify that the actor is an admin. Every
  * change and every refusal is audited.
  *
- * <p>Thread-safe. A change blocks on disk I/O, and applies to new connections once it returns. If a change is refused,
- * the previous certificate remains in use.
+ * <p>Thread-safe. A change blocks on disk I/O, and applies to new connections as soon as the call returns. If a change
+ * is refused, the previous certificate remains in use.
  *
  * @since 1.1
  */

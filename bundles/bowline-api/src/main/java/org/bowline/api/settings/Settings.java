@@ -10,7 +10,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Reads and changes settings. Each setting is either shared or host-local. Shared settings are changed on a leader and
- * reach every host; host-local settings are changed on the host itself and stay there.
+ * are replicated to every host; host-local settings are changed on the host itself and stay there.
  *
  * <p>Values are lists of strings, keyed by field id. A single-valued field has at most one element. Secrets are never
  * shown: a secret field has the value {@link #MASK}, and submitting that value leaves the secret unchanged.
@@ -58,7 +58,8 @@ public interface Settings {
      * @param values the new values of the fields to change; an empty list resets a field to its default
      * @param revision the revision of the setting that the caller last read, or {@link #ANY_REVISION}
      * @return the updated setting
-     * @throws StaleSettingException if the setting has changed since that revision; the exception has both versions
+     * @throws StaleSettingException if the setting has changed since that revision; the exception contains both
+     *     versions
      * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN}, {@code SETTING_INVALID},
      *     {@code SETTING_IN_FILE}, {@code USE_THE_LEADER} for a shared setting on a follower, or if the group refuses
      *     the commit
@@ -79,7 +80,7 @@ public interface Settings {
     /**
      * Reverts a change. The revert is recorded as a new change.
      *
-     * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if the same fields have been changed again since,
+     * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if the same fields have since been changed again,
      *     or for the same reasons as {@link #change}
      */
     Setting revert(String id, Actor actor) throws IOException;

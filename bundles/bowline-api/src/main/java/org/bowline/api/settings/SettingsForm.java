@@ -30,14 +30,14 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p><b>Fields</b> are of type {@code String}, {@code int}, {@code long}, {@code boolean} or an enum, or an array of
  * these. {@code min} and {@code max} limit a number or the length of a string; a string with a {@code max} above 1000
- * may have several lines. {@code type = AttributeType.PASSWORD} makes a single string a secret; this is supported only
+ * may span several lines. {@code type = AttributeType.PASSWORD} makes a single string a secret; this is supported only
  * for shared settings. Stored values survive updates, so do not change the type of a field.
  *
  * <p><b>Values</b> arrive through Configuration Admin: give a component {@code configurationPid = PID}, and a method
- * with {@code @Activate @Modified} that takes the {@code Config}. It may briefly see the defaults after the module is
- * first installed. Secrets are never in Configuration Admin: read them with {@link Settings#effective}.
+ * with {@code @Activate @Modified} that takes the {@code Config}. The component may briefly see the defaults after the
+ * module is first installed. Secrets are never in Configuration Admin: read them with {@link Settings#effective}.
  *
- * <p><b>Life cycle.</b> The form is shown while the service is registered. Otherwise, the values stay stored but
+ * <p><b>Life cycle.</b> The form is shown while the service is registered. Otherwise, the values are retained but
  * hidden, and the host reports the setting as pending. The configuration is kept for a minute, so that an update of the
  * module does not reset it. An invalid form, or a second form with the same PID, is ignored and makes the host
  * unhealthy.

@@ -40,8 +40,9 @@ public interface Channel extends Closeable {
     Endpoint remote();
 
     /**
-     * Returns how long it took to establish the TCP connection. This is one round trip regardless of the peer's load,
-     * because its kernel responds. Returns zero for an incoming connection, or if the transport does not measure it.
+     * Returns how long it took to establish the TCP connection. This measures one round trip regardless of the peer's
+     * load, because the peer's kernel handles the TCP handshake. Returns zero for an incoming connection, or if the
+     * transport does not measure it.
      *
      * @since 1.3
      */

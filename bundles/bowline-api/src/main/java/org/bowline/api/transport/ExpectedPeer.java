@@ -35,7 +35,8 @@ public final class ExpectedPeer {
     /**
      * Translates a connection failure into a more specific exception, if possible.
      *
-     * @param badSignature text that the failure's message contains if the peer does not own the key that it presented
+     * @param badSignature text that appears in the exception message when the peer does not own the key that it
+     *     presented
      */
     public IOException explain(IOException failure, String badSignature) {
         HostId peer = found;

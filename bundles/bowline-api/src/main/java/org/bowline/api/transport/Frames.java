@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Reads and writes length-prefixed messages, which most protocols use. */
+/** Reads and writes length-prefixed messages, the framing used by most protocols. */
 public final class Frames {
     private static final int INITIAL_CAPACITY = 8 << 10; // bytes
 
@@ -50,8 +50,8 @@ public final class Frames {
 
     /**
      * Reads the next frame, which is a four-byte big-endian length followed by the payload. Memory is allocated as data
-     * arrives, regardless of the declared length. It is {@linkplain Channel#reportBufferedBytes charged to the channel}
-     * until the next frame is read.
+     * arrives, regardless of the declared length. The memory is
+     * {@linkplain Channel#reportBufferedBytes charged to the channel} until the next frame is read.
      *
      * @param in the channel's input stream, or a stream that wraps it
      * @param maxLength the maximum payload size in bytes

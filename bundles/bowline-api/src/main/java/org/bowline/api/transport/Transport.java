@@ -8,8 +8,9 @@ import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Provides encrypted byte streams between hosts. Both sides prove their keys during the handshake, and the accepting
- * side checks {@link org.bowline.api.identity.Trust#mayOpen}. The peers module uses all registered transports.
+ * Provides encrypted byte streams between hosts. Both sides prove ownership of their keys during the handshake, and the
+ * accepting side checks {@link org.bowline.api.identity.Trust#mayOpen}. The peers module uses all registered
+ * transports.
  *
  * <p>Thread-safe.
  */
@@ -23,8 +24,8 @@ public interface Transport {
 
     /**
      * Connects to a peer and waits for the handshake to complete. The peer is known to have accepted this host only
-     * after it has sent its first byte, because in TLS 1.3 the client's handshake ends before the server has checked
-     * the client's certificate.
+     * after it has sent its first byte, because in TLS 1.3 the client's handshake finishes before the server has
+     * checked the client's certificate.
      *
      * @param endpoint an endpoint for this transport
      * @param expected the id that the peer must have

@@ -7,7 +7,7 @@ import org.bowline.api.identity.HostId;
 public class WrongKeyException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final String found; // a host id; empty if the peer failed to prove its key
+    private final String found; // a host id; empty if the peer failed to prove that it owns its key
 
     public WrongKeyException(HostId expected, HostId found) {
         super("expected host " + expected + ", but " + found + " responded");

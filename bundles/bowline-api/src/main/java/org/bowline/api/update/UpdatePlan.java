@@ -13,7 +13,7 @@ import org.bowline.api.identity.HostId;
  * @param grade the highest impact of any part; at least warm if other features restart
  * @param restarts the unchanged features that restart because they import a package from a changed one
  * @param steps the hosts in rollout order
- * @param stays one line for each thing that remains unchanged
+ * @param stays descriptions of what remains unchanged, one per line
  * @param refused why the rollout cannot be started now; empty if it can
  */
 public record UpdatePlan(

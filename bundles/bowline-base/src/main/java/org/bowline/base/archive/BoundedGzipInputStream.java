@@ -7,13 +7,13 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * Decompresses untrusted gzip, so that the work stays proportional to the bytes received. Closing it leaves the source
- * open. Not thread-safe.
+ * Decompresses untrusted gzip data, with limits that keep the work proportional to the number of bytes received.
+ * Closing this stream leaves the source open. Not thread-safe.
  */
 public final class BoundedGzipInputStream extends GZIPInputStream {
     private static final int BUFFER = 64 << 10; // bytes
     private static final long ALLOWANCE = 64 << 20; // bytes of output allowed regardless of the input size
-    private static final int MAX_RATIO = 100; // deflate reaches 1000; logs and JSON reach about 10
+    private static final int MAX_RATIO = 100; // deflate can reach 1000:1; logs and JSON compress about 10:1
     /** The JDK recurses for each empty gzip member, so a few thousand of them would overflow the stack. */
     private static final int MAX_EMPTY_MEMBERS = 16;
 

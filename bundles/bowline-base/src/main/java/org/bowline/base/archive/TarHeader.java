@@ -22,7 +22,7 @@ public final class TarHeader {
     /** Like {@link #LONG_NAME}, but for the target of a link. */
     static final char LONG_LINK = 'K';
 
-    /** The offset of the flag in an old GNU sparse map block that indicates whether another block follows. */
+    /** In an old GNU sparse map block, the offset of the flag that indicates whether another block follows. */
     static final int SPARSE_MAP_CONTINUES_AT = 504;
 
     /** A GNU extension header whose content is the long name of the next member. */
@@ -50,7 +50,7 @@ public final class TarHeader {
 
     private final byte[] bytes;
 
-    /** @param bytes the raw header; shorter than {@link #BLOCK} if the archive ends there */
+    /** @param bytes the raw header; shorter than {@link #BLOCK} if the archive ends within the header */
     public TarHeader(byte[] bytes) {
         this.bytes = bytes;
     }
@@ -62,8 +62,8 @@ public final class TarHeader {
      */
     public static byte[] of(String path, long size) {
         if (size < 0 || size > MAX_USTAR_SIZE) {
-            throw new IllegalArgumentException("cannot create a tar header: " + path + " has " + size
-                    + " bytes, expected at most " + MAX_USTAR_SIZE);
+            throw new IllegalArgumentException("cannot create a tar header: " + path + " is " + size
+                    + " bytes long, expected at most " + MAX_USTAR_SIZE);
         }
         int slash = path.length() <= NAME_LENGTH ? -1 : path.indexOf('/', path.length() - NAME_LENGTH - 1);
         if (path.length() > NAME_LENGTH && (slash < 1 || slash > PREFIX)) {
@@ -73,7 +73,8 @@ public final class TarHeader {
     }
 
     /**
-     * Like {@link #of}, but for any path and size. The result uses a GNU long name, so it has at least three blocks.
+     * Like {@link #of}, but for any path and size. The result uses a GNU long name, so it is at least three blocks
+     * long.
      */
     public static byte[] ofAnyPath(String path, long size) {
         byte[] name = (path + '\0').getBytes(StandardCharsets.UTF_8);
@@ -115,7 +116,7 @@ public final class TarHeader {
         return (int) (-size & BLOCK - 1);
     }
 
-    /** Returns whether the block is all zeros, which marks the end of an archive. A missing block also counts. */
+    /** Returns whether the block is all zeros, which marks the end of an archive. Also true if the block is missing. */
     boolean isEnd() {
         for (byte value : bytes) {
             if (value != 0) {
@@ -174,7 +175,9 @@ public final class TarHeader {
         return kind == 0 ? FILE : kind;
     }
 
-    /** Returns whether this header describes the next member, as pax headers and GNU long names and links do. */
+    /**
+     * Returns whether this is an extension header (pax, GNU long name or GNU long link) that describes the next member.
+     */
     boolean isExtension() {
         return "xgLK".indexOf(kind()) >= 0;
     }
@@ -195,7 +198,7 @@ public final class TarHeader {
         return kind() < '1' || kind() > '6';
     }
 
-    /** Returns whether blocks of an old GNU sparse map follow this header. */
+    /** Returns whether this header is followed by sparse map blocks in the old GNU format. */
     boolean hasSparseMap() {
         return kind() == SPARSE_FILE && bytes[SPARSE_MAP_FOLLOWS_AT] != 0;
     }

@@ -31,10 +31,10 @@ public final class TarReader {
     private static final Pattern PAX_SIZE = Pattern.compile("[0-9]{1,15}"); // limited so that sums cannot overflow
     private static final String SPARSE = "GNU.sparse."; // prefix of pax keywords
     private static final int MAX_EXTENSION = 64 << 10; // bytes of one pax header or GNU long name
-    private static final int MAX_EXTENSIONS = 8; // per member; real archives have up to three
+    private static final int MAX_EXTENSIONS = 8; // per member; real archives use at most three
     private static final int MAX_PATH = 1024; // characters
     private static final int MAX_MEMBERS = 10_000;
-    private static final int MAX_PATHS = 2_000_000; // total characters of the paths kept to detect duplicates
+    private static final int MAX_PATHS = 2_000_000; // total length of the paths stored for duplicate detection
     private static final int MAX_TRAILER = 16 << 20; // zero bytes after the end marker; tar writes up to 10 KiB
 
     private final InputStream in;
@@ -164,7 +164,10 @@ public final class TarReader {
         return new String(bytes, StandardCharsets.UTF_8).split("\0", 2)[0];
     }
 
-    /** A record is {@code LENGTH KEYWORD=VALUE\n}. Only the length delimits it: a value may contain any byte. */
+    /**
+     * A record has the form {@code LENGTH KEYWORD=VALUE\n}. It is delimited only by its length, because a value may
+     * contain any byte.
+     */
     private void readPaxRecords(byte[] bytes, Map<String, String> extended) throws IOException {
         int start = 0;
         while (start < bytes.length && bytes[start] != 0) {
@@ -286,7 +289,7 @@ public final class TarReader {
         position = contentEnd;
     }
 
-    /** Tar pads its last record with zeros. Rejects any other data that is hidden there. */
+    /** Rejects any non-zero data hidden in the padding that tar adds to its last record. */
     private void requireOnlyZeros() throws IOException {
         int length = 0;
         for (byte[] block = in.readNBytes(TarHeader.BLOCK); block.length > 0; block = in.readNBytes(TarHeader.BLOCK)) {

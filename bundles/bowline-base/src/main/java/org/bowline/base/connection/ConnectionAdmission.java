@@ -24,7 +24,7 @@ public final class ConnectionAdmission<C> {
      * @param perAddress the maximum number of connections per address
      * @param address returns the peer's address, even after the connection has closed
      * @param known see {@link HalfOpenConnections}
-     * @param close closes a connection that is evicted for a new one
+     * @param close closes a connection that is evicted in favour of a new one
      */
     public ConnectionAdmission(
             int halfOpen,

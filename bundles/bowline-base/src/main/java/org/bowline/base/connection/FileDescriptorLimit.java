@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tracks how many more file descriptors this process can use for connections. Some are reserved, because without them
- * the agent could neither write its log nor reach other hosts. There is no limit on a system without {@code /proc}.
+ * Tracks how many more file descriptors this process can use for connections. Some descriptors are held in reserve,
+ * because without them the agent could neither write its log nor reach other hosts. There is no limit on a system
+ * without {@code /proc}.
  */
 final class FileDescriptorLimit {
     private static final int RESERVED = 64;
@@ -18,7 +19,7 @@ final class FileDescriptorLimit {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     // Static, because the limit applies to the whole process. Guarded by the class lock.
-    private static int free; // descriptors left for connections since the last check
+    private static int free; // descriptors still available for connections
     private static long lastCheck = System.nanoTime() - CHECK_INTERVAL.toNanos();
 
     private FileDescriptorLimit() {}
@@ -37,7 +38,7 @@ final class FileDescriptorLimit {
     static int available(Path process) {
         String[] open = process.resolve("fd").toFile().list();
         if (open == null) {
-            return Files.isDirectory(process) ? 0 : Integer.MAX_VALUE; // listing needs a descriptor too
+            return Files.isDirectory(process) ? 0 : Integer.MAX_VALUE; // listing the directory also needs a descriptor
         }
         try {
             Matcher limit = LIMIT.matcher(Files.readString(process.resolve("limits")));

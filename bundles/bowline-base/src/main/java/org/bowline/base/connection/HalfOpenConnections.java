@@ -17,9 +17,9 @@ import java.util.function.Predicate;
  * while the process is short of file descriptors. At the limit, a new connection evicts an existing one, so an attacker
  * cannot lock others out with idle connections.
  *
- * <p>Connections from unknown addresses are evicted first, starting with the oldest connection of the address that has
- * the most. The last connection of an address is protected for one second, which is enough for a legitimate handshake.
- * A burst of connections, such as after a power cut, is therefore served in order of arrival.
+ * <p>Connections from unknown addresses are evicted first, starting with the oldest one from the address that has
+ * the most connections. The last remaining connection from an address is protected for one second, which is enough for
+ * a legitimate handshake. A burst of connections, such as after a power cut, is therefore served in order of arrival.
  *
  * <p>Thread-safe.
  *
@@ -32,7 +32,7 @@ public final class HalfOpenConnections<C> {
 
     private record Source(int open, boolean known) {}
 
-    /** Sorts first the sources whose connections should be evicted first. */
+    /** Orders sources by eviction priority, highest first. */
     private static final Comparator<Source> EVICTION_ORDER =
             Comparator.comparing(Source::known).thenComparing(source -> -source.open());
 
@@ -115,7 +115,7 @@ public final class HalfOpenConnections<C> {
                 .filter(entry -> !ownIsFull || entry.getValue().source().equals(source))
                 .filter(entry -> isEvictable(entry.getValue(), sources, own))
                 .min(Comparator.comparing(entry -> sources.get(entry.getValue().source()), EVICTION_ORDER))
-                .map(Map.Entry::getKey); // on a tie, the older connection
+                .map(Map.Entry::getKey); // ties go to the older connection
     }
 
     private boolean isEvictable(Slot slot, Map<InetAddress, Source> sources, Source own) {

@@ -43,13 +43,13 @@ public final class AtomicFiles {
             write(temporary, content, true, attributes);
             move(temporary, file);
         } finally {
-            Files.deleteIfExists(temporary); // frees the space if the disk is full
+            Files.deleteIfExists(temporary); // reclaims the space after a failed write
         }
     }
 
     /** @param force whether to sync the content to disk */
     static void write(Path file, Content content, boolean force, FileAttribute<?>... attributes) throws IOException {
-        Files.deleteIfExists(file); // a killed agent may have left it behind, with other permissions
+        Files.deleteIfExists(file); // a killed agent may have left a file with different permissions
         Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (FileChannel channel = FileChannel.open(file, options, attributes);
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 64 << 10)) {

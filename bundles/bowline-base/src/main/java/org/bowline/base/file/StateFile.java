@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A small state file that only its owner can read. It is replaced atomically, so a power cut leaves either the old or
- * the new content. If the file is damaged anyway, the backup copy in {@code <name>.copy} is used. If the file is
+ * the new content. If the file is nevertheless damaged, the backup copy in {@code <name>.copy} is used. If the file is
  * deleted, the copy is discarded too.
  *
  * <p>Calls block on disk I/O. Only one thread may write at a time.
@@ -174,8 +174,8 @@ public final class StateFile {
     }
 
     /**
-     * Repairs the permissions. Copying the directory or a careless chmod may have exposed the file or locked out its
-     * owner.
+     * Repairs the file's permissions. A careless chmod, or copying the directory, may have exposed the file to other
+     * users or locked out its owner.
      */
     private static void restrictToOwner(Path file) {
         try {
@@ -186,7 +186,7 @@ public final class StateFile {
             if (!FILE_PERMISSIONS.containsAll(mode) || !mode.contains(PosixFilePermission.OWNER_READ)) {
                 Files.setPosixFilePermissions(file, FILE_PERMISSIONS);
                 LOG.warn(
-                        "{} had the permissions {}; it is now readable only by its owner",
+                        "{} had permissions {}; it is now readable only by its owner",
                         file,
                         PosixFilePermissions.toString(mode));
             }
@@ -212,7 +212,7 @@ public final class StateFile {
         AtomicFiles.replace(path, out -> out.write(bytes), mode);
         try {
             AtomicFiles.write(
-                    copy, out -> out.write(bytes), false, mode); // no sync: the copy is needed only much later
+                    copy, out -> out.write(bytes), false, mode); // not synced: only needed much later
         } catch (IOException e) {
             LOG.debug("Cannot write the backup copy of {}", path, e);
             Files.deleteIfExists(copy); // an outdated copy must never be restored

@@ -21,7 +21,7 @@ public enum InstallPhase {
     GATE,
     /** The health gate has passed. The installer is waiting for the verdict, or is monitoring the accepted update. */
     INSTALLED,
-    /** The update was accepted and monitoring has ended. It is now the fallback for future rollbacks. */
+    /** The update was accepted and monitoring has finished. It is now the fallback for future rollbacks. */
     WATCHED,
     /** The installer is rolling back to the fallback set. */
     RETURNING,

@@ -11,7 +11,7 @@ import java.util.Properties;
  * @param since when the current phase started
  * @param features the features that are currently installed
  * @param fallback the last committed set of features
- * @param attempts the number of times that the current work has been started
+ * @param attempts the number of attempts made at the current task
  */
 public record InstallerState(
         String requestId,
@@ -45,8 +45,8 @@ public record InstallerState(
     }
 
     /**
-     * Returns whether the installer is currently making changes. After a start without Karaf's cache, this is true
-     * until the committed features have been reinstalled.
+     * Returns whether the installer is currently making changes. If the agent starts without Karaf's cache, this is
+     * true until the committed features have been reinstalled.
      */
     public boolean busy() {
         return switch (phase) {

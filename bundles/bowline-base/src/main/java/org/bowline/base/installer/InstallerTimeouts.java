@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param install the limit for one call to the features service, and for the agent to become healthy afterwards
  * @param steady how long the agent must stay healthy or unhealthy before that state is accepted
- * @param verdict how long to wait for the verdict of bowline-update
+ * @param verdict how long to wait for the verdict from bowline-update
  * @param watch how long the agent is monitored after an installation
  */
 public record InstallerTimeouts(Duration install, Duration steady, Duration verdict, Duration watch) {

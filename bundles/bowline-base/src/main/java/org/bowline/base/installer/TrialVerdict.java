@@ -3,7 +3,7 @@ package org.bowline.base.installer;
 import java.util.Properties;
 
 /**
- * The decision of {@code bowline-update} on whether an installed update works, stored in the file {@link #FILE}.
+ * The decision by {@code bowline-update} on whether an installed update works, stored in the file {@link #FILE}.
  *
  * @param requestId the id of the install request
  * @param keep whether to keep the update

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the connections of a Jetty server, because each open connection uses about 100 KiB of a small heap and costs
- * the client nothing. Until a connection is {@linkplain #protect protected}, it is one of the
- * {@link HalfOpenConnections} and can be evicted for a new one. Register the limiter with both the connector and its
- * selector manager.
+ * Limits the number of connections to a Jetty server. Each open connection uses about 100 KiB of a small heap, but
+ * costs the client nothing. Until a connection is {@linkplain #protect protected}, it is one of the
+ * {@link HalfOpenConnections} and can be evicted in favour of a new one. Register the limiter with both the connector
+ * and its selector manager.
  *
  * <p>Jetty's {@code NetworkConnectionLimit} cannot be used: it applies only to connectors that have not started yet,
  * and Felix starts them before they can be customised. Thread-safe.
@@ -41,7 +41,9 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
     private final Map<SelectableChannel, EndPoint> open = new ConcurrentHashMap<>();
     private final Map<SelectableChannel, String> owners = new HashMap<>(); // protected connections; guarded by this
 
-    /** Connections beyond {@code maxProtected} and {@code maxPerOwner} stay anonymous. */
+    /**
+     * Creates a limiter. Connections that would exceed {@code maxProtected} or {@code maxPerOwner} remain anonymous.
+     */
     public ConnectionLimiter(int maxAnonymous, int maxProtected, int maxPerOwner) {
         this.anonymous = new HalfOpenConnections<>(maxAnonymous, known::contains, this::close);
         this.maxProtected = maxProtected;
@@ -85,7 +87,10 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
         }
     }
 
-    /** Jetty also calls this for a socket that stays open, when it switches from detection to TLS or HTTP. */
+    /**
+     * Jetty also calls this method when it switches from protocol detection to TLS or HTTP, although the socket stays
+     * open.
+     */
     @Override
     public synchronized void onClosed(Connection connection) {
         if (connection.getEndPoint() instanceof SocketChannelEndPoint socket && !socket.isOpen()) {
@@ -96,7 +101,10 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
         }
     }
 
-    /** Protects the connection of an authorized request from eviction, and prefers its address from now on. */
+    /**
+     * Protects the connection that carries an authorised request from eviction, and gives its address priority from now
+     * on.
+     */
     public void protect(SocketChannelEndPoint socket, String owner) {
         if (socket.getRemoteSocketAddress() instanceof InetSocketAddress source) {
             remember(source.getAddress());
@@ -105,13 +113,16 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
             boolean fits = !owners.containsKey(socket.getChannel())
                     && owners.size() < maxProtected
                     && Collections.frequency(owners.values(), owner) < maxPerOwner;
-            if (fits && anonymous.leave(socket.getChannel())) { // otherwise it has just been closed
+            if (fits && anonymous.leave(socket.getChannel())) { // leave() fails if it was just closed
                 owners.put(socket.getChannel(), owner);
             }
         }
     }
 
-    /** Protects a connection temporarily. Running the returned task makes it the newest anonymous connection. */
+    /**
+     * Protects a connection temporarily. Running the returned task ends the protection, and the connection is then
+     * treated as the newest anonymous one.
+     */
     public Runnable keepOpen(SelectableChannel channel, InetAddress source) {
         return anonymous.leave(channel) ? () -> reenter(channel, source) : () -> {};
     }

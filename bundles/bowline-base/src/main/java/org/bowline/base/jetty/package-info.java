@@ -1,4 +1,4 @@
-/** Shared by the modules that run a Jetty server. */
+/** Helpers shared by the modules that run a Jetty server. */
 @NullMarked
 package org.bowline.base.jetty;
 

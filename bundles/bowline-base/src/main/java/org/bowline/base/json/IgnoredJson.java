@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * A placeholder that accepts and discards any JSON value. Use it to read only the keys and revisions of a slice. A
- * slice caches its values, and 20,000 items would take 40 MB as JSON trees.
+ * A placeholder that accepts and discards any JSON value. Use it to read only the keys and revisions of a slice. Slices
+ * cache their values, and caching 20,000 items as JSON trees would use 40 MB of memory.
  */
 public record IgnoredJson() {
     private static final IgnoredJson INSTANCE = new IgnoredJson();

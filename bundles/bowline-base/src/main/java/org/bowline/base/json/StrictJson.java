@@ -16,7 +16,8 @@ public final class StrictJson {
     public static final int MAX_SIZE = 4 << 20;
 
     /**
-     * Each file in a manifest takes 8 tokens. Without a limit, 4 MiB of distinct field names take over 40 MiB of heap.
+     * Each file in a manifest accounts for 8 tokens. Without this limit, 4 MiB of distinct field names would use over
+     * 40 MiB of heap.
      */
     private static final int MAX_TOKENS = 100_000;
 

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which of this machine's addresses may be advertised to other hosts. The address of a container bridge is
- * usually the same on every host, and a floating address moves between hosts, so neither identifies this one.
+ * usually the same on every host, and a floating address moves between hosts, so neither identifies this host.
  *
  * <p>Thread-safe. Reads {@code /sys/class/net} and causes no network traffic.
  */
@@ -46,8 +46,8 @@ public final class NetworkCards {
         /** The interface connects to other machines. */
         LAN,
         /**
-         * The interface probably connects only to guests, like a bridge without an uplink. Advertise it as a last
-         * resort.
+         * The interface probably connects only to guests, as is the case for a bridge without an uplink. Advertise it
+         * only as a last resort.
          */
         UNCERTAIN,
         /** The interface connects to containers or virtual machines on this host. Never advertise it. */
@@ -121,8 +121,8 @@ public final class NetworkCards {
     }
 
     /**
-     * Filters out floating addresses, which Linux does not mark. keepalived and kube-vip add a /32 or /128 address next
-     * to the interface's own, and Pacemaker adds a secondary address in the same subnet.
+     * Filters out floating addresses, which Linux does not mark as such. keepalived and kube-vip add a /32 or /128
+     * address alongside the interface's own address, and Pacemaker adds a secondary address in the same subnet.
      */
     static List<InetAddress> fixed(List<Address> oldestFirst) {
         List<Address> unicast = oldestFirst.stream()

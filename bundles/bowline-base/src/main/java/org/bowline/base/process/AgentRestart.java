@@ -9,8 +9,8 @@ public final class AgentRestart {
     private AgentRestart() {}
 
     /**
-     * Returns whether the launcher will start the agent again as soon as it exits: to try a new version, to roll one
-     * back, or because a restart was requested.
+     * Returns whether the launcher will start the agent again as soon as it exits: to try a new version, to roll a
+     * version back, or because a restart was requested.
      *
      * @param data the agent's data directory
      */

@@ -59,7 +59,9 @@ public final class ProcessTable {
         return rows;
     }
 
-    /** Returns the PIDs of those processes whose environment contains the variable, given as {@code NAME=value}. */
+    /**
+     * Returns the PIDs of the processes whose environment contains the given variable, specified as {@code NAME=value}.
+     */
     public static List<Long> withEnvironmentVariable(String variable, List<Row> rows) {
         List<Long> found = new ArrayList<>();
         for (Row row : rows) {

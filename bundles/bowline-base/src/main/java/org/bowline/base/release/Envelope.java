@@ -36,13 +36,13 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
     /**
      * One signature.
      *
-     * @param keyid the id of the key that claims to have made the signature
+     * @param keyid the id of the key that supposedly made the signature
      * @param sig the signature of {@link #toSign}
      */
     public record Signature(String keyid, byte[] sig) {
         public Signature {
             if (!keyid.matches("[0-9a-f]{64}")) {
-                throw new IllegalArgumentException("a keyid is not a hex-encoded SHA-256 hash");
+                throw new IllegalArgumentException("a signature's keyid is not a hex-encoded SHA-256 hash");
             }
         }
     }

@@ -15,10 +15,10 @@ import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Reads the main section of an untrusted jar's manifest within a fixed amount of memory. */
+/** Reads the main section of an untrusted jar's manifest, using a bounded amount of memory. */
 public final class JarHeaders {
     private static final int MAX_HEADERS = 512 << 10; // bytes
-    private static final int MAX_DIRECTORY = 8 << 20; // bytes; ZipFile loads all of it
+    private static final int MAX_DIRECTORY = 8 << 20; // bytes; ZipFile loads the entire central directory
 
     // The end of central directory record: APPNOTE.TXT 4.3.16.
     private static final int END_SIGNATURE = 0x06054b50;
@@ -52,7 +52,7 @@ public final class JarHeaders {
         }
     }
 
-    /** Returns the bytes up to the first empty line. In a signed jar, a section for each file follows. */
+    /** Returns the bytes up to the first empty line. In a signed jar, they are followed by one section per file. */
     private static byte[] mainSection(byte[] manifest) throws IOException {
         for (int i = 1; i < manifest.length; i++) {
             if (manifest[i - 1] == '\n' && (manifest[i] == '\n' || manifest[i] == '\r')) {
@@ -66,8 +66,8 @@ public final class JarHeaders {
     }
 
     /**
-     * Limits the size of the central directory. The last end record must end the file, because ZipFile could otherwise
-     * use an earlier record that was not checked.
+     * Limits the size of the central directory. The last end record must be at the very end of the file, because
+     * ZipFile could otherwise use an earlier record that was not checked.
      */
     private static void requireSmallDirectory(Path jar) throws IOException {
         byte[] tail;

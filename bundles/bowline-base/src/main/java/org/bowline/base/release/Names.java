@@ -32,7 +32,7 @@ public final class Names {
     }
 
     /**
-     * Validates an OSGi version, and returns it with all three numbers.
+     * Validates an OSGi version, and returns it in full major.minor.micro form.
      *
      * @throws IllegalArgumentException if the version is not valid
      */

@@ -36,8 +36,8 @@ final class ReleaseJson {
     }
 
     /**
-     * Shortens and sanitises a message, because it quotes untrusted input, is kept in memory, and is printed to
-     * terminals.
+     * Shortens and sanitises an error message. Such messages quote untrusted input, are kept in memory, and are printed
+     * to terminals.
      */
     private static String printable(String message) {
         String shortened = message.length() <= MAX_MESSAGE

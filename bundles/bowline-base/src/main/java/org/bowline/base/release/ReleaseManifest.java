@@ -62,7 +62,7 @@ public record ReleaseManifest(
     private static final List<String> REQUIRED_AGENT_FILES =
             List.of(AGENT_PREFIX + START, AGENT_PREFIX + AgentDescriptor.FILE);
 
-    private static final int MAX_SUMMARY_FEATURES = 30; // more than the agent has
+    private static final int MAX_SUMMARY_FEATURES = 30; // exceeds the number of features in the agent
 
     public ReleaseManifest {
         require(format == FORMAT, "its format is " + format + ", but only format " + FORMAT + " is supported");
@@ -215,7 +215,7 @@ public record ReleaseManifest(
                 .findFirst();
     }
 
-    /** Checks that every OSGi bundle has a file and appears in only one version. */
+    /** Checks that every OSGi bundle has a corresponding file and is included in only one version. */
     private static void requireBundles(List<Feature> features, Set<String> paths) {
         Map<String, String> versions = new HashMap<>();
         for (Feature feature : features) {

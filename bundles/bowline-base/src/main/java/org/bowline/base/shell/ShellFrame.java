@@ -41,10 +41,13 @@ public record ShellFrame(char type, byte[] bytes) {
      */
     public static final char READ = 'R';
 
-    /** Asks the client to serve subsequent {@link #READ} requests from a file that it offered in its hello frame. */
+    /**
+     * Asks the client to answer subsequent {@link #READ} requests with data from a file that it offered in its hello
+     * frame.
+     */
     public static final char FILE = 'F';
 
-    /** Asks a single-command client to turn off the echo because the user is about to type a secret. */
+    /** Asks a single-command client to turn off terminal echo because the user is about to type a secret. */
     public static final char QUIET = 'Q';
 
     /** The server's last frame, which contains the four-byte exit code. */

@@ -10,7 +10,9 @@ import java.util.concurrent.ThreadFactory;
  * @param stack the stack size in bytes, or 0 for the JVM's default
  */
 public record NamedThreads(String name, long stack) implements ThreadFactory {
-    /** A stack size in bytes that is enough for a handshake and a JSON parser, yet small enough for 1000 threads. */
+    /**
+     * A stack size in bytes that is enough for a handshake and a JSON parser, yet small enough to allow 1000 threads.
+     */
     public static final long SMALL_STACK = 512 << 10;
 
     public NamedThreads(String name) {

@@ -7,14 +7,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a reconciliation function repeatedly on a dedicated thread. A round runs after each wake-up, and at the latest
- * after the delay that the previous round returned. Wake-ups during a round trigger one more round. A failed round is
- * logged and retried after ten seconds.
+ * Runs a reconciliation function repeatedly on a dedicated thread. A round runs after each wake-up, or
+ * when the delay returned by the previous round has elapsed. Wake-ups during a round trigger one more round. A failed
+ * round is logged and retried after ten seconds.
  *
  * <p>Thread-safe. The owner must close the loop.
  */
 public final class ReconcileLoop implements Closeable {
-    /** The delay for a round to return when no work is pending. */
+    /** The delay that a round should return when no work is pending. */
     public static final Duration IDLE = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);

@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Parses untrusted YAML into SnakeYAML nodes, which keep their line numbers. Memory use is bounded for any input. */
+/** Parses untrusted YAML into SnakeYAML nodes, which retain their line numbers. Memory use is bounded for any input. */
 public final class YamlParser {
     private static final int MAX_EVENTS = 5000; // parser events; the largest example provider has a few hundred
     private static final int MAX_EXPANDED = 1 << 20; // characters, with aliases replaced by their values

@@ -29,7 +29,7 @@ public final class YamlSection {
     private final Node node;
     private final boolean dotted;
     private final Map<String, Node> values = new LinkedHashMap<>();
-    private final Map<String, Node> unread = new LinkedHashMap<>(); // the nodes of the keys
+    private final Map<String, Node> unread = new LinkedHashMap<>(); // the values are the key nodes
     private final Set<String> known = new LinkedHashSet<>();
 
     /**
@@ -174,7 +174,8 @@ public final class YamlSection {
     }
 
     /**
-     * Returns the items of a list, or an empty list if the key is absent. A single value is treated as a list of one.
+     * Returns the items of a list, or an empty list if the key is absent. A single value is treated as a one-element
+     * list.
      */
     public List<Node> items(String key) {
         return find(key)

@@ -34,7 +34,9 @@ public final class ConfiguredHost implements Host {
     private static final String FILE = "bowline.yaml";
     private static final String DISPLAY_PATH = "etc/" + FILE;
 
-    /** Set by {@code bowline manage-host} in the systemd unit, so that it does not have to edit the operator's file. */
+    /**
+     * Set in the systemd unit by {@code bowline manage-host}, so that the command does not have to edit bowline.yaml.
+     */
     private static final boolean MANAGED = Boolean.parseBoolean(System.getenv("BOWLINE_SYSTEM_APPLY"));
 
     private final LocalMachine machine = new LocalMachine();
@@ -183,7 +185,7 @@ public final class ConfiguredHost implements Host {
                 && IpLiteral.parse(config.bind()).orElseThrow().isAnyLocalAddress();
     }
 
-    /** Ordered by address, so that a truncated list loses the last addresses but still has every transport. */
+    /** Returns the endpoints grouped by address, so that truncating the list drops addresses rather than transports. */
     private List<Endpoint> endpoints() {
         List<String> transports = transports();
         return addresses().stream()

@@ -31,7 +31,7 @@ final class LocalMachine {
 
     private static final int ANY_PORT = 9; // discard, RFC 863
 
-    /** Some systems remove an interface's addresses when its link goes down. They are remembered for this long. */
+    /** How long to remember an interface's addresses. Some systems remove the addresses when the link goes down. */
     private static final Duration GRACE_PERIOD = Duration.ofMinutes(10);
 
     private final Map<SortKey, Observation> observed = new TreeMap<>(SortKey.ORDER); // guarded by this
@@ -76,8 +76,8 @@ final class LocalMachine {
 
     /**
      * Lists the addresses of the oldest interface first, so that adding an interface does not change the host's first
-     * address. An interface is ignored until its link has been up once, but keeps its addresses while a switch
-     * restarts.
+     * address. An interface is ignored until its link has been up once, but then keeps its addresses while a network
+     * switch restarts.
      *
      * @param now a monotonic time in nanoseconds
      */

@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
 final class PendingJoin {
     private static final Logger LOG = LoggerFactory.getLogger(PendingJoin.class);
 
-    /** Overwrites the secret in place. It has the same length, so the file is never truncated or recreated. */
+    /**
+     * The text that overwrites the secret in place. It is as long as the secret, so the file is never truncated or
+     * recreated.
+     */
     private static final String REMOVED = "removed-after-the-link";
 
     private final Path file;

@@ -22,7 +22,7 @@ final class WorkloadDetector {
             "/var/lib/k0s", "k0s",
             "/var/snap/microk8s", "MicroK8s");
 
-    /** The default marker files. For each distribution, the server's file comes before the agent's. */
+    /** The default marker files. For each distribution, the server marker is listed before the agent marker. */
     static final List<Path> DEFAULT_MARKERS = Stream.of(
                     "/etc/kubernetes/kubelet.conf",
                     "/etc/rancher/k3s/k3s.yaml",

@@ -35,7 +35,7 @@ record PhcHash(int memoryKiB, int passes, int lanes, byte[] salt, byte[] hash) {
                 || memoryKiB < MIN_KIB_PER_LANE * lanes
                 || memoryKiB > MAX_MEMORY_KIB) {
             throw new IllegalArgumentException(
-                    "Argon2 with m=%d,t=%d,p=%d, expected 8 KiB per lane to 64 MiB, at most 10 passes and 4 lanes"
+                    "invalid Argon2 cost m=%d,t=%d,p=%d; the limits are 8 KiB per lane to 64 MiB, 10 passes and 4 lanes"
                             .formatted(memoryKiB, passes, lanes));
         }
     }
@@ -58,7 +58,9 @@ record PhcHash(int memoryKiB, int passes, int lanes, byte[] salt, byte[] hash) {
         }
     }
 
-    /** Returns the format that {@link #parse} accepts. It includes the hash, so treat it as a secret. */
+    /**
+     * Returns a string in the format accepted by {@link #parse}. The string includes the hash, so treat it as a secret.
+     */
     @Override
     public String toString() {
         return "$argon2id$v=19$m=%d,t=%d,p=%d$%s$%s"

@@ -15,7 +15,7 @@ class Argon2idPasswordsTest {
 
     private final Argon2idPasswords passwords = new Argon2idPasswords();
 
-    /** From the tests of the reference implementation, phc-winner-argon2, src/test.c. */
+    /** Taken from src/test.c in phc-winner-argon2, the reference implementation. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -50,9 +50,9 @@ public final class ContentFileDriver implements SystemDriver {
     private static final String WRITING = "The files are being written.";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
-    /** Added to the interval for each file, so that checking a large folder takes little of the CPU. */
+    /** Added to the check interval for each file, so that checking a large folder uses little CPU time. */
     private static final Duration INTERVAL_PER_FILE = Duration.ofMillis(1);
-    /** A check that takes longer is considered hung, for example on an unreachable NFS server. */
+    /** A check that takes longer than this is considered stuck, for example on an unreachable NFS server. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
 
     private final Catalog catalog;

@@ -28,7 +28,7 @@ import org.bowline.base.process.HostManagement;
 /** Atomically copies content from the store to a file. Calls block on disk I/O. */
 final class ContentFileWriter {
     private static final int BUFFER = 64 << 10; // bytes
-    private static final int RESERVE = 5; // percentage of the disk to keep free, as for the store
+    private static final int RESERVE = 5; // percentage of the disk to keep free, same as the content store
 
     private final ContentStore store;
     private final Path root;
@@ -131,7 +131,9 @@ final class ContentFileWriter {
         }
     }
 
-    /** The constants of {@link PosixFilePermission} are in the order of the bits, from 0400 down. */
+    /**
+     * Converts an octal mode. The {@link PosixFilePermission} constants are declared in bit order, starting at 0400.
+     */
     private static Set<PosixFilePermission> permissions(String mode) {
         int bits = Integer.parseInt(mode, 8);
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);

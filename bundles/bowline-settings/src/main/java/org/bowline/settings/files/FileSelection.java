@@ -88,8 +88,8 @@ final class FileSelection {
     }
 
     /**
-     * Returns whether to keep a file. Content that is stored but not in the catalog is kept, because that state occurs
-     * briefly after an unlink.
+     * Returns whether to keep a file. Content that is stored but not in the catalog is kept, because the catalog is
+     * incomplete for a short time after an unlink.
      */
     boolean keeps(WrittenFile file) {
         return byPath.containsKey(file.path())

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FolderReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(FolderReconciler.class);
-    private static final int MAX_MISSING = 16; // versions of one path
+    private static final int MAX_MISSING = 16; // missing versions remembered per path
 
     /**
      * The persistent record of written files.
@@ -161,7 +161,7 @@ final class FolderReconciler {
             } catch (NotDirectoryException e) {
                 folders.remove(path); // its parent no longer exists
             } catch (DirectoryNotEmptyException e) {
-                LOG.trace("{} still has files", path, e);
+                LOG.trace("{} still contains files", path, e);
             }
         }
 
@@ -175,7 +175,10 @@ final class FolderReconciler {
             }
         }
 
-        /** A missing version is restored with its old time, so that repeated attempts add nothing to the inventory. */
+        /**
+         * A missing version is rewritten with its original timestamp, so that repeated attempts do not grow the
+         * inventory.
+         */
         private WrittenFile nextVersion(String path, CatalogItem item, Optional<WrittenFile> before) {
             Optional<WrittenFile> last = Stream.concat(before.stream(), missing.getOrDefault(path, List.of()).stream())
                     .max(Comparator.comparingLong(WrittenFile::modified));
@@ -187,7 +190,10 @@ final class FolderReconciler {
                             path, item.digest(), item.size(), time, selection.owner(), selection.mode()));
         }
 
-        /** A failed file stays in the inventory until the next pass, because it may have failed after the rename. */
+        /**
+         * A file whose write failed stays in the inventory until the next pass, because the failure may have occurred
+         * after the rename.
+         */
         private void writeAll() throws IOException {
             List<WrittenFile> all = List.copyOf(planned);
             planned.clear();
@@ -229,7 +235,7 @@ final class FolderReconciler {
         }
     }
 
-    /** Builds a readable message. Java's messages name the temporary file, or consist only of a path. */
+    /** Builds a readable error message. The JDK's messages refer to the temporary file, or consist only of a path. */
     private static String problem(String path, Exception e) {
         if (e instanceof NotDirectoryException other) {
             return other.getFile() + " is a link or a file, not a directory. Move it, or choose another directory";

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A directory that was opened without following symbolic links. All operations are relative to the open handle, so a
- * user cannot redirect root to other files by replacing a directory with a link. The caller must close it.
+ * user cannot trick root into accessing other files by replacing a directory with a link. The caller must close it.
  */
 public final class SecureFolder implements Closeable {
     private final SecureDirectoryStream<Path> stream;
@@ -43,7 +43,7 @@ public final class SecureFolder implements Closeable {
         return open(root, path, null);
     }
 
-    /** @param created receives the paths of the directories that were created; null to create none */
+    /** @param created receives the paths of the directories that were created; if null, no directories are created */
     static SecureFolder open(Path root, Path path, @Nullable Set<String> created) throws IOException {
         Path parent = path.getParent();
         Path name = path.getFileName();

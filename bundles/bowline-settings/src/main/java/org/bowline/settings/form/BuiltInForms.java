@@ -12,7 +12,7 @@ import org.osgi.service.metatype.annotations.AttributeType;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.osgi.service.metatype.annotations.Option;
 
-/** The forms that this module applies itself, or that no single module owns. */
+/** The forms for settings that this module applies itself, or that do not belong to any single module. */
 public final class BuiltInForms {
     private static final String IN_FILE = " in etc/bowline.yaml on this host and restart the agent.";
 
@@ -90,7 +90,7 @@ public final class BuiltInForms {
         }
     }
 
-    /** The NTP servers of the hosts. */
+    /** The NTP servers that the hosts use. */
     @ObjectClassDefinition(
             id = Ntp.PID,
             name = "Time servers",
@@ -104,7 +104,7 @@ public final class BuiltInForms {
         String[] servers() default {};
     }
 
-    /** The DNS configuration of the hosts. */
+    /** The hosts' DNS configuration. */
     @ObjectClassDefinition(
             id = Dns.PID,
             name = "DNS",
@@ -156,7 +156,9 @@ public final class BuiltInForms {
         String password() default "";
     }
 
-    /** Additional CA certificates for programs on the hosts. Bowline does not need them to connect hosts. */
+    /**
+     * Additional CA certificates for programs on the hosts. Bowline does not use them for connections between hosts.
+     */
     @ObjectClassDefinition(
             id = Certificates.PID,
             name = "CA certificates",

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** The whiteboard of {@link SettingsForm}s. Thread-safe. */
 @Component(service = Forms.class)
 public final class Forms {
-    /** How long a form may be missing while its module is replaced. This is twice the installer's timeout. */
+    /** How long a form may be missing while its module is being replaced. This is twice the installer's timeout. */
     private static final Duration GRACE = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Forms.class);
@@ -33,7 +33,7 @@ public final class Forms {
     private final ChangeListeners listeners = new ChangeListeners();
     private final LongSupplier nanoTime;
     private final long started;
-    private final Map<SettingsForm, Form> registered = new LinkedHashMap<>(); // the oldest first
+    private final Map<SettingsForm, Form> registered = new LinkedHashMap<>(); // oldest first
     private final Map<SettingsForm, String> invalid = new LinkedHashMap<>();
     private final Map<String, Long> removed = new HashMap<>(); // nano time by PID
 
@@ -113,7 +113,7 @@ public final class Forms {
                         : new RefusedException(Refusal.SETTING_UNKNOWN, "There is no setting named " + pid));
     }
 
-    /** Returns whether a form has been missing for longer than its module could take to start or be replaced. */
+    /** Returns whether a form has been missing for longer than it could take for its module to start or be replaced. */
     public synchronized boolean isExpired(String pid) {
         return find(pid).isEmpty() && nanoTime.getAsLong() - removed.getOrDefault(pid, started) > GRACE.toNanos();
     }

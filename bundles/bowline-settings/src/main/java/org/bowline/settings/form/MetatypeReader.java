@@ -21,7 +21,7 @@ import org.xml.sax.SAXException;
 
 /**
  * Reads the XML that bnd generates from an {@code @ObjectClassDefinition}. Karaf's MetaTypeService is not used, because
- * it does not expose the limits of a field, and unit tests do not have it.
+ * it does not expose the limits of a field, and is not available in unit tests.
  */
 final class MetatypeReader {
     private static final List<Choice> BOOLEAN = List.of(new Choice("true", "Yes"), new Choice("false", "No"));
@@ -100,7 +100,7 @@ final class MetatypeReader {
         };
     }
 
-    /** Metatype separates values with commas, and escapes with backslashes. */
+    /** Metatype separates values with commas and uses the backslash as its escape character. */
     private static List<String> defaults(String text) {
         return Pattern.compile("(?:\\\\.|[^,\\\\])++", Pattern.DOTALL)
                 .matcher(text)

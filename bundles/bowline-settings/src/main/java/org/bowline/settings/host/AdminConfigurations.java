@@ -17,7 +17,7 @@ import org.osgi.service.component.annotations.Reference;
 /** Publishes configurations through OSGi Configuration Admin. */
 @Component
 public final class AdminConfigurations implements Configurations {
-    /** The property that marks the configurations of this module. */
+    /** The property that marks a configuration as created by this module. */
     private static final String MARK = "bowline.setting";
 
     private final ConfigurationAdmin admin;
@@ -34,7 +34,10 @@ public final class AdminConfigurations implements Configurations {
         admin.getConfiguration(pid, "?").updateIfDifferent(properties);
     }
 
-    /** Empties the configuration instead of deleting it, which would restart components that support live updates. */
+    /**
+     * Empties the configuration rather than deleting it, because deleting it would restart components that support live
+     * updates.
+     */
     @Override
     public void clear(String pid) throws IOException {
         if (!list("(&(service.pid=" + pid + ")(" + MARK + "=*))").isEmpty()) {

@@ -43,7 +43,7 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
         return new HostSettingsReports(view, reachable, reports);
     }
 
-    /** Returns the errors of the settings that this host failed to apply, by PID. */
+    /** Returns the error for each setting that this host failed to apply, keyed by PID. */
     public Map<String, String> faults() {
         SettingsReport own = reports.get(view.self());
         return own == null ? Map.of() : own.failed();

@@ -100,8 +100,8 @@ public final class SettingsReconciler {
     }
 
     /**
-     * The logging configuration is reloaded from the installation directory at each start, so the level must be
-     * reapplied.
+     * Sets the log level. The level must be reapplied at each start, because the logging configuration is reloaded from
+     * the installation directory.
      */
     private void setLogLevel(String level) throws IOException {
         configurations.amend("org.ops4j.pax.logging", "log4j2.logger.bowline.name", "org.bowline"); // for a stock Karaf

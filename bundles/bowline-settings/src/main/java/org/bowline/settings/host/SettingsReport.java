@@ -29,7 +29,7 @@ public record SettingsReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> kept,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> pending,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> failed) {
-    /** The key in presence. */
+    /** The presence key of the report. */
     static final String KEY = "settings";
 
     private static final int MAX_REASON_LENGTH = 500; // characters

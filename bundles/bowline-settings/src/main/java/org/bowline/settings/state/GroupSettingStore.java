@@ -25,9 +25,9 @@ import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
 
 /**
- * Stores shared settings in three slices that only this module writes: {@code settings} has the values by PID,
- * {@code settings-journal} has the numbered changes, and {@code settings-secrets} has the secrets by id. The first two
- * refer to secrets only by id, so they are safe to display.
+ * Stores shared settings in three slices that only this module writes: {@code settings} contains the values by PID,
+ * {@code settings-journal} contains the numbered changes, and {@code settings-secrets} contains the secrets by id. The
+ * first two refer to secrets only by id, so they are safe to display.
  */
 public final class GroupSettingStore implements SettingStore {
     private static final String SLICE = "settings";
@@ -96,7 +96,7 @@ public final class GroupSettingStore implements SettingStore {
                 String.valueOf(number), line.pid(), line.differences(), entry.actor(), entry.host(), entry.time());
     }
 
-    /** Returns the values without secret fields. Works without the form, which this host may not have. */
+    /** Returns the values without secret fields. Does not need the form, which may be unavailable on this host. */
     public FormValues withoutSecrets(FormValues stored) {
         Map<String, List<String>> rest = new TreeMap<>(stored.byField());
         rest.values().removeIf(texts -> secrets.get(texts.get(0)).isPresent());
@@ -122,7 +122,9 @@ public final class GroupSettingStore implements SettingStore {
         return group.view().cannotChange(Instant.now());
     }
 
-    /** Every change claims the next journal number, so one of two concurrent changes is refused as stale. */
+    /**
+     * Every change claims the next journal number, so if two changes are made concurrently, one is refused as stale.
+     */
     @Override
     public void write(String pid, Stored read, Form.Draft next, Actor actor) throws IOException {
         TreeMap<String, Entry<Written>> lines = new TreeMap<>(journal.all());
@@ -158,7 +160,10 @@ public final class GroupSettingStore implements SettingStore {
         return dropped;
     }
 
-    /** Returns all strings in the settings and the journal, which include the ids of all secrets still in use. */
+    /**
+     * Returns all strings in the settings and the journal. The result includes the id of every secret that is still in
+     * use.
+     */
     private Set<String> referenced(String pid, FormValues next, TreeMap<String, Entry<Written>> lines, Written line) {
         Map<String, FormValues> set = new TreeMap<>();
         values.all().forEach((key, entry) -> set.put(key, entry.value()));

@@ -17,7 +17,7 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.settings.form.Form;
 
-/** Stores host-local settings in {@code data/settings/host.json}. They cannot contain secrets. */
+/** Stores host-local settings in {@code data/settings/host.json}. These settings cannot contain secrets. */
 public final class HostSettingStore implements SettingStore {
     private static final String PREFIX = "host-"; // distinguishes these ids from those of the shared journal
 

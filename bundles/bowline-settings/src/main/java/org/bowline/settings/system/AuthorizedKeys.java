@@ -49,7 +49,7 @@ record AuthorizedKeys(SystemRoot root) implements SystemDriver {
         try (SshFolder folder = SshFolder.open(root.of(account.home()), account)) {
             String before = folder.read();
             String rest = withoutBlocks(before);
-            if (rest.contains(BEGIN)) { // without an end marker, our keys cannot be told from the user's
+            if (rest.contains(BEGIN)) { // without an end marker, our keys cannot be distinguished from the user's
                 throw new IOException(
                         ("In the authorized_keys file of %s, the line \"%s\" is missing after the group's keys."
                                         + " Restore the line, or delete the block")
@@ -65,7 +65,7 @@ record AuthorizedKeys(SystemRoot root) implements SystemDriver {
         }
     }
 
-    /** Removes the complete blocks. A block without an end marker is kept, and never extends into the next block. */
+    /** Removes all complete blocks. A block without an end marker is kept, and is never merged with the next block. */
     private static String withoutBlocks(String text) {
         StringBuilder rest = new StringBuilder();
         int begin = -1; // offset of the open block in the result

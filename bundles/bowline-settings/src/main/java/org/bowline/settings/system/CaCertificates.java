@@ -56,7 +56,7 @@ record CaCertificates(SystemRoot root) implements SystemDriver {
         root.run("update-ca-certificates --certsconf " + TEMPORARY_LIST, set);
     }
 
-    /** Lists Bowline's files in a directory, using the names that they have in {@link #FOLDER}. */
+    /** Lists Bowline's files in a directory, mapped to their corresponding names in {@link #FOLDER}. */
     private List<String> names(String folder, String suffix) throws IOException {
         List<String> names = new ArrayList<>();
         if (root.has(folder)) {

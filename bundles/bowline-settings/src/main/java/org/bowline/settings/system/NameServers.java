@@ -38,7 +38,7 @@ record NameServers(SystemRoot root) implements SystemDriver {
         }
     }
 
-    /** Returns whether {@code resolv.conf} is a link to a file of systemd-resolved. */
+    /** Returns whether {@code resolv.conf} is a link to a file managed by systemd-resolved. */
     private boolean isResolved() throws IOException {
         Path file = root.of(FILE);
         return Files.isSymbolicLink(file)

@@ -22,8 +22,8 @@ import java.util.Optional;
 import org.bowline.settings.files.SecureFolder;
 
 /**
- * A user's {@code .ssh} directory. The user can modify it while root is writing, so all operations are relative to one
- * open handle and never follow links. This prevents redirection to other users' files.
+ * A user's {@code .ssh} directory. The user can modify it while root is writing to it, so all operations are relative
+ * to one open handle and never follow links. This prevents redirection to other users' files.
  */
 final class SshFolder implements Closeable {
     static final String NAME = ".ssh";
@@ -74,7 +74,7 @@ final class SshFolder implements Closeable {
             return "";
         }
         if (!found.get().isRegularFile()) { // opening a named pipe could block forever
-            throw new IOException("The authorized_keys of " + account.name() + " is not a regular file");
+            throw new IOException("The authorized_keys file of " + account.name() + " is not a regular file");
         }
         try (InputStream in = folder.read(FILE)) {
             byte[] bytes = in.readNBytes(MAX_SIZE + 1);
@@ -108,7 +108,7 @@ final class SshFolder implements Closeable {
             PosixFileAttributes before = folder.attributes(FILE).readAttributes();
             next.setGroup(before.group());
             next.setPermissions(before.permissions());
-            next.setOwner(before.owner()); // last, because only the new owner may be able to change it afterwards
+            next.setOwner(before.owner()); // set last, because the agent may lose access to the file
         } catch (NoSuchFileException e) {
             assignToUser(next, "rw-------");
         }

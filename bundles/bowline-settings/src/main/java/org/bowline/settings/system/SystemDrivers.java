@@ -31,7 +31,10 @@ public record SystemDrivers(Reach reach, Map<String, SystemDriver> drivers) {
         /** {@code system.apply} is on, but the agent cannot write to {@code /etc}. */
         UNPRIVILEGED;
 
-        /** Returns whether a setting's driver may run. Content files need neither Debian nor access to /etc. */
+        /**
+         * Returns whether a setting's driver may run. The driver for content files does not require Debian or access to
+         * /etc.
+         */
         public boolean allows(String pid) {
             return this == OPEN || this != OFF && pid.equals(ContentFiles.PID);
         }

@@ -86,7 +86,10 @@ record SystemRoot(Path root) {
         replace(of(to), next);
     }
 
-    /** Returns a hidden temporary name with a different extension, so that drop-in directories ignore the file. */
+    /**
+     * Returns a hidden temporary name with a different extension, so that programs that scan drop-in directories ignore
+     * the file.
+     */
     private static Path next(Path file) {
         return file.resolveSibling("." + file.getFileName() + ".bowline");
     }

@@ -18,7 +18,7 @@ record TimeServers(SystemRoot root) implements SystemDriver {
     public void apply(FormValues values, boolean force) throws IOException {
         List<String> servers = values.all("servers");
         boolean set = !servers.isEmpty();
-        boolean chrony = root.has(CHRONYD); // chrony's directory remains after it is uninstalled
+        boolean chrony = root.has(CHRONYD); // chrony's directory remains after chrony is uninstalled
         boolean sources = root.write(CHRONY, chrony ? sources(servers) : "");
         boolean timesyncd = root.write(TIMESYNCD, chrony ? "" : section(servers));
         if (chrony && (sources || force)) {
@@ -32,7 +32,10 @@ record TimeServers(SystemRoot root) implements SystemDriver {
         }
     }
 
-    /** A custom {@code chrony.conf} may not include the sources directory, and a reload does not report that. */
+    /**
+     * Checks that {@code chrony.conf} includes the sources directory. A custom file may omit it, and a reload would not
+     * report an error.
+     */
     private void requireSourcedir() throws IOException {
         try {
             root.run(CHRONYD + " -p | grep -Eiq '" + SOURCEDIR + "'", true);

@@ -218,7 +218,7 @@ class FolderReconcilerTest {
         assertThat(half).doesNotExist();
         assertThat(files()).containsExactly("srv/a=new");
 
-        Files.setLastModifiedTime(root.resolve("srv/a"), next.time()); // killed after the rename
+        Files.setLastModifiedTime(root.resolve("srv/a"), next.time()); // simulates a crash after the rename
         Files.write(inventory, beforeTheRename);
         set("names");
         reconcile();

@@ -78,7 +78,7 @@ class ClusterCommandsTest {
         assertThat(result.out())
                 .startsWith("There is no cluster. Available providers: roles-only, etcd 3.4 (0d0d0d0d0d0d).\n")
                 .contains("alpha  192.0.2.1        free")
-                .contains("The host has not synced all content yet: gamma has 40 % of it.");
+                .contains("The host has not synced all content yet: gamma is 40 % synced.");
     }
 
     @Test
@@ -94,10 +94,10 @@ class ClusterCommandsTest {
                         Leaders (all control-plane nodes): alpha
                         HOST   ROLE           STATE    PROBLEM
                         alpha  control-plane  running \s
-                        beta   worker         failed   Port 2379 is taken. Look at its log.
+                        beta   worker         failed   Port 2379 is taken. Check the log.
                         """);
         assertThat(run("cluster:status -o csv -c host,facts,remove").out())
-                .contains("alpha,client https://192.0.2.1:2379,no: alpha is the last.")
+                .contains("alpha,client https://192.0.2.1:2379,no: alpha is the last control-plane node.")
                 .contains("beta,client https://192.0.2.2:2379,yes");
         JsonNode all = new ObjectMapper().readTree(run("cluster:status -o json").out());
         assertThat(all.at("/cluster/state").asText()).isEqualTo("running");

@@ -64,10 +64,10 @@ class OperationCommandsTest {
 
         assertThat(result.out())
                 .startsWith("Work a: Failed\n")
-                .contains("Problem   beta went back. Look at beta.")
+                .contains("Problem   beta went back. Check beta.")
                 .contains("beta  Failed");
         assertThat(new ObjectMapper().readTree(run("op:show b -o json").out()).path("cancelling"))
-                .hasToString("\"Undoes it.\"");
+                .hasToString("\"Reverts the change.\"");
         assertThat(run("op:show none").code()).isEqualTo(4);
         assertThat(run("op:show").code()).isEqualTo(2);
     }
@@ -109,7 +109,7 @@ class OperationCommandsTest {
 
         Ran result = run("op:cancel b -y");
 
-        assertThat(result.out()).startsWith("Undoes it.\n");
+        assertThat(result.out()).startsWith("Reverts the change.\n");
         assertThat(result.code()).isZero();
         assertThat(first.cancelled).containsExactly("b by local");
         Ran ended = run("op:cancel c -y");

@@ -54,7 +54,7 @@ class SiteCommandsTest {
                         """);
         assertThat(shell.run("", "site:config-get", "bowline.ntp").out())
                 .contains("Time servers, whole group, revision 0")
-                .contains("edge-2 failed: disk full Free some.");
+                .contains("edge-2 failed: disk full Free some space.");
         Ran json = shell.run("", "site:config-get", "bowline.ntp", "-o", "json");
         assertThat(new ObjectMapper().readTree(json.out()).path("scope").asText())
                 .isEqualTo("group");
@@ -145,7 +145,7 @@ class SiteCommandsTest {
         Ran set = shell.run("", "site:config-set", "bowline.ntp", "servers=a", "-y", "--wait", "30");
 
         assertThat(set.code()).isEqualTo(9);
-        assertThat(set.error()).contains("edge-2: disk full Free some.");
+        assertThat(set.error()).contains("edge-2: disk full Free some space.");
     }
 
     @Test

@@ -11,9 +11,9 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 
 /**
- * Checks whether a cluster change needs a higher role than its route.
+ * Checks whether a cluster change needs a higher role than its route requires.
  *
- * <p>Every control-plane node is a leader, and an admin of a leader can create admins for the whole group. Changing the
+ * <p>Every control-plane node is a leader, and an admin on a leader can create admins for the whole group. Changing the
  * set of leaders therefore requires the admin role. If the cluster runs programs, every other change except a restart
  * installs code, distributes the cluster's secret or erases data, and requires the deployer role.
  */
@@ -41,7 +41,10 @@ public final class ClusterRoles {
         }
     }
 
-    /** The host that creates or deletes a cluster is already a leader and remains one, so it is not counted. */
+    /**
+     * The host that creates or deletes a cluster is already a leader and remains one, so this does not count as a
+     * change of leaders.
+     */
     private static boolean changesLeaders(ClusterChange change, ClusterView view) {
         List<HostId> leaders = view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())

@@ -5,8 +5,8 @@ import java.util.function.Function;
 
 /**
  * The current value of one topic of the event stream. Each event contains the complete value as JSON. By convention,
- * that is the same JSON as the response to a {@code GET} of the route with the topic's name. Immutable; create one with
- * {@link #of}.
+ * the JSON matches the {@code GET} response of the route that has the same name as the topic. Immutable; create one
+ * with {@link #of}.
  *
  * @param name the event name: lower-case words joined by hyphens
  * @param role the minimum role that a client needs to receive the topic
@@ -19,7 +19,7 @@ public record EventTopic(
         String name, Role role, Object value, Set<String> volatileFields, Function<Audience, Object> view) {
     public EventTopic {
         if (!name.matches("(?!(snapshot|ping)$)[a-z0-9-]+")) {
-            throw new IllegalArgumentException("invalid name of an event topic: " + name);
+            throw new IllegalArgumentException("invalid event topic name: " + name);
         }
         volatileFields = Set.copyOf(volatileFields);
     }

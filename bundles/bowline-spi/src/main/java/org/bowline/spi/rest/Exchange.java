@@ -61,8 +61,8 @@ public interface Exchange {
     void respond(int status, Object value) throws IOException;
 
     /**
-     * Responds with status 200 and streams the body. The writer is not called for {@code HEAD}. If it fails half-way,
-     * the connection is dropped.
+     * Responds with status 200 and streams the body. The writer is not called for {@code HEAD}. If the writer fails
+     * partway through, the connection is dropped.
      */
     void stream(String mediaType, BodyWriter body) throws IOException;
 
@@ -117,8 +117,8 @@ public interface Exchange {
     }
 
     /**
-     * Sets the {@code Location} header to the {@link org.bowline.api.operation.Operation} that continues after the
-     * response.
+     * Sets the {@code Location} header to the URL of the {@link org.bowline.api.operation.Operation} that continues to
+     * run after the response is sent.
      */
     default void locateOperation(String id) {
         setHeader("Location", "/api/v1/operations/" + id);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * that a misspelt {@code dryRun} never triggers the real change.
  *
  * @param method the HTTP method; a {@code GET} route also serves {@code HEAD}
- * @param path the path below {@code /api/v1}, with parameters in braces, such as {@code /hosts/{id}}
+ * @param path the path under {@code /api/v1}, with parameters in braces, such as {@code /hosts/{id}}
  * @param role the minimum role that a client needs
  * @param summary a description of the route, for OpenAPI
  * @param responses the responses other than refusals; if there are none, the route responds with 204
@@ -130,7 +130,7 @@ public record Route(
         return with(new Response(status, Optional.empty()));
     }
 
-    /** Adds a response with status 200 that is an {@link ItemList} of this type. */
+    /** Adds a response with status 200 whose body is an {@link ItemList} of the given type. */
     public Route returnsList(Class<?> item) {
         return with(new Response(200, Optional.of(new Body(JSON, item, true))));
     }

@@ -17,6 +17,6 @@ public @interface RoutePaths {
     /** The name of the manifest header. Its value is a comma-separated list of paths. */
     String HEADER = "Bowline-Routes";
 
-    /** Paths below {@code /api/v1}, such as {@code /hosts}. Each path must belong to only one service. */
+    /** The paths under {@code /api/v1}, such as {@code /hosts}. Each path must belong to only one service. */
     String[] value();
 }

@@ -59,7 +59,7 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Runs the command and sets its exit code. The code is not returned, because gogo would print it into a pipe and
+     * Runs the command and sets its exit code. The code is not returned, because Gogo would print it into a pipe and
      * treat it as success.
      */
     @Override
@@ -124,7 +124,9 @@ public abstract class BowlineCommand implements Action {
         return new ServiceLookup(Objects.requireNonNull(bundles));
     }
 
-    /** Returns a service of any module. While it is unavailable, the command is refused with exit code 7. */
+    /**
+     * Returns a service provided by any module. If the service is unavailable, the command is refused with exit code 7.
+     */
     protected final <T> T service(Class<T> type) throws RefusedException {
         return services()
                 .find(type)
@@ -137,15 +139,17 @@ public abstract class BowlineCommand implements Action {
         return new LinkedHosts(service(Pairing.class).hosts());
     }
 
-    /** Returns the host whose name, address or id is the only argument, or this host if there is no argument. */
+    /**
+     * Returns the host identified by the single argument (a name, address or id), or this host if there is no argument.
+     */
     protected final HostRow host(List<String> words) throws RefusedException, UsageException {
         String named = argument(words, "host");
         return named == null ? hosts().self() : hosts().resolve(named);
     }
 
     /**
-     * Returns the linked hosts for displaying names. Empty while the pairing module is unavailable, so that ids are
-     * shown instead.
+     * Returns the linked hosts, for looking up display names. The result is empty while the pairing module is
+     * unavailable, so ids are shown instead.
      */
     protected final LinkedHosts hostNames() {
         return new LinkedHosts(
@@ -157,7 +161,8 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Resolves an argument to a path on the agent's machine, ignoring a leading {@code @}. Refused over {@code --host}.
+     * Resolves an argument to a path on the agent's machine, ignoring a leading {@code @}. Not allowed with {@code
+     * --host}.
      */
     protected final Path file(String word) throws UsageException {
         if (client().remote()) {
@@ -170,7 +175,9 @@ public abstract class BowlineCommand implements Action {
                 .normalize();
     }
 
-    /** Returns the size in bytes of the named file if {@link #open} would get it from the client; otherwise empty. */
+    /**
+     * Returns the size in bytes of the named file if {@link #open} would read it from the client, or empty otherwise.
+     */
     protected final OptionalLong sentByClient(String word) throws UsageException {
         Long size = client().files().get(word);
         return size != null && (client().remote() || !isReadable(file(word)))
@@ -258,8 +265,8 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Parses the value of a numeric option. Such options are declared as strings, because Karaf does not convert the
-     * numbers of options that precede the arguments.
+     * Parses the value of a numeric option. Such options are declared as strings, because Karaf does not convert
+     * numeric values for options that precede the arguments.
      */
     protected static int number(String option, String text, int min, int max) throws UsageException {
         try {

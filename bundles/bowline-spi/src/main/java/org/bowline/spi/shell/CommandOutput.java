@@ -127,7 +127,7 @@ public final class CommandOutput {
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", value, UNITS[unit]);
     }
 
-    /** Returns "yes" if there is no obstacle, and otherwise "no" with the reason. */
+    /** Returns "yes" if the action is allowed, or "no" followed by the reason. */
     public static String describePermission(Optional<Reason> obstacle) {
         return obstacle.map(reason -> "no: " + reason.detail()).orElse("yes");
     }
@@ -241,7 +241,7 @@ public final class CommandOutput {
         }
     }
 
-    /** Unchecked, so that it passes through the command to {@link BowlineCommand#execute}. */
+    /** This exception is unchecked so that it propagates through the command to {@link BowlineCommand#execute}. */
     static final class Declined extends RuntimeException {}
 
     /** Reads a line of typed or piped input. The prompt is shown only in a terminal. */

@@ -24,7 +24,8 @@ final class LateOptions {
     }
 
     /**
-     * Moves options from the command's multi-valued argument to their fields. The argument is never null afterwards.
+     * Moves options from the command's multi-valued argument to the corresponding fields. The argument is never null
+     * afterwards.
      */
     static void apply(Object command) throws UsageException, IllegalAccessException {
         LateOptions options = new LateOptions(command);

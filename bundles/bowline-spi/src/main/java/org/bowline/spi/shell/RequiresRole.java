@@ -9,7 +9,7 @@ import org.bowline.spi.rest.Role;
 
 /**
  * The role that an API token needs to run a command with {@code bowline --host}. Use the role of the equivalent REST
- * route. A command without this annotation requires an admin, and subclasses do not inherit it.
+ * route. A command without this annotation requires the admin role. The annotation is not inherited by subclasses.
  *
  * <p>If an option needs a higher role, check it with {@link BowlineCommand#require}.
  */

@@ -45,7 +45,10 @@ public record ServiceLookup(BundleContext bundles) {
         return all(type).stream().findFirst();
     }
 
-    /** Writes an event to the audit log. While the audit module is unavailable, it only goes to the agent's log. */
+    /**
+     * Writes an event to the audit log. While the audit module is unavailable, the event is written only to the agent's
+     * log.
+     */
     public void record(AuditEvent event) {
         // A disconnecting client interrupts this thread, and a pending interrupt would close the audit file.
         boolean interrupted = Thread.interrupted();

@@ -45,7 +45,7 @@ public interface ShellClient {
     /** Called when the client's role does not allow a command, so that the refusal can be audited. Never blocks. */
     default void onForbidden(RefusedException refusal) {}
 
-    /** Called when a command or one of its options has passed the check for a role, so that it can be audited. */
+    /** Called when the role check for a command or one of its options has passed, so that the access can be audited. */
     default void onAuthorised(Role needed) {}
 
     /** Returns standard output as an unfiltered byte stream. */
@@ -58,7 +58,7 @@ public interface ShellClient {
         return Map.of();
     }
 
-    /** Reads one of {@link #files}. It replaces standard input, so a command can read only one. */
+    /** Opens one of the {@link #files}. The file replaces standard input, so a command can read only one file. */
     default InputStream open(String word) {
         throw new IllegalArgumentException("the client does not offer " + word);
     }

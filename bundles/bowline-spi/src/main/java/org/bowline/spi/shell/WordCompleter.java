@@ -32,7 +32,10 @@ public abstract class WordCompleter implements Completer {
         return new StringsCompleter(words).complete(session, line, candidates);
     }
 
-    /** Returns the results of a query to the services of the given type; empty while they are unavailable. */
+    /**
+     * Queries all services of the given type and returns the results. The stream is empty while the services are
+     * unavailable.
+     */
     protected final <T, R> Stream<R> query(Class<T> type, Function<T, List<R>> query) {
         return new ServiceLookup(Objects.requireNonNull(bundles))
                 .query(type, query)

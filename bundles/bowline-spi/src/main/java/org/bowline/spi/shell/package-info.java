@@ -1,6 +1,7 @@
 /**
- * How a module or a plug-in adds shell commands. A command is a Karaf action that extends one of the base classes here.
- * That makes it available in {@code bin/bowline}, in {@code help}, and over {@code --host}.
+ * The extension point for adding shell commands from a module or a plug-in. A command is a Karaf action that extends
+ * one of the base classes here. That makes it available in {@code bin/bowline}, in {@code help}, and over
+ * {@code --host}.
  *
  * <pre>{@code
  * @Service // org.apache.karaf.shell.api.action.lifecycle.Service; the others are in ...api.action
@@ -34,7 +35,8 @@
  *   <li>{@link org.bowline.spi.shell.DetailCommand}: prints one record; adds {@code -o json|yaml}.
  *   <li>{@link org.bowline.spi.shell.ListingCommand}: prints a {@link org.bowline.spi.shell.Table}; adds {@code -o},
  *       {@code -c} and {@code --no-format}.
- *   <li>{@link org.bowline.spi.shell.ConfirmedCommand}: shows a plan and asks; adds {@code --dry-run} and {@code -y}.
+ *   <li>{@link org.bowline.spi.shell.ConfirmedCommand}: shows a plan and asks for confirmation; adds {@code --dry-run}
+ *       and {@code -y}.
  *   <li>{@link org.bowline.spi.shell.LogCommand}: prints a log; adds {@code -n} and {@code -f}.
  *   <li>{@link org.bowline.spi.shell.WordCompleter}: tab completion, for Karaf's {@code @Completion}.
  * </ul>
@@ -43,7 +45,7 @@
  *
  * <ul>
  *   <li>Declare all arguments as one multi-valued {@code List<String>}, and options as {@code String}, {@code boolean}
- *       or {@code List<String>}. Then options may also follow the arguments, which Karaf alone does not allow.
+ *       or {@code List<String>}. Options may then also follow the arguments, which plain Karaf does not allow.
  *   <li>Throw a {@link org.bowline.api.RefusedException} to print its title, detail and fix, and to exit with its code.
  *       Throw a {@link org.bowline.spi.shell.UsageException} for an invalid command line.
  *   <li>Get services with {@code service(...)}, not with {@code @Reference}. Karaf would remove all commands of your
@@ -53,7 +55,7 @@
  *       this host's files.
  *   <li>Declare the role of the equivalent REST route with {@link org.bowline.spi.shell.RequiresRole}, and check
  *       options that need a higher role with {@code require(...)}. A command that declares no role requires an admin.
- *   <li>Read secrets with {@code askSecret}. An argument is visible in the process list and in the history.
+ *   <li>Read secrets with {@code promptSecret}. Arguments are visible in the process list and in the history.
  * </ul>
  *
  * <p>A local user is always an admin. The audit log records the name of a command, never its arguments. Each run has
