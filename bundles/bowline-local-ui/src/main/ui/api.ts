@@ -56,5 +56,5 @@ export type Outcome = AuditEvent['outcome'];
 /** The result of a dry run. Only cluster plans have warnings and a list of unmet requirements. */
 export type Plan = Omit<ActionPlan, 'action'> & Partial<Pick<ClusterPlan, 'warnings' | 'missing'>>;
 
-/** The sync status of each content item on each host. With `brief`, synced entries have no row. */
+/** The sync status of each content item on each host. With `brief`, synced entries are omitted. */
 export type Sync = ItemList<SyncRow> & Partial<Unsynced>;

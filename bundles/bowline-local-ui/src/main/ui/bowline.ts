@@ -7,7 +7,7 @@ import { groupRole, needsRole, self, useStore } from './store';
 
 export { Fragment, h } from 'preact';
 export { useEffect, useRef, useState } from 'preact/hooks';
-export { jsx, jsxs } from 'preact/jsx-runtime'; // the compiled form of TSX calls these
+export { jsx, jsxs } from 'preact/jsx-runtime'; // called by compiled TSX
 export type { Items } from './api';
 export type { Extension } from './extension';
 export { bytes, dateTime, many, sentence } from './format';
@@ -36,5 +36,5 @@ export function useAgent() {
   return { host: self(state), hosts: state.hosts, groupRole: groupRole(state), connected: state.connected };
 }
 
-/** Returns null if the user has the role, and otherwise a message for the `reason` of a button. */
+/** Returns null if the user has the role. Otherwise returns a message to use as a button's `reason`. */
 export const useRole = (needed: UserRole) => needsRole(useStore(), needed);

@@ -11,7 +11,7 @@ export interface Extension {
   cards?: Addition[];
   /** Shown beside the title of a page. */
   buttons?: Addition[];
-  /** Titles of audited actions by code, for the Activity page. */
+  /** The titles that the Activity page shows for audited actions, keyed by action code. */
   auditTitles?: Record<string, string>;
 }
 
@@ -37,7 +37,7 @@ export interface Addition extends Contribution {
   page: string;
 }
 
-/** Part of the Help dialog of a page. */
+/** A contribution to a page's Help dialog. */
 export interface Help {
   about?: string;
   /** The name of a documentation page, without `.md`. */

@@ -1,6 +1,6 @@
 /** Reads selected or dropped folders, and packs many files into one tar archive for upload. */
 
-/** A file with its path, which becomes the name of the content. */
+/** A file and its path. The path becomes the name of the content item. */
 export interface Picked {
   path: string;
   file: File;

@@ -18,7 +18,7 @@ export interface Holdings {
   missingOn(host: string): SyncRow[];
 }
 
-/** The agent sends rows only for unsynced items. Otherwise every progress update would have thousands of rows. */
+/** The agent sends rows only for unsynced items. Otherwise every progress update would contain thousands of rows. */
 export function holdings({ items, hosts = [], digests = [] }: Sync): Holdings {
   const key = (digest: string, host: string) => `${digest} ${host}`;
   const rows = new Map(items.map((row) => [key(row.digest, row.host), row]));
@@ -31,7 +31,7 @@ export function holdings({ items, hosts = [], digests = [] }: Sync): Holdings {
   };
 }
 
-/** Either adjacent hosts on which an item is synced, or a single host on which it is not. */
+/** Either a run of adjacent hosts on which an item is synced, or a single host on which it is not synced. */
 export interface Run {
   /** The index of the first host. */
   at: number;

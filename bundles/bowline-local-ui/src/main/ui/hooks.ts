@@ -43,7 +43,7 @@ type RunningAction = [busy: boolean, failed: Problem | null, begin: () => void];
 /**
  * Tracks an action that the user starts.
  *
- * @param onDone called after a success, unless the component has been removed in the meantime
+ * @param onDone called on success, unless the component has been unmounted in the meantime
  */
 export function useAction(action: () => Promise<unknown>, onDone?: () => void): RunningAction {
   const [busy, setBusy] = useState(false);

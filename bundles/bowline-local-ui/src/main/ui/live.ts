@@ -29,7 +29,7 @@ import {
 import { read, useStore, write } from './store';
 import type { Updates } from './updates';
 
-/** Stores the value of each core topic. The route of the same name returns the same value. */
+/** Stores the value of each core topic. Each topic has a REST route of the same name that returns the same value. */
 const SUBJECTS = {
   hosts: (value: Items<HostRow>) => storeHosts(value.items),
   leader: storeLeader,
@@ -57,7 +57,7 @@ const SETTLE_MS = 1000; // the delay before checking for a new Local UI
 /** The number of events received, by topic. */
 const events: Record<string, number> = {};
 
-/** A browser delivers only the events whose name has a listener. */
+/** The subscribed topics. Browsers deliver an event only if a listener is registered for its name. */
 const followed = new Set(Object.keys(SUBJECTS).concat(ASIDE, 'ui'));
 
 let stream: EventSource | null = null;
@@ -138,7 +138,10 @@ export async function refresh(subjects: Subject[]) {
   });
 }
 
-/** The latest value of an event topic, or null until the first arrives. Renders the component again on each event. */
+/**
+ * Returns the latest value of an event topic, or null until the first event arrives. Re-renders the component on each
+ * event.
+ */
 export function useTopic<T>(name: string): T | null {
   useEffect(() => {
     if (followed.has(name)) return;
@@ -188,7 +191,7 @@ function onVisibilityChange() {
   clearTimeout(hiddenTimer);
   if (read().phase !== 'ready') return;
   if (document.hidden) hiddenTimer = setTimeout(close, HIDDEN_TAB_MS);
-  else if (!stream) reconnect(0); // the user may have changed in another tab
+  else if (!stream) reconnect(0); // another user may have signed in from a different tab
 }
 
 function close() {
@@ -265,7 +268,10 @@ function storeLink(link: Link) {
   write({ link, leaderLostAt: lost === null ? null : performance.now() - lost * 1000 });
 }
 
-/** Schedules a check for a new Local UI. The stream stays open during an update, so it does not reveal one. */
+/**
+ * Schedules a check for a new version of the Local UI. The stream stays open during an update, so it cannot be used to
+ * detect one.
+ */
 function scheduleUpdateCheck() {
   updateCheck ??= setTimeout(() => {
     updateCheck = undefined;
@@ -273,7 +279,7 @@ function scheduleUpdateCheck() {
   }, SETTLE_MS);
 }
 
-/** Detects a new Local UI by the content hash in the file name of its script. */
+/** Detects a new version of the Local UI from the content hash in the script's file name. */
 async function checkForUpdate() {
   try {
     const response = await fetch('/', { cache: 'no-store' });

@@ -5,7 +5,7 @@ import { needsRole, read, useStore, write, type State } from './store';
 
 const DEFAULT_ORDER = 100;
 
-/** The paths for which `UiServlet` serves the page, without those of the documentation. */
+/** Matches the paths for which `UiServlet` serves the HTML page, excluding documentation paths. */
 const PATH = /^\/(?!(api|v2|assets|docs)(\/|$))([a-z0-9-]+(\/[a-z0-9-]+)*)?$/;
 
 /**
@@ -62,7 +62,7 @@ function collect<T extends Contribution>(state: State, select: (extension: Exten
 /** Returns why the user may not see the contribution, or null if they may. */
 export const hidden = (state: State, { role }: Contribution) => (role ? needsRole(state, role) : null);
 
-/** All pages in the order of the menu, including those that are {@link hidden}. */
+/** Returns all pages in menu order, including those that are {@link hidden}. */
 export const pagesOf = (state: State): Page[] => collect(state, (extension) => extension.pages);
 
 type Kind = 'cards' | 'buttons';

@@ -23,7 +23,7 @@ export type Phase = 'loading' | 'unavailable' | 'setup' | 'sign-in' | 'ready';
 /** The application state. Written by `live.ts`, the router, the registry and the sign-in pages. */
 export interface State {
   phase: Phase;
-  /** The path of the page that is shown. */
+  /** The path of the current page. */
   path: string;
   /** The error that currently prevents signing in. */
   startupError: Problem | null;
@@ -134,11 +134,11 @@ export const nameOf = (state: State, id: string) =>
 /** The installed modules that have a UI or documentation; undefined until the agent has listed them. */
 export const uiModules = (state: State) => (state.topics.ui as Items<UiModuleView> | undefined)?.items;
 
-/** The documentation pages of all modules, by title. */
+/** The documentation pages of all modules, sorted by title. */
 export const documents = (state: State) =>
   (uiModules(state) ?? []).flatMap((module) => module.documents).sort((a, b) => a.title.localeCompare(b.title));
 
-/** Why the signed-in user cannot do what needs that role; null if they can. */
+/** Returns a message if the signed-in user lacks the required role, or null if they have it. */
 export function needsRole(state: State, needed: UserRole): string | null {
   const own = ROLES.findIndex((role) => role === state.session?.role);
   return own >= ROLES.indexOf(needed) ? null : `This requires the ${needed} role. Ask an admin.`;
@@ -153,7 +153,7 @@ export const actorName = (state: State, name: string) =>
 
 const UNREACHABLE = 5; // seconds without a heartbeat, the same threshold that the agents use
 
-/** Returns how many seconds the leader has been unreachable, or 0 below the threshold. */
+/** Returns how many seconds the leader has been unreachable, or 0 if that time is below the threshold. */
 export function leaderLost(state: State): number {
   if (state.leaderLostAt === null) return 0;
   const lost = (performance.now() - state.leaderLostAt) / 1000;

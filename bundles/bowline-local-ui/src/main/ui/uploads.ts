@@ -28,7 +28,7 @@ export interface Upload {
   resumed: boolean;
   noSpaceOn: Shortage[];
   problem: Problem | null;
-  /** For an archive of small files: their digests, once the agent has stored them. */
+  /** For an archive of small files, the digests of those files. Set once the agent has stored them. */
   digests?: string[];
 }
 
@@ -36,7 +36,7 @@ const FRESH = { offset: 0, bytesPerSecond: 0, resumed: false, noSpaceOn: [], pro
 const MAX_ATTEMPTS = 5; // attempts per request before the upload is shown as failed
 const uploads = new Map<string, Upload>();
 const stops = new Map<string, AbortController>();
-/** Files that were chosen again while they were being cancelled. */
+/** Files that the user selected again while their previous upload was being cancelled. */
 const chosen = new Map<string, File>();
 const listeners = new Set<() => void>();
 let running = false;

@@ -3,10 +3,10 @@ import { many } from './format';
 import { EMPTY, read, useStore, write, type State } from './store';
 
 const KEY = 'bowline.seen.';
-const NAMED = 3; // with more changes, only the count is shown
+const NAMED = 3; // with more changes than this, only their count is shown
 const DIGEST_END = -10; // enough digits to distinguish content items
 
-/** Names by id. */
+/** Object names, keyed by ID. */
 type Things = Record<string, string>;
 
 /** A kind of object whose additions and removals are reported. */

@@ -13,7 +13,7 @@ navigator.clipboard = {
   },
 };
 
-// Replaces import(). EsModules has turned the module into a script whose value is the object of its exports.
+// Replaces import(). EsModules has already converted the module into a script that evaluates to its exports.
 window.importModule = function (url) {
   return fetch(url).then(function (answer) {
     if (!answer.ok) throw new TypeError('Failed to fetch ' + url);

@@ -20,7 +20,7 @@ export function Help() {
   );
 }
 
-/** Combines the help of the page with that of its cards and buttons. */
+/** Combines the help for the page with the help for its cards and buttons. */
 function HelpDialog({ onClose }: { onClose: () => void }) {
   const state = useStore();
   const path = usePath();

@@ -3,7 +3,7 @@ import type { UiModuleView } from 'rest';
 import { ModuleError, register, unregister } from '../registry';
 import { uiModules, useStore } from '../store';
 
-/** Keeps the UI of the installed modules loaded, and shows an error for each that cannot be loaded. */
+/** Loads the UI of each installed module, and shows an error for any module that fails to load. */
 export function Modules() {
   return (
     <>
@@ -14,7 +14,7 @@ export function Modules() {
   );
 }
 
-/** Loads one module. Its script URL changes with every update, which replaces this component. */
+/** Loads one module. The script URL changes with every update, which causes this component to be replaced. */
 function Module({ name, script, style }: Pick<UiModuleView, 'name' | 'style'> & { script: string }) {
   const [error, setError] = useState<unknown>(null);
   useEffect(() => {

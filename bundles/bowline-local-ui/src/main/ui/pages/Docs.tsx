@@ -53,7 +53,7 @@ export function Docs({ name, url }: { name: string; url: string }) {
   );
 }
 
-/** Lists the pages of all installed modules that contain every word, best match first. */
+/** Lists the documentation pages that contain every search word, across all installed modules, best match first. */
 function SearchResults({ words, onOpen }: { words: string[]; onOpen: () => void }) {
   const all = documents(useStore());
   const [texts, setTexts] = useState<Record<string, string>>({});

@@ -4,7 +4,7 @@ import { Fact } from '../parts/Fact';
 import { Logo } from '../parts/Icon';
 import { useStore } from '../store';
 
-/** The layout of the pages before sign-in. Shows the host's name and key fingerprint. */
+/** The layout of the pages that are shown before sign-in. Includes the host's name and key fingerprint. */
 export function EntryPage({ title, children }: { title: string; children: ComponentChildren }) {
   const { host, banner } = useStore();
   return (

@@ -16,7 +16,9 @@ const CONTENT = { path: '/content', action: 'Content' };
 const UPDATES = { path: '/updates', action: 'Updates' };
 const CLUSTER = { path: '/cluster', action: 'Cluster' };
 
-/** Suggests the next step. Problems come first, followed by the setup steps from a single host to a cluster. */
+/**
+ * Suggests the next step. Problems come first, followed by the setup steps that lead from a single host to a cluster.
+ */
 export const nextStep = (state: State): Step =>
   leaderTrouble(state) ??
   stoppedRollout(state) ??

@@ -14,7 +14,7 @@ export function Chip({ tone, icon, text }: { tone: Tone; icon?: IconName; text: 
   );
 }
 
-/** The last known state of an unreachable host is never green. */
+/** The last known state of an unreachable host is never shown in green. */
 const goodTone = (host: HostRow): Tone => (host.health.state === 'unreachable' ? 'calm' : 'good');
 
 export function StatusChip({ host }: { host: HostRow }) {

@@ -11,14 +11,14 @@ interface Props {
   title: string;
   onClose: () => void;
   children: ComponentChildren;
-  /** The buttons at the bottom; a Close button if left out. */
+  /** The buttons at the bottom of the dialog. Defaults to a Close button. */
   actions?: ComponentChildren;
   wide?: boolean;
   /** Keeps the dialog open while an action runs, so that the user sees any error. */
   busy?: boolean;
 }
 
-/** A modal dialog; the browser keeps the focus inside, and Escape closes it. */
+/** A modal dialog. The browser keeps the focus inside it, and Escape closes it. */
 export function Dialog({ title, onClose, children, actions, wide, busy: begun }: Props) {
   const busy = useHeld(begun);
   const id = useId();
@@ -76,7 +76,9 @@ function keepFocus(table: Element | null | undefined) {
   next.focus({ preventScroll: next === table });
 }
 
-/** Keeps a dialog open during its action, unless the connection is lost and the host may never respond. */
+/**
+ * Keeps a dialog open while its action runs. Releases it if the connection is lost, because the host may never respond.
+ */
 function useHeld(busy = false): boolean {
   const { connected } = useStore();
   return busy && connected;
@@ -89,13 +91,16 @@ interface ActionProps extends Omit<Props, 'actions'> {
   /** Why the main button is disabled. */
   reason?: Reason | string | null;
   danger?: boolean;
-  /** The text of the other button, if not Cancel or Back. */
+  /** The text of the secondary button. Defaults to Cancel or Back. */
   back?: string;
-  /** Goes to the previous step. Without it, the other button closes the dialog. */
+  /** Goes to the previous step. If omitted, the secondary button closes the dialog. */
   onBack?: () => void;
 }
 
-/** A dialog with a main button, and one that cancels or goes back unless the action is in progress. */
+/**
+ * A dialog with a main button and a secondary button that cancels or goes back. The secondary button is disabled while
+ * the action is in progress.
+ */
 export function ActionDialog(props: ActionProps) {
   const { verb, onAction, reason, danger, busy, onBack, back = onBack ? 'Back' : 'Cancel' } = props;
   const actions = (
@@ -115,7 +120,9 @@ interface ConfirmProps extends Omit<ActionProps, 'verb' | 'onAction' | 'busy' | 
   action: () => Promise<unknown>;
 }
 
-/** Asks for confirmation, then runs the action; stays open with the reason if that is refused. */
+/**
+ * Asks for confirmation, then runs the action. If the action is refused, the dialog stays open and shows the reason.
+ */
 export function Confirm(props: ConfirmProps) {
   const [busy, failed, confirm] = useAction(props.action, props.onClose);
   return (
@@ -127,7 +134,7 @@ export function Confirm(props: ConfirmProps) {
 }
 
 interface DialogButtonProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
-  /** Returns the dialog, which calls `close` when it is done. */
+  /** Renders the dialog, which must call `close` when it is done. */
   dialog: (close: () => void) => ComponentChildren;
 }
 

@@ -5,7 +5,7 @@ interface Props {
   label: string;
   value: string;
   onInput: (value: string) => void;
-  /** Makes it a text area with this many lines. */
+  /** If set, the field is a text area with this many lines. */
   rows?: number;
   type?: 'text' | 'password';
   autocomplete?: 'username' | 'current-password' | 'new-password' | 'one-time-code';
@@ -16,7 +16,7 @@ interface Props {
 interface ChoiceProps {
   label: string;
   value: string;
-  /** The text of each value. */
+  /** The label for each value. */
   options: Record<string, string>;
   onPick: (value: string) => void;
   hint?: ComponentChildren;

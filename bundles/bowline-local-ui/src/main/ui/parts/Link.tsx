@@ -3,7 +3,7 @@ import { follow } from '../router';
 
 type Props = Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'onClick'> & { href: string; onClick?: () => void };
 
-/** A link to another page of the Local UI, which opens without a reload. */
+/** A link that opens another page of the Local UI without a reload. */
 export function Link(props: Props) {
   const click = (event: MouseEvent) => {
     props.onClick?.();

@@ -11,7 +11,7 @@ import { ProblemNotice } from './Notice';
 interface Props {
   /** The name of the host or node, for the title. */
   name: string;
-  /** The REST path that returns pages of the log. */
+  /** The REST path that returns the log, one page at a time. */
   path: string;
   onClose: () => void;
 }
@@ -55,7 +55,7 @@ export function LogDialog({ name, path, onClose }: Props) {
   return (
     <Dialog
       wide
-      title={`Logs of ${name}`}
+      title={`Logs for ${name}`}
       onClose={onClose}
       actions={
         <>

@@ -6,7 +6,7 @@ interface Props {
   title: string;
   /** A sentence below the title. */
   lead?: ComponentChildren;
-  /** The page's own buttons; those of other modules follow them. */
+  /** The page's own buttons. Buttons from other modules are shown after them. */
   children?: ComponentChildren;
 }
 

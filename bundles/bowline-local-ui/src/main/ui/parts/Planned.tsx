@@ -32,7 +32,7 @@ interface Refusable {
 export type DryRun<T> = T | { failed: Problem } | null;
 
 /**
- * Loads a plan, and reloads it for as long as it is refused, because the obstacle may be temporary: a host may still be
+ * Loads a plan, and keeps reloading it while it is refused, because the obstacle may be temporary: a host may still be
  * syncing, for example.
  *
  * @param key identifies the planned action, or null to load nothing yet

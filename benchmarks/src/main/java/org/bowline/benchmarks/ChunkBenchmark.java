@@ -9,7 +9,7 @@ import org.openjdk.jmh.infra.Blackhole;
 
 /** Benchmarks the in-memory processing of content. */
 public class ChunkBenchmark extends Step {
-    /** Hashes chunk by chunk. */
+    /** Hashes the data one chunk at a time. */
     @Benchmark
     public void sha256(Blackhole result) {
         for (int at = 0; at < bytes.length; at += CHUNK) {

@@ -10,13 +10,16 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
-/** Runs the benchmarks and prints the time of each as a ratio to SHA-256, which depends less on the machine. */
+/**
+ * Runs the benchmarks and prints each result relative to SHA-256, because this ratio is less machine-dependent than the
+ * absolute time.
+ */
 public final class Ratios {
     private static final String REFERENCE = "sha256";
 
     private Ratios() {}
 
-    /** @param args options of JMH; if they name benchmarks, SHA-256 is measured too */
+    /** @param args the JMH options; if they select specific benchmarks, SHA-256 is measured as well */
     public static void main(String[] args) throws CommandLineOptionException, RunnerException {
         CommandLineOptions given = new CommandLineOptions(args);
         OptionsBuilder options = new OptionsBuilder();
@@ -32,7 +35,7 @@ public final class Ratios {
         System.out.println();
         speeds.forEach((name, speed) -> System.out.printf(
                 Locale.ROOT,
-                "%-8s %6.0f MiB/s, %5.2f times the time of SHA-256%n",
+                "%-8s %6.0f MiB/s, %5.2f times as long as SHA-256%n",
                 name,
                 speed,
                 speeds.get(REFERENCE) / speed));

@@ -8,7 +8,9 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The base of all benchmarks. Each call processes the same random bytes, and one operation is one MiB. */
+/**
+ * The base class of all benchmarks. Each call processes the same random bytes, and each MiB counts as one operation.
+ */
 @State(Scope.Thread)
 @Fork(value = 1, jvmArgsAppend = "-XX:+UseSerialGC")
 @Warmup(iterations = 3, time = 2)

@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Stores chunks that are hashed already, each time into a new store below the working directory. */
+/** Benchmarks storing chunks that have already been hashed. Each call uses a new store under the working directory. */
 public class StoreBenchmark extends Step {
     private final Map<Chunk, byte[]> chunks = new LinkedHashMap<>();
     private Path folder;
@@ -36,7 +36,7 @@ public class StoreBenchmark extends Step {
         store = DiskContentStore.at(folder, 0);
     }
 
-    /** Writes the chunks and waits until they are on the disk. */
+    /** Writes the chunks and waits until they have been flushed to disk. */
     @Benchmark
     public void store() throws IOException {
         try (ChunkBatch batch = store.batch()) {

@@ -6,7 +6,10 @@ import { enter } from '../../live';
 import { Field } from '../../parts/Field';
 import { FormDialog } from './parts';
 
-/** A new password with confirmation. Returns the password, a validation message or null, and the two fields. */
+/**
+ * A hook for entering and confirming a new password. Returns the password, a validation message or null, and the two
+ * fields.
+ */
 export function useNewPassword(): [string, string | null, ComponentChildren] {
   const [password, setPassword] = useState('');
   const [confirmation, setConfirmation] = useState('');

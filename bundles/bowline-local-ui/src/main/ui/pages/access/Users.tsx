@@ -77,7 +77,7 @@ export function Users() {
   );
 }
 
-/** Suggests a group user to the admin of a leader, until the group has one. */
+/** Prompts an admin on a leader to create a group user, if the group does not have one yet. */
 export function GroupAdminPrompt() {
   const state = useStore();
   return groupRole(state) === 'leader' && state.session?.role === 'admin' ? <FirstGroupAdmin /> : null;
@@ -146,7 +146,7 @@ function ChangeRole({ user, after, onClose }: Props) {
 function ResetPassword({ user, after, onClose }: Props) {
   const [password, reason, fields] = useNewPassword();
   const action = () => call('PUT', `${path(user)}/password`, { password }).then(after);
-  const title = `Reset the password of ${user.name}`;
+  const title = `Reset the password for ${user.name}`;
   return (
     <FormDialog title={title} verb="Reset" reason={reason} action={action} onClose={onClose}>
       {fields}
@@ -159,7 +159,7 @@ function RemoveUser({ user, after, onClose }: Props) {
   return (
     <Confirm title={`Remove ${user.name}?`} danger action={() => remove(path(user)).then(after)} onClose={onClose}>
       <p>
-        <strong>{user.name}</strong> will be signed out and can no longer sign in to{' '}
+        <strong>{user.name}</strong> will be signed out and will no longer be able to sign in to{' '}
         {user.scope === 'group' ? 'any host in the group' : 'this host'}.
       </p>
       <p class="hint">API tokens that this user created remain valid.</p>

@@ -69,7 +69,7 @@ const KINDS: Record<string, IconName> = { link: 'link', update: 'updates', clust
 
 interface OperationProps {
   operation: Operation;
-  /** Reads the operations again. */
+  /** Reloads the operations. */
   refresh: () => Promise<unknown>;
 }
 

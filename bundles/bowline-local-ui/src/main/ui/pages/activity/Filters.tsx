@@ -19,10 +19,10 @@ const OUTCOMES: Option[] = [
   ['failed', 'Failed'],
 ];
 
-/** The filter lists. They offer the values that have appeared in the log so far. */
+/** The filter drop-downs. Their options are the values that have appeared in the log so far. */
 export function Filters({ filter, onFilter, lines }: Props) {
   const state = useStore();
-  // The word before the dot is the module, and selects all of its actions.
+  // The part before the dot is the module name. Selecting a module matches all of its actions.
   const seen = lines.flatMap(({ event }) => [event.action.split('.')[0], event.action]);
   const actions = useSeen(seen).map(
     ([action]): Option => [action, action.includes('.') ? action : `All ${action} actions`],
@@ -49,7 +49,7 @@ export function Filters({ filter, onFilter, lines }: Props) {
   );
 }
 
-/** Accumulates values, so that a filter does not remove its own alternatives from the list. */
+/** Remembers all values seen so far, so that applying a filter does not remove the other options from the list. */
 function useSeen(values: string[]): Option[] {
   const seen = useRef(new Set<string>());
   values.forEach((value) => seen.current.add(value));

@@ -100,6 +100,6 @@ function joined(before: AuditLine[], page: AuditPage, now: Log): Log {
 
 export const idOf = (line: AuditLine) => `${line.host}/${line.number}`;
 
-/** The time of the operation's latest progress. */
+/** The time at which the operation last made progress. */
 export const lastOf = ({ since, ended, steps }: Operation) =>
   ended ?? steps.reduce((last, { at }) => (Date.parse(at) > Date.parse(last) ? at : last), since);

@@ -4,7 +4,7 @@ import { many } from '../../format';
 const leading = (nodes: NodeRequest[]) =>
   nodes.filter((node) => node.role === 'control-plane').length;
 
-/** Why the number of control-plane nodes is wrong; null if it is odd. */
+/** Returns an error message if the number of control-plane nodes is even, or null if it is odd. */
 export function sizeProblem(nodes: NodeRequest[]): string | null {
   const count = leading(nodes);
   if (count % 2 === 1) return null;

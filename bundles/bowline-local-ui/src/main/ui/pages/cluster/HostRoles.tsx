@@ -22,7 +22,10 @@ interface Props {
   locked?: string;
 }
 
-/** Lets the user select a role for each free host. Ineligible hosts show the reason. */
+/**
+ * Lets the user select a role for each host that is not yet in the cluster. Ineligible hosts are listed with the
+ * reason.
+ */
 export function HostRoles({ hosts, roles, onRoles, locked }: Props) {
   const order = (host: Candidate) => (host.self ? 0 : host.unfit ? 2 : 1);
   const sorted = hosts.slice().sort((one, other) => order(one) - order(other));

@@ -21,7 +21,7 @@ export function NodeCredentials({ node, onClose }: Props) {
   const [response, failed] = useGet<{ credentials: Record<string, string> }>(`${NODES}/${node.host}/credentials`);
   const found = response && Object.entries(response.credentials);
   return (
-    <Dialog wide title={`Credentials of ${node.name}`} onClose={onClose}>
+    <Dialog wide title={`Credentials for ${node.name}`} onClose={onClose}>
       <ProblemNotice problem={failed} />
       {found?.length === 0 && <p>This node has no credentials.</p>}
       {found?.map(([name, text]) => (

@@ -54,7 +54,7 @@ const STYLES: Record<NodeState, StateStyle> = {
   },
 };
 
-/** A row of the node table. A node with a problem shows the cause and the fix. */
+/** A row in the node table. If the node has a problem, the row shows the cause and the fix. */
 export function NodeRow({ node, onAction }: { node: ClusterNode; onAction: (action: NodeAction) => void }) {
   const state = useStore();
   const style = STYLES[node.state];

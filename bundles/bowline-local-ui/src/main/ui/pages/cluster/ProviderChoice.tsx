@@ -38,7 +38,7 @@ export function ProviderChoice({ name, onName, ...choice }: Props) {
   );
 }
 
-/** Lets the user select a provider. Unusable providers show the reason. */
+/** Lets the user select a provider. Unusable providers are listed with the reason. */
 export function Providers(props: Choice & { legend: string; children?: ComponentChildren }) {
   const { legend, providers, provider, onProvider, children } = props;
   const state = useStore();

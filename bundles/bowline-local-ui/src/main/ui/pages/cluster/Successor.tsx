@@ -2,7 +2,7 @@ import { useId } from 'preact/hooks';
 import { because } from '../../parts/Button';
 import { useStore } from '../../store';
 
-/** Lets the user select a free host. Ineligible hosts are listed with the reason. */
+/** Lets the user select a host that is not yet in the cluster. Ineligible hosts are listed with the reason. */
 export function Successor({ by, onPick }: { by: string; onPick: (host: string) => void }) {
   const id = useId();
   const hosts = useStore().cluster?.hosts ?? [];

@@ -8,26 +8,32 @@ export const NODES = `${ROOT}/nodes`;
 /** Refreshes the page after a request. Errors are ignored, because the request may have changed the leader. */
 export const after = () => refresh(['cluster', 'hosts', 'leader', 'link']).catch(() => {});
 
-/** Why this user cannot change any cluster. */
+/** Returns why the user may not change clusters at all, or null if they may. */
 export const missingRole = (state: State) => needsRole(state, 'operator');
 
-/** Why this user cannot change which hosts are control-plane nodes, and so lead the group. */
+/** Returns why the user may not add or remove control-plane nodes, which lead the group, or null if they may. */
 export const missingRoleToLead = (state: State) => needsRole(state, 'admin');
 
 /** The only driver that starts no programs. */
 const NO_PROGRAMS = 'roles-only';
 
-/** Why this user cannot create or change a cluster with this driver. Running programs requires the deployer role. */
+/**
+ * Returns why the user may not create or change a cluster that uses this driver, or null if they may. Running programs
+ * requires the deployer role.
+ */
 export function missingRoleToRun(state: State, provider: Pick<Provider, 'driver'>): string | null {
   if (provider.driver === NO_PROGRAMS) return missingRole(state);
   return mayDeploy(state) ? null : 'This provider runs programs on the hosts. Ask a deployer or an admin.';
 }
 
-/** Why this user cannot remove or replace that node. */
+/** Returns why the user may not remove or replace the given node, or null if they may. */
 export const missingRoleToRemove = (state: State, cluster: Cluster, node: ClusterNode) =>
   node.role === 'control-plane' ? missingRoleToLead(state) : missingRoleToRun(state, cluster);
 
-/** Why this user cannot delete the cluster. Deleting it leaves only one of its control-plane nodes as the leader. */
+/**
+ * Returns why the user may not delete the cluster, or null if they may. After the deletion, only one of the
+ * control-plane nodes remains a leader.
+ */
 export function missingRoleToDelete(state: State, cluster: Cluster): string | null {
   const leaders = cluster.nodes.filter((node) => node.role === 'control-plane');
   return leaders.length > 1 ? missingRoleToLead(state) : missingRoleToRun(state, cluster);

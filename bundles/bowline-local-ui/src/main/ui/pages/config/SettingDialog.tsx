@@ -11,7 +11,7 @@ import { SettingInput } from './SettingInput';
 import { Differences, ScopeChip, Texts } from './Texts';
 
 interface Props {
-  /** The setting at the time the dialog was opened. Events do not change it during the edit. */
+  /** The setting as it was when the dialog opened. Incoming events do not change it while the user is editing. */
   setting: Setting;
   onClose: () => void;
 }

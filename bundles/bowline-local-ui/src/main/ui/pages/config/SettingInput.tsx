@@ -12,7 +12,7 @@ interface Props {
   onInput: (values: string[] | undefined) => void;
 }
 
-const LONG = 1000; // a field with a higher maximum length gets a text area
+const LONG = 1000; // fields that allow more characters than this use a text area
 
 /** Renders the input that matches the field's Metatype definition. */
 export function SettingInput(props: Props) {
@@ -88,7 +88,7 @@ function Open({ id, field, values, onInput }: OpenProps) {
 
 type SecretProps = Omit<Props, 'field'> & { id: string };
 
-/** Treats an emptied input as unchanged, so that it does not remove the secret. */
+/** Treats a cleared input as unchanged, so that clearing it does not remove the secret. */
 const typed = (text: string) => (text === '' ? undefined : [text]);
 
 /** The input for a secret. The stored value is never shown, and is kept until it is replaced or removed. */

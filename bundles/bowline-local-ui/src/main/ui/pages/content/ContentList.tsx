@@ -88,7 +88,7 @@ function Row({ item, select }: { item: ContentItem; select: (selected: Selected)
   );
 }
 
-/** Returns the innermost and outermost folders of a name, each with a trailing slash. */
+/** Returns the innermost and outermost folders in an item's name, each with a trailing slash. */
 function foldersOf(name: string): string[] {
   const ends = new Set([name.lastIndexOf('/'), name.indexOf('/')]);
   return [...ends].filter((end) => end > 0).map((end) => name.slice(0, end + 1));

@@ -6,7 +6,7 @@ import { PageHead } from '../../parts/PageHead';
 import { useStore } from '../../store';
 import { Bundles } from '../updates/Bundles';
 
-/** The page consists of cards, which the core and other modules register. */
+/** The Diagnostics page. It consists of cards that are registered by the core and by other modules. */
 export function Diagnostics() {
   return (
     <PageHead title="Diagnostics">

@@ -10,7 +10,7 @@ import { nameOf, read, useStore, write, type State } from '../../store';
 const MEMBERS = 'members';
 const CONTENT = 'content';
 
-/** Lists the changes that only this host accepted before a takeover. They are kept but never applied. */
+/** Lists the changes that were accepted only by this host before a takeover. They are kept but never applied. */
 export function AsideCard() {
   const { aside } = useStore();
   const [selected, select] = useState<AsideRow | null>(null);
@@ -20,7 +20,7 @@ export function AsideCard() {
     <section class="card" aria-labelledby="aside-title">
       <h2 id="aside-title">Set-aside changes</h2>
       <p class="hint">
-        Only this host accepted these changes before another host took over, so they are not applied
+        These changes existed only on this host when another host took over, so they are not applied
         to the group. Save anything you need, then delete them.
       </p>
       {aside.map((row) => (

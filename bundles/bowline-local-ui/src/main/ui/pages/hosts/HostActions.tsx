@@ -27,7 +27,7 @@ export function UnlinkHost({ host, onClose }: Props) {
         <strong>{host.name}</strong> ({host.addresses[0]}) will leave the group and keep its content.
         You can then link it to another host or use it as a standalone host.
       </p>
-      <p class="hint">The other hosts stay linked. To rejoin, this host needs a new token.</p>
+      <p class="hint">The other hosts stay linked. To rejoin, {host.name} needs a new token.</p>
     </PlanConfirm>
   );
 }

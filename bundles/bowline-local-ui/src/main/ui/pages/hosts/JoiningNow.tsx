@@ -32,7 +32,7 @@ function JoiningHost({ host }: { host: Joining }) {
       {host.status === 'pending' && <span class="hint">waiting for confirmation on that host</span>}
       {host.checks.length > 0 && <span class="hint">{tally(host.checks)}</span>}
       {host.checks.length > 0 && (
-        <Disclose open={open} onToggle={setOpen} label={`Checks of ${host.name}`}>
+        <Disclose open={open} onToggle={setOpen} label={`Checks for ${host.name}`}>
           Checks
         </Disclose>
       )}
@@ -42,7 +42,7 @@ function JoiningHost({ host }: { host: Joining }) {
           <span class="fix"> {host.reason.fix}</span>
         </span>
       )}
-      {open && <Steps label={`Checks of ${host.name}`} lined rows={checkRows(host.checks)} />}
+      {open && <Steps label={`Checks for ${host.name}`} lined rows={checkRows(host.checks)} />}
     </li>
   );
 }

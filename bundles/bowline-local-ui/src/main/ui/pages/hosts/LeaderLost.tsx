@@ -10,8 +10,8 @@ import { needsRole, leaderLost, leaderOf, majorityLost, self, useNow, useStore }
 const TAKEOVER_DELAY = 30; // seconds before a host may take over
 
 /**
- * Shown on a follower whose leader is unreachable, and on a control-plane node that has lost quorum. Reports how long
- * that has lasted and offers a takeover.
+ * Shown on a follower whose leader is unreachable, and on a control-plane node that has lost quorum. Reports the
+ * duration of the outage and offers a takeover.
  */
 export function LeaderLost({ onFind }: { onFind: () => void }) {
   const state = useStore();
@@ -19,7 +19,7 @@ export function LeaderLost({ onFind }: { onFind: () => void }) {
   const lost = leaderLost(state);
   const blocked = state.leader?.cannotTakeOver ?? null;
   useEffect(() => {
-    // Poll, because Take over becomes available after a delay and no event announces that.
+    // Poll, because no event is sent when Take over becomes available after the delay.
     if (blocked && lost >= TAKEOVER_DELAY && Math.floor(lost) % 5 === 0) {
       void refresh(['leader', 'link']).catch(() => {});
     }
@@ -83,12 +83,12 @@ function Lost({ seconds: lost, blocked, onFind }: LostProps) {
         >
           <p>
             <strong>{me}</strong> will become the leader and start a new generation of this group. The
-            other hosts will follow it once they also cannot reach{' '}
+            other hosts will follow it once they too lose contact with{' '}
             <strong>{restored ? 'their leader' : missing}</strong>.
           </p>
           <p class="hint">
-            If a former leader returns, it becomes a follower. Changes that only it accepted are set aside
-            and listed.
+            If a former leader returns, it becomes a follower. Any changes that it did not replicate are
+            set aside and listed.
           </p>
         </PlanConfirm>
       )}

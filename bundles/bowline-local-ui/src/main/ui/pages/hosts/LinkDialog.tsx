@@ -98,8 +98,8 @@ function TokenField({ token, wrong, onInput }: FieldProps) {
 }
 
 /**
- * Asks the agent to check the token with its leader. Retries while either host cannot reach the other. A refusal is not
- * retried, because the leader counts attempts with unknown tokens.
+ * Asks the agent to check the token with the leader that generated it. Retries as long as the hosts cannot reach each
+ * other. A refusal is not retried, because the leader counts attempts that use unknown tokens.
  */
 function usePreview(token: string): PreviewState {
   const [result, setResult] = useState<PreviewState>(null);
@@ -132,7 +132,10 @@ function usePreview(token: string): PreviewState {
 const isRefused = (result: PreviewState) =>
   result !== null && result !== 'looking' && 'failed' in result;
 
-/** Whether the leader failed to connect back. It waits only a few seconds, which may be too short for a busy host. */
+/**
+ * Whether the leader failed to connect back to this host. The leader waits only a few seconds, which may be too short
+ * for a busy host.
+ */
 const isUnreachable = ({ checks }: LinkPreview) =>
   checks.some((check) => check.failed?.code === 'follower-unreachable');
 

@@ -6,7 +6,7 @@ import { Disclose } from '../../parts/Disclose';
 import { Steps, type StepRow } from '../../parts/Steps';
 import { useStore } from '../../store';
 
-/** Lists this host's attempts to link since the agent started. */
+/** Lists the link attempts that this host has made since the agent started. */
 export function PastLinks() {
   const { link } = useStore();
   if (!link?.operations.length) return null;
@@ -44,7 +44,7 @@ function LinkAttempt({ operation }: { operation: LinkOperation }) {
   );
 }
 
-/** The time of the operation's latest progress, or an empty string if it has no steps. */
+/** The time at which the operation last made progress, or an empty string if it has no steps. */
 export function timeOf(operation: LinkOperation): string {
   const taken = operation.steps.filter((step) => step.status !== 'pending');
   return taken[taken.length - 1]?.at ?? operation.steps[0]?.at ?? '';

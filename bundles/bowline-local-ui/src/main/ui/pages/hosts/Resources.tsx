@@ -9,7 +9,10 @@ import { useStore } from '../../store';
 const LABELS = ['CPU', 'Memory', 'Disk'];
 const POLL_MS = 15000;
 
-/** Returns a function that gives one text for each label. Resource usage causes no events, so it is polled. */
+/**
+ * Returns a function that formats a host's resource usage, with one string per label. The usage is polled, because
+ * changes to it do not trigger events.
+ */
 function useResources(): (host: HostRow) => string[] {
   const [polled, failed] = useGet<Items<HostRow>>('/hosts', POLL_MS);
   return (host) => {

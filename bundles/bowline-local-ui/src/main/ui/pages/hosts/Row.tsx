@@ -8,7 +8,7 @@ import { needsRole, self, useStore } from '../../store';
 /** The actions in the menu beside a host's IP address. */
 export type HostAction = 'details' | 'check' | 'unlink' | 'forget';
 
-/** A row of the host table. A host with a problem shows the cause and the fix. */
+/** A row in the host table. If the host has a problem, the row shows the cause and the fix. */
 export function Row({ host, onAction }: { host: HostRow; onAction: (action: HostAction) => void }) {
   return (
     <tr class={host.self ? 'mine' : undefined}>
@@ -64,7 +64,10 @@ export function Address({ host }: { host: HostRow }) {
   );
 }
 
-/** A reachable host sends a heartbeat every second. Heartbeats cause no events, so its `lastContact` is outdated. */
+/**
+ * A reachable host sends a heartbeat every second, but heartbeats do not trigger events, so its `lastContact` value is
+ * stale.
+ */
 export function LastContact({ host }: { host: HostRow }) {
   if (host.health.state !== 'unreachable') return <>now</>;
   if (!host.lastContact) return <>none since startup</>;

@@ -82,7 +82,7 @@ function StateWithReason(props: { tone: Tone; text: string; reason: string; fix:
   );
 }
 
-/** Always lists the components that are not running, and the others on demand. */
+/** Lists the components that are not running. The other components are shown on demand. */
 function Components({ bundle }: { bundle: BundleRow }) {
   const [open, setOpen] = useState(false);
   const { components } = bundle;

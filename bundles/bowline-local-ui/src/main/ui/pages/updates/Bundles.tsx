@@ -18,7 +18,7 @@ const WHICH: [Which, string][] = [
   ['all', 'All OSGi bundles'],
 ];
 
-/** Every OSGi bundle of a host with its Declarative Services components. */
+/** Lists all OSGi bundles on a host, with their Declarative Services components. */
 export function Bundles() {
   const state = useStore();
   const [host, setHost] = useState(self(state)?.id ?? '');

@@ -11,7 +11,10 @@ import { Change, effectOf, GradeChip, shortFeature } from './Parts';
 
 interface Props {
   request: RolloutRequest;
-  /** The release or plug-in name. A rollback uses the plan's title, since it may not undo the newest rollout. */
+  /**
+   * The release or plug-in name. A rollback uses the plan's title instead, because the rollout being undone might not
+   * be the newest one.
+   */
   title?: string;
   onClose: () => void;
 }
@@ -42,7 +45,7 @@ export function PlanDialog({ request: given, title, onClose }: Props) {
           label="Hosts that may fail"
           value={failures}
           onInput={setFailures}
-          hint="A host that fails rolls back automatically. If more hosts fail, the rollout stops."
+          hint="A host that fails rolls back automatically. The rollout stops if this number is exceeded."
         />
       )}
     </Confirm>

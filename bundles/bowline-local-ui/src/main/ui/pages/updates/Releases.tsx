@@ -107,7 +107,7 @@ function RemoveButton({ name }: { name: string }) {
   );
 }
 
-/** Lists the publishers that this host trusts. An operator installs their keys; the group never delivers them. */
+/** Lists the publishers that this host trusts. Their keys are installed by an operator, never synced from the group. */
 function Trusted({ publishers }: { publishers: Publisher[] }) {
   if (publishers.length === 0) return null;
   return (
@@ -131,7 +131,7 @@ function titleOf(release: Release, { content }: State): string {
   return item?.name ?? shortDigest(release.digest);
 }
 
-/** Shows the name of a key's publisher, or the start of the key if this host does not know it. */
+/** Shows the name of the key's publisher, or the first few characters of the key if this host does not know it. */
 export function KeyName({ id, publishers }: { id: string; publishers: Publisher[] }) {
   const known = publishers.find((publisher) => publisher.key === id);
   return known ? (

@@ -82,7 +82,7 @@ function NoPublisher({ updates }: { updates: UpdatesView }) {
   if (barred || (narrowed && refusal?.code !== 'no-publisher-key')) {
     return (
       <Notice kind="warn">
-        <strong>This host has no key of a publisher that the group trusts</strong>
+        <strong>This host has no key for any of the group’s trusted publishers</strong>
         <p>{sentence(barred ?? 'This host has none of the keys listed in the group’s settings')}</p>
         <p class="fix">Check Trusted publishers on the Configuration page.</p>
       </Notice>

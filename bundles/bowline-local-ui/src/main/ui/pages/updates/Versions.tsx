@@ -7,7 +7,7 @@ import { shortFeature } from './Parts';
 
 const BUILT_IN = 'built-in';
 
-/** A table of the version of each feature that each host reports. */
+/** A table that shows which version of each feature each host is running. */
 export function Versions({ updates }: { updates: Updates }) {
   const { hosts } = useStore();
   const features = beyond(updates);
@@ -83,7 +83,7 @@ function UpToDate({ host, updates }: { host: HostState; updates: Updates }) {
       <Chip tone="warn" icon="warn" text="Out of date" />
       <Why
         cell={{
-          reason: host.reason ? sentence(host.reason) : 'The host does not run the desired versions.',
+          reason: host.reason ? sentence(host.reason) : 'The host is not running the desired versions.',
           fix: whatToDo(host, updates),
         }}
       />

@@ -42,7 +42,7 @@ export function missingRole(state: State): string | null {
   return `The ${state.session?.role ?? ''} role cannot deploy releases. Ask a deployer or an admin.`;
 }
 
-/** Reasons that prevent a new rollout, but not the one in progress. */
+/** The refusal codes that block new rollouts but do not affect a rollout in progress. */
 const BLOCK_NEW_ROLLOUTS = ['rollout-under-way', 'updates-frozen', 'no-publisher-key', 'publisher-unknown'];
 
 /** Returns why this host cannot change the group's updates at all, or null if it can. */

@@ -57,7 +57,7 @@ public final class Agent implements AutoCloseable {
         return "https://" + files.ip() + ":" + files.ui();
     }
 
-    /** An API token with the role admin. */
+    /** An API token with the admin role. */
     public String token() {
         return files.token();
     }
@@ -79,7 +79,7 @@ public final class Agent implements AutoCloseable {
         return rest;
     }
 
-    /** Process id of the JVM, not of the launcher. */
+    /** The process ID of the JVM, not of the launcher. */
     public long pid() throws IOException {
         return jvm().orElseThrow(() -> new IOException(name() + " has no running JVM"))
                 .pid();
@@ -97,8 +97,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Adds a JVM option, effective from the next start. It must not contain spaces, and overrides options from the
-     * environment.
+     * Adds a JVM option, effective from the next start. The option must not contain spaces. It overrides options from
+     * the environment.
      */
     public Agent withJvmOption(String option) {
         jvmOptions.add(option);
@@ -203,13 +203,16 @@ public final class Agent implements AutoCloseable {
         awaitEnd(jvm);
     }
 
-    /** CPU seconds that the JVM has used. */
+    /** The CPU time that the JVM has used, in seconds. */
     public double cpuSeconds() {
         Optional<Duration> used = jvm().flatMap(each -> each.info().totalCpuDuration());
         return used.map(Duration::toMillis).orElse(0L) / 1000.0;
     }
 
-    /** The JVM in the PID file, if it is a child of this launcher. The file may be left over from an earlier start. */
+    /**
+     * Returns the JVM named in the PID file, provided that it is a child of this launcher. The file may be left over
+     * from an earlier start.
+     */
     private Optional<ProcessHandle> jvm() {
         Path file = base.resolve("run/agent.pid");
         try {

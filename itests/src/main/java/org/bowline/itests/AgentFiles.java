@@ -20,22 +20,22 @@ import org.bowline.identity.password.Argon2idPasswords;
  * @param ui the port of the Local UI and the REST API
  * @param tls the port of the TLS transport
  * @param adminHash the Argon2id hash of the admin's password; if empty, the agent asks for first-run setup
- * @param token an API token with the role admin
+ * @param token an API token with the admin role
  * @param more additional lines of YAML
  */
 public record AgentFiles(String name, String ip, int ui, int tls, String adminHash, String token, String more) {
 
-    /** Name of the provisioned admin. */
+    /** The name of the provisioned admin. */
     public static final String ADMIN = "admin";
 
-    /** The preferred transport unless a test sets one, for example {@code -Dbowline.transport=ssh}. */
+    /** The preferred transport for tests that do not choose one. Set it with {@code -Dbowline.transport=ssh}. */
     private static final String TRANSPORT = System.getProperty("bowline.transport", "");
 
     private static final Pattern SSH = Pattern.compile("ssh: (\\d+)");
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Uses the default ports on the address if they are free, and other free ports otherwise. */
+    /** Uses the default ports if they are free on this address, and other free ports otherwise. */
     public static AgentFiles on(String name, String ip, String adminHash) throws IOException {
         boolean free = Ports.isFree(ip, 5080) && Ports.isFree(ip, 5082);
         return new AgentFiles(

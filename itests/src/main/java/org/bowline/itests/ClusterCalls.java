@@ -27,7 +27,10 @@ public final class ClusterCalls {
         awaitRunning(by, leaders.size() + workers.size());
     }
 
-    /** Submits a request once its preconditions are met: a host may still be syncing, or briefly unreachable. */
+    /**
+     * Submits a request as soon as its preconditions are met. Until then, a host may still be syncing or briefly
+     * unreachable.
+     */
     public static void submit(Agent by, String path, Object order) throws IOException {
         Site.await("the preconditions are met for POST " + path, Site.TIMEOUT, () -> {
             Rest.Response plan = by.rest().send("POST", path + "?dryRun=true", Rest.json(order));
@@ -66,7 +69,7 @@ public final class ClusterCalls {
         return Map.of("host", id(seenBy, host), "role", role);
     }
 
-    /** The id of a linked host. */
+    /** Returns the ID of a linked host. */
     public static String id(Agent seenBy, Agent host) throws IOException {
         return Site.row(seenBy, host.name()).path("id").asText();
     }
@@ -80,7 +83,7 @@ public final class ClusterCalls {
         });
     }
 
-    /** Waits until the host is Ready for a role. */
+    /** Waits until the host is Ready, so that it can be assigned a role. */
     public static void awaitReady(Agent seenBy, Agent host) throws IOException {
         Site.await(host.name() + " is Ready, seen by " + seenBy.name(), Site.TIMEOUT, () -> {
             JsonNode row = Site.row(seenBy, host.name());
@@ -120,7 +123,7 @@ public final class ClusterCalls {
                 .toList()));
     }
 
-    /** Whether the host shows a pairing token. */
+    /** Whether the host is currently showing a pairing token. */
     public static boolean hasToken(Agent agent) throws IOException {
         return !agent.rest().get("/leader").path("token").isNull();
     }

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import org.bowline.itests.scale.ProcessUsage;
 
 /**
- * Measures an agent's footprint: time and CPU until it responds, then idle memory, threads and CPU, once with TLS only
- * and once with both transports. The baseline is an empty Karaf: the same distribution with only Karaf, SCR and Jetty.
+ * Measures an agent's footprint: the time and CPU it needs to start responding, and then its memory, threads and CPU
+ * usage while idle. The agent is measured once with TLS only and once with both transports. The baseline is an empty
+ * Karaf: the same distribution with only Karaf, SCR and Jetty.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.Footprint [rounds]}.
  */
@@ -103,7 +104,7 @@ public final class Footprint {
         double before = agent.cpuSeconds();
         TimeUnit.SECONDS.sleep(REST_SECONDS);
         double share = 100 * (agent.cpuSeconds() - before) / REST_SECONDS;
-        long rss = ProcessUsage.rss(agent.pid()); // before ProcessUsage.of collects garbage
+        long rss = ProcessUsage.rss(agent.pid()); // read before ProcessUsage.of forces a GC
         int threads = ProcessUsage.of(agent).threadCount();
         System.out.printf(
                 Locale.ROOT, "%s at rest: RSS %d KB, %d threads, CPU %.2f %% of a core%n", name, rss, threads, share);

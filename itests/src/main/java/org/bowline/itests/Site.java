@@ -16,7 +16,7 @@ import org.bowline.base.hash.Sha256;
 
 /** A set of packaged agents on this machine, with helpers for common operator tasks over REST. */
 public class Site implements AutoCloseable {
-    /** The default timeout. It is generous because a machine that runs many agents is slow. */
+    /** The default timeout. It is generous because the machine is slow when it runs many agents. */
     public static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The minimum remaining lifetime of a fresh token, so that a slow machine can still use it. */
@@ -87,7 +87,7 @@ public class Site implements AutoCloseable {
         link(follower, token(agents.get(0)), TIMEOUT);
     }
 
-    /** Links all other hosts to the first one, and waits until each host shows all of them Synced. */
+    /** Links all other hosts to the first one, and waits until every host shows all hosts as Synced. */
     public void linkAll() throws IOException {
         for (Agent follower : agents.stream().skip(1).toList()) {
             link(follower);
@@ -95,7 +95,7 @@ public class Site implements AutoCloseable {
         awaitSynced();
     }
 
-    /** Waits until each host shows all of them Synced. */
+    /** Waits until every host shows all hosts as Synced. */
     public void awaitSynced() throws IOException {
         for (Agent agent : agents) {
             awaitHosts(agent, agents.size(), Site::synced, agents.size() + " Synced hosts", TIMEOUT);
@@ -113,9 +113,9 @@ public class Site implements AutoCloseable {
     }
 
     /**
-     * Links a host and waits until the link is Completed. If one host did not reach the other in time, retries with the
-     * same token, as an operator would. Tolerates the pairing module being replaced while the host updates itself to
-     * the group's release.
+     * Links a host and waits until the link is Completed. If the hosts fail to reach each other in time, this method
+     * retries with the same token, as an operator would. It tolerates the pairing module being replaced while the host
+     * updates itself to the group's release.
      */
     public static void link(Agent follower, String token, Duration limit) throws IOException {
         follower.rest().post("/link", Map.of("token", token));
@@ -212,7 +212,7 @@ public class Site implements AutoCloseable {
         throw new IOException(agent.name() + " lists no host " + name);
     }
 
-    /** Whether a row of Linked Edge Hosts shows Synced. */
+    /** Whether a row in the Linked Edge Hosts table shows Synced. */
     public static boolean synced(JsonNode row) {
         return row.path("content").path("state").asText().equals("synced");
     }
@@ -224,7 +224,7 @@ public class Site implements AutoCloseable {
         }
     }
 
-    /** SHA-256 of a stream, as {@code sha256:} and hex digits. */
+    /** Returns the SHA-256 of a stream, formatted as {@code sha256:} followed by hex digits. */
     public static String sha256(InputStream in) throws IOException {
         return "sha256:" + Sha256.copy(in, Long.MAX_VALUE, OutputStream.nullOutputStream());
     }

@@ -36,7 +36,7 @@ class ArchitectureTest {
 
     private static final int MAX_FILE_LINES = 400;
 
-    /** A module calls modules of lower layers only. */
+    /** The layer of each module. A module may call only modules in lower layers. */
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
             Map.entry("spi", 7),
             Map.entry("operation", 0),
@@ -60,7 +60,7 @@ class ArchitectureTest {
             Map.entry("local-ui", 8),
             Map.entry("shell", 8));
 
-    /** Packages of the same or a higher layer that a module may still use, each with the reason. */
+    /** Exceptions that let a module use a package in the same or a higher layer, each with its reason. */
     private static final Map<String, String> ALLOWED = Map.of(
             "content -> pairing", "LinkParticipant: pairing asks the modules what data a joining host has",
             "content -> settings", "SettingsForm: the transfer limit is a setting",
@@ -69,7 +69,7 @@ class ArchitectureTest {
             "rest -> shell", "RemoteShell: REST authenticates users who run remote commands",
             "shell -> rest", "Accounts, SiteCertificate: REST owns the accounts, and the shell restores lost access");
 
-    /** Large libraries, each of which only one module may use. */
+    /** Large libraries, mapped to the only module that may use them. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(
             "org.bouncycastle", "identity",
             "org.apache.sshd", "transport-ssh",
@@ -175,7 +175,7 @@ class ArchitectureTest {
         }
     }
 
-    /** The installer must work while the api or a library of the modules is being replaced. */
+    /** The installer must keep working while the API or a library used by the modules is being replaced. */
     @Test
     void theInstallerUsesNoClassOfAnotherModule() {
         Path installer = ROOT.resolve("bundles/bowline-installer");
@@ -246,7 +246,7 @@ class ArchitectureTest {
         assertThat(ROOT.resolve("docs/plugins.md")).content().contains("-Dversion=" + parent.get("bowline"));
     }
 
-    /** The versions in a pom by artifact or formatter, with properties resolved. */
+    /** Returns the versions declared in a pom, keyed by artifact or formatter, with properties resolved. */
     private static Map<String, String> versions(String pom) {
         Map<String, String> versions = new HashMap<>();
         Matcher named = Pattern.compile("([\\w.-]+)(?:</artifactId)?>\\s*<version>(?:\\$\\{(.+)}|(.+))</version>")
@@ -262,7 +262,7 @@ class ArchitectureTest {
         return versions;
     }
 
-    /** Otherwise a parallel build could package the agent before all modules are built. */
+    /** Without these dependencies, a parallel build could package the agent before all modules are built. */
     @Test
     void theFeaturesDependOnEveryModuleThatTheyName() throws IOException {
         Path features = ROOT.resolve("features");

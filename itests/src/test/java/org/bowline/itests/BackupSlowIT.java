@@ -159,7 +159,7 @@ class BackupSlowIT {
         Site.await("alpha and the new beta are a majority", Site.TIMEOUT, () -> upload(newB, "later") == 201);
     }
 
-    /** A copy of a backup in which one file is well-formed JSON, but not what its module expects. */
+    /** Returns a copy of a backup in which one file contains well-formed JSON that its module does not expect. */
     private static Path withJunk(Path backup, String path) throws IOException {
         Path folder = TestAgents.fresh("backup-junk");
         String script = """

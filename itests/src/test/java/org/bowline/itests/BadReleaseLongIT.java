@@ -20,8 +20,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Rolls out a release with each kind of fault. The canary rolls back automatically, no other host installs the release,
- * all hosts show the reason, and the group works during and after the rollout.
+ * Rolls out a release with each kind of fault. The canary must roll back automatically, no other host may install the
+ * release, all hosts must show the reason, and the group must keep working during and after the rollout.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BadReleaseLongIT {

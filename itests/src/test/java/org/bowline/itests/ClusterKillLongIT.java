@@ -14,11 +14,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Cuts the power of the host that creates or deletes a cluster, after each change that the operation makes to the
- * replicated state. Afterwards the cluster must be either complete, or deleted with exactly one leader left. Takes
- * about a minute per change; {@code -Dkill.from=5} starts with the fifth.
+ * Cuts the power to the host that is creating or deleting a cluster, after each change that the operation makes to the
+ * replicated state. Afterwards the cluster must be either complete, or deleted with exactly one leader left. The test
+ * takes about a minute per change; use {@code -Dkill.from=5} to start at the fifth change.
  *
- * <p>A second test cuts the power of random hosts at random times during both operations. Use {@code -Dkill.cuts=40}
+ * <p>A second test cuts the power to random hosts at random times during both operations. Use {@code -Dkill.cuts=40}
  * for more power cuts, and {@code -Dkill.seed=7} to reproduce a run.
  */
 class ClusterKillLongIT {

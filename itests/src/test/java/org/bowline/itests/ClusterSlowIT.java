@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A cluster scenario with five hosts and a sixth that joins later. Exactly the control-plane nodes must be leaders. */
+/**
+ * A cluster scenario with five hosts and a sixth that joins later. All control-plane nodes, and no other hosts, must be
+ * leaders.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterSlowIT {
     @AutoClose
@@ -84,7 +87,7 @@ class ClusterSlowIT {
         assertAllLeadersShareJoinTokensAndUsers();
     }
 
-    /** Links zeta. */
+    /** As a side effect, links the host zeta. */
     private static void assertAllLeadersShareJoinTokensAndUsers() throws IOException {
         String join = GroupAccess.joinLines(GroupAccess.joinToken(a, "rack-7"), b);
         GroupAccess.addAdmin(c, "ann");
@@ -182,7 +185,7 @@ class ClusterSlowIT {
                 .status();
     }
 
-    /** One leader gives a host a role while another one unlinks it. */
+    /** One leader assigns a role to a host while another leader unlinks the same host. */
     @Test
     @Order(5)
     void conflictingRequestsOnTwoLeadersAreSerialised() throws Exception {
@@ -285,7 +288,7 @@ class ClusterSlowIT {
         for (Agent agent : List.of(b, c, f)) {
             ClusterCalls.awaitDeleted(agent);
         }
-        // gamma, or its successor if gamma was down long enough to be replaced
+        // the leader is gamma, or its successor if gamma was down long enough to be replaced
         Site.await("one host leads, seen by all", Site.TIMEOUT, () -> {
             List<String> leaders = ClusterCalls.leaders(b);
             return leaders.size() == 1

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exports content as files on a follower, through the setting and with {@code content:get}. The tests run in order. */
+/**
+ * Exports content as files on a follower, both through the setting and with {@code content:get}. The tests run in
+ * order.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContentFilesSlowIT {
     private static final String SETTING = "/config/bowline.files";

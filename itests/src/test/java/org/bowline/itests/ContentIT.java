@@ -154,7 +154,7 @@ class ContentIT {
         }
     }
 
-    /** Limits how many MiB each host fetches per second; without an argument there is no limit. */
+    /** Limits each host's fetch rate, in MiB per second. Removes the limit if called without an argument. */
     private static void fetchAtMost(String... mib) throws IOException {
         Map<String, Object> limit = Map.of("values", Map.of("mibPerSecond", List.of(mib)));
         assertThat(a.rest().change(TRANSFER, "*", limit).status()).isEqualTo(200);

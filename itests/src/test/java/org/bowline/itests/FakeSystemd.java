@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** A script that replaces {@code systemd-run}. An agent with this {@code system.root} cannot reach the real one. */
+/**
+ * A script that simulates {@code systemd-run}. An agent that uses this directory as its {@code system.root} cannot
+ * call the real program.
+ */
 public final class FakeSystemd {
     private final Path script;
     private final Path calls;

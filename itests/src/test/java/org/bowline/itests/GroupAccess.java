@@ -13,7 +13,7 @@ final class GroupAccess {
         leader.rest().post("/users", Map.of("name", name, "role", "admin", "scope", "group", "password", PASSWORD));
     }
 
-    /** Waits until that host has the user, and then signs in once. */
+    /** Waits until the user has been replicated to the host, and then signs in once. */
     static void signIn(Agent host, String name) throws IOException {
         Site.await(
                 name + " on " + host.name(),
@@ -22,7 +22,7 @@ final class GroupAccess {
         new Rest(host.url(), "").post("/session", Map.of("name", name, "password", PASSWORD));
     }
 
-    /** Returns a join token for two hosts, with its secret. */
+    /** Creates a join token that is valid for two hosts, and returns it including its secret. */
     static String joinToken(Agent leader, String name) throws IOException {
         return leader.rest()
                 .post("/join-tokens", Map.of("name", name, "hours", 1, "uses", 2))

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Runs the client from a directory that contains nothing else, as a script would. Each call checks the exit code. */
+/** Runs the client as a script would, from an otherwise empty directory. Each call checks the exit code. */
 public final class Laptop {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -80,7 +80,7 @@ public final class Laptop {
         return printed;
     }
 
-    /** The commands whose JSON was validated so far. */
+    /** The commands whose JSON output has been validated so far. */
     Set<String> validated() {
         return Set.copyOf(validated);
     }

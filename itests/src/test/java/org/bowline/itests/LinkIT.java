@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class LinkIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;
 
-    /** Exit code of the shell if one host did not reach the other in time. */
+    /** The shell's exit code when the hosts fail to reach each other in time. */
     private static final int UNREACHED = 7;
 
     private static Map<Path, Object> home;
@@ -119,7 +119,7 @@ class LinkIT {
         }
     }
 
-    /** The transports that an agent uses, for each host that it is connected with. */
+    /** Returns the transports that the agent uses to communicate with its connected peers. */
     private static Set<String> transports(Agent agent) throws IOException {
         return agent.rest().get("/link/transport").path("hosts").findValues("transports").stream()
                 .map(JsonNode::toString)

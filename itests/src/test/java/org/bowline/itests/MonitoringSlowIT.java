@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringSlowIT {
     private static final Path DOCS = Path.of("../bundles/bowline-monitoring/docs");
 
-    /** The alerts that the webhook received, each as authorization, sender, kind and status. */
+    /** The alerts that the webhook received. Each entry contains the authorization header, sender, kind and status. */
     private static final List<String> ALERTS = new CopyOnWriteArrayList<>();
 
     @TempDir

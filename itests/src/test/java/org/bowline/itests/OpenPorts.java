@@ -15,7 +15,7 @@ public final class OpenPorts {
 
     private OpenPorts() {}
 
-    /** The ports that the process listens on now. */
+    /** Returns the ports that the process is currently listening on. */
     public static Set<Integer> of(long pid) throws IOException {
         Set<String> sockets = sockets(pid);
         Set<Integer> ports = new TreeSet<>();
@@ -32,7 +32,7 @@ public final class OpenPorts {
         return ports;
     }
 
-    /** Inodes of the sockets that the process holds. */
+    /** Returns the inodes of the process's open sockets. */
     private static Set<String> sockets(long pid) throws IOException {
         Set<String> inodes = new HashSet<>();
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {

@@ -99,7 +99,7 @@ class PluginSlowIT {
         assertItsHealthCheckCounts();
     }
 
-    /** The plug-in registers a Felix health check that depends on one of Bowline's. */
+    /** The plug-in registers a Felix health check that depends on a built-in health check. */
     private static void assertItsHealthCheckCounts() throws Exception {
         assertThat(b.rest().get("/health/checks?tags=example").findValuesAsText("name"))
                 .containsExactly("hello");
@@ -204,7 +204,7 @@ class PluginSlowIT {
         new JarCopy(new AgentFeatures(TestAgents.home()).jars("bowline-spi").get(0))
                 .version("99.0.0")
                 .write(spi);
-        // Over REST, because the new spi restarts the shell, which ends a deploy command that is waiting.
+        // Use REST, because the new SPI restarts the shell, which would abort a waiting deploy command.
         String release = files.resolve("motto.release").toString();
         String next = provider("1.1.0").toString();
         run("release", "--name", "motto", "--version", "1.1.0", "--sequence", "2", "-o", release, next, "" + spi);
@@ -232,7 +232,7 @@ class PluginSlowIT {
         return TinyPlugin.build(files, "com.example.motto.Motto", version, source, exports);
     }
 
-    /** Uploads an earlier release of that name with the individual commands, without rolling it out. */
+    /** Uses the individual commands to upload an earlier release with the given name, without rolling it out. */
     private static void addEarlier(String name) throws Exception {
         String release = files.resolve(name + ".release").toString();
         run("release", "--name", name, "--version", "0.9.0", "--sequence", "4", "-o", release, JAR.toString());
@@ -247,7 +247,7 @@ class PluginSlowIT {
         run(Stream.of(command, what).flatMap(Stream::of).toArray(String[]::new));
     }
 
-    /** Runs on the leader, as described in docs/plugins.md. */
+    /** Runs a command on the leader, as described in docs/plugins.md. */
     private static void run(String... command) throws Exception {
         Shell.Outcome outcome = Shell.run(a, "", command);
         assertThat(outcome.exitCode()).as("%s", outcome).isZero();

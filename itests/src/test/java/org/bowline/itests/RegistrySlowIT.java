@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The registry of a follower. The first tests follow the read side of the conformance suite of the OCI Distribution
- * Specification 1.1: "Pull" and "Content Discovery".
+ * Tests the registry on a follower. The first tests follow the read-only parts of the OCI Distribution Specification
+ * 1.1 conformance suite: "Pull" and "Content Discovery".
  */
 class RegistrySlowIT {
 

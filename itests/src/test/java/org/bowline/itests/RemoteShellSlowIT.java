@@ -245,7 +245,7 @@ class RemoteShellSlowIT {
     @Test
     @Order(11)
     void everyCommandThatPrintsJsonWasValidated() throws Exception {
-        // Every command in the help, including that of the example plug-in.
+        // Collect every command listed in the help, including the example plug-in's command.
         List<String> all = Pattern.compile("(?m)(?<=^  )[a-z]+:[a-z-]+")
                 .matcher(laptop.on(0, "alpha", "help").output())
                 .results()
@@ -292,7 +292,7 @@ class RemoteShellSlowIT {
         laptop.on(7, "beta", "link:hosts");
     }
 
-    /** Runs the command on alpha, and checks that it prints what a GET of the path returns there. */
+    /** Runs the command on alpha, and checks that its output matches alpha's response to a GET request for the path. */
     private static JsonNode sameAsRest(String command, String path) throws Exception {
         JsonNode printed = laptop.json(0, "alpha", command);
         assertThat(printed).as(command).isEqualTo(alpha.rest().get(path));

@@ -118,7 +118,7 @@ class SettingsSlowIT {
         assertThat(a.rest().get(NTP).at("/hosts").toString()).contains("bowline manage-host");
     }
 
-    /** The state of a setting on each host, as an agent shows it. */
+    /** Returns the state of a setting on each host, as reported by the given agent. */
     private static String states(Agent agent, String path) throws IOException {
         List<String> states = new ArrayList<>();
         for (JsonNode host : agent.rest().get(path).path("hosts")) {

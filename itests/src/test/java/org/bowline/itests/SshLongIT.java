@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A group in which one host prefers SSH, one offers both transports and one only TLS. The tests run in order. */
+/**
+ * Tests a group in which one host prefers SSH, one offers both transports and one offers only TLS. The tests run in
+ * order.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SshLongIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;
@@ -212,7 +215,7 @@ class SshLongIT {
                 () -> transportsTo(agent, id).equals(Set.of(transport)));
     }
 
-    /** While the transport was unavailable, the hosts connected over the other one. */
+    /** Waits for the hosts to return to SSH. While SSH was unavailable, they connected over TLS. */
     private static void awaitBackOverSsh() throws IOException {
         String id = id(b);
         Site.await(

@@ -68,8 +68,8 @@ class StockKarafSlowIT {
     }
 
     /**
-     * Configures free ports, because other tests run in parallel, and makes the packaged agent's repository the only
-     * one.
+     * Unpacks Karaf and configures it with free ports, because other tests run in parallel. The packaged agent's
+     * repository becomes its only repository.
      */
     private static Path unpackKaraf() throws IOException {
         Path karaf = TestAgents.fresh("karaf");

@@ -13,7 +13,7 @@ public final class TestAgents {
     public static final String FAST_CIPHERS = "-XX:TieredStopAtLevel=4";
 
     private static final Path TARGET = Path.of("target").toAbsolutePath();
-    private static final int STARTS_AT_ONCE = 3; // more would not finish sooner on two cores
+    private static final int STARTS_AT_ONCE = 3; // more would be no faster on two cores
 
     private TestAgents() {}
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Unlink from both sides in every state; each test begins and ends with two linked hosts. */
+/** Tests unlinking from either side, in every state. Each test begins and ends with two linked hosts. */
 class UnlinkSlowIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;
 
@@ -129,7 +129,8 @@ class UnlinkSlowIT {
     }
 
     /**
-     * Lists the unlinked host's files that mention the old leader. Only logs and content authorship may still do so.
+     * Lists the unlinked host's files that mention the old leader. It may still be mentioned only in logs and as the
+     * author of content.
      */
     private static List<Path> filesNaming(String id) throws IOException {
         try (Stream<Path> files = Files.walk(follower.base().resolve("data"))) {

@@ -181,7 +181,10 @@ class UpdateCrashLongIT {
         return rollouts.start(digest);
     }
 
-    /** Waits for verification, which could otherwise still be running when the rollout is requested. */
+    /**
+     * Waits until the release has been verified. Otherwise verification could still be running when the rollout is
+     * requested.
+     */
     private static void awaitVerified(Agent agent, String release) throws IOException {
         Site.await(agent.name() + " has verified the release", TIMEOUT, () -> {
             for (JsonNode one : agent.rest().get("/updates").path("releases")) {

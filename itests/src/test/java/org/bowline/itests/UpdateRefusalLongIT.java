@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A host installs a release only if a publisher that it trusts signed it and an admin requested the rollout. Each
+ * A host installs a release only if it is signed by a trusted publisher and an admin has requested the rollout. Each
  * refusal must have a code, a cause and a fix. The tests run in order on one group; {@code gamma} initially has no
  * publisher key.
  */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases replace modules of running agents. The tests run in order. */
+/** Tests releases that replace modules in running agents. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdateSlowIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;

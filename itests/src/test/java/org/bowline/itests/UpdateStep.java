@@ -10,19 +10,19 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A step of one host's update, as its files in {@code data/update} show it. */
+/** A step in a host's update, as indicated by the files in its {@code data/update} directory. */
 enum UpdateStep {
     /** The release is verified and staged. */
     STAGING,
-    /** The install request is written; the installer may already have read it. */
+    /** The install request has been written, and the installer may already have read it. */
     ORDERED,
     /** Karaf's features service is installing the release. */
     INSTALLING,
     /** The release is installed and must pass its health checks. */
     GATE,
-    /** The release is healthy, and the host checks that it can still reach its peers. */
+    /** The release is healthy, and the host is checking that it can still reach its peers. */
     INSTALLED,
-    /** The release is accepted, and is monitored for another minute. */
+    /** The release has been accepted, and is being monitored for another minute. */
     KEPT,
     /** The release failed and is being rolled back. */
     RETURNING;

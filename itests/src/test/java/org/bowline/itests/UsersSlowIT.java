@@ -159,7 +159,7 @@ class UsersSlowIT {
         Site.await("a sign-in afterwards", TIMEOUT, () -> attempt.get().join() == 200);
     }
 
-    /** An address may have 100 unauthenticated connections; further ones are closed. No request may hang. */
+    /** Each address may have up to 100 unauthenticated connections, and any more are closed. No request may hang. */
     private static int closed(Throwable failure) {
         assertThat(failure.getCause()).isInstanceOf(IOException.class).isNotInstanceOf(HttpTimeoutException.class);
         return 0;
@@ -255,7 +255,7 @@ class UsersSlowIT {
         }
     }
 
-    /** Runs after the test that reads the audit log, because it fills that with refusals. */
+    /** Must run after the test that reads the audit log, because this test fills the log with refusals. */
     @Test
     @Order(7)
     void everyRouteRefusesALowerRoleAndAClientWithoutAToken() throws Exception {

@@ -16,11 +16,14 @@ import org.bowline.base.file.AtomicFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A class data archive and a filled Karaf cache for all agents of the tests. Together they halve the CPU time of a
- * start. The first test that needs them records them from an agent that starts without them.
+ * A class data archive and a pre-populated Karaf cache, shared by all test agents. Together they halve the CPU time
+ * needed for startup. The first test that needs them creates them by starting an agent without them.
  */
 final class WarmStart {
-    /** Relative, because the launcher splits JVM options at spaces, which the path of a clone may contain. */
+    /**
+     * This path is relative because the launcher splits JVM options at spaces, and the checkout's path may contain
+     * spaces.
+     */
     private static final Path ALL = Path.of("target", "warm");
 
     private static final String CLASSES = "classes.jsa";
@@ -30,7 +33,7 @@ final class WarmStart {
 
     private WarmStart() {}
 
-    /** Prepares an agent that has never run. Blocks while this or another JVM makes the recording. */
+    /** Prepares an agent that has never run. Blocks while this or another JVM is creating the archive and the cache. */
     static void prepare(Agent agent) throws IOException {
         Path folder = recorded();
         Path data = Files.createDirectories(agent.base().resolve("data"));
@@ -66,7 +69,7 @@ final class WarmStart {
         return checksum.getValue();
     }
 
-    /** The recorded agent first does what most tests do, so that the archive contains those classes too. */
+    /** The agent first performs the most common test operations, so that their classes are included in the archive. */
     private static void record(Path folder) throws IOException {
         Path bases = TestAgents.fresh("cold");
         try (Site site = new Site(TestAgents.home(), bases)) {
@@ -91,6 +94,6 @@ final class WarmStart {
             }
         }
         AtomicFiles.deleteTree(data.resolve(CACHE).resolve("instances")); // contains the path of the base directory
-        Files.move(data.resolve(CACHE), folder.resolve(CACHE)); // last: it marks the recording as complete
+        Files.move(data.resolve(CACHE), folder.resolve(CACHE)); // done last, to mark the recording complete
     }
 }

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Cuts the power while a host updates its whole agent. The host must end up on either the new or the previous agent.
+ * Cuts the power while a host is updating its whole agent. The host must end up running either the new or the previous
+ * agent.
  */
 class WholeAgentPowerCutLongIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -201,7 +201,7 @@ class WholeAgentUpdateLongIT {
         assertThat(site.versionMismatch(bundle, version)).isEmpty();
     }
 
-    /** The versions of an OSGi bundle; empty while the agent restarts. */
+    /** Returns the versions of an OSGi bundle, or an empty list while the agent is restarting. */
     private static List<String> answers(Agent agent, String bundle) {
         try {
             return Rollouts.versions(agent, bundle);
@@ -210,7 +210,7 @@ class WholeAgentUpdateLongIT {
         }
     }
 
-    /** The agent versions of all hosts, as one agent reports them. */
+    /** Returns the agent version of each host, as reported by the given agent. */
     private static List<String> product(Agent agent) throws IOException {
         return agent.rest().get("/updates").path("hosts").findValuesAsText("product");
     }

@@ -52,7 +52,8 @@ record ShippedJar(Path file, String purl, String license, Set<String> embedded, 
     }
 
     /**
-     * Identifies a jar by its path in the Maven repository, or else by the pom.properties that matches its file name.
+     * Identifies a jar by its path in the Maven repository or, failing that, by the pom.properties that matches its
+     * file name.
      */
     private static String identify(Path path, Set<String> artifacts) {
         Matcher place = REPOSITORY_PATH.matcher(path.toString().replace('\\', '/'));

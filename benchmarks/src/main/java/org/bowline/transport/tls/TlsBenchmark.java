@@ -16,7 +16,10 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** One TLS channel on loopback. It is in the transport's package, since only that can stop a transport. */
+/**
+ * Benchmarks a single TLS channel on loopback. This class is in the transport's package because a transport can be
+ * stopped only from within that package.
+ */
 public class TlsBenchmark extends Step implements TransportFactory {
     private final byte[] received = new byte[CHUNK];
     private TransportHost sender;
@@ -33,7 +36,7 @@ public class TlsBenchmark extends Step implements TransportFactory {
         accepted = receiver.accepted();
     }
 
-    /** Sends chunk by chunk on a second thread, and receives on this one. */
+    /** Sends the chunks on a second thread, and receives them on the calling thread. */
     @Benchmark
     public void tls() throws IOException, InterruptedException, ExecutionException {
         FutureTask<Void> sending = new FutureTask<>(() -> {
@@ -46,7 +49,7 @@ public class TlsBenchmark extends Step implements TransportFactory {
         new Thread(sending, "sender").start();
         for (int at = 0; at < bytes.length; at += CHUNK) {
             if (accepted.input().readNBytes(received, 0, CHUNK) < CHUNK) {
-                throw new IOException("the channel ended after " + at + " bytes");
+                throw new IOException("The channel was closed after " + at + " bytes");
             }
         }
         sending.get();

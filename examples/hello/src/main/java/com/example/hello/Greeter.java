@@ -22,7 +22,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 
-/** Asks other hosts for their greeting, and replies to them. Thread-safe. */
+/** Requests greetings from other hosts, and replies to their requests. Thread-safe. */
 @Component(
         service = {Greeter.class, ProtocolHandler.class, MetricSource.class},
         configurationPid = HelloForm.PID)

@@ -6,7 +6,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** A Felix health check that uses one of Bowline's: {@code GET /api/v1/health/checks?tags=example}. */
+/** A Felix health check that builds on a Bowline check: {@code GET /api/v1/health/checks?tags=example}. */
 @Component(property = {"hc.name=hello", "hc.tags=example"})
 public final class HelloHealth implements HealthCheck {
     private final HealthCheck files;

@@ -9,7 +9,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.peers.HealthCheck.Problem;
 import org.osgi.service.component.annotations.Component;
 
-/** A driver for a cluster whose nodes run nothing and only report a greeting. */
+/** A cluster driver that runs no programs. Its nodes only report a greeting. */
 @Component
 public final class HelloRole implements RoleDriver {
     @Override
@@ -35,6 +35,6 @@ public final class HelloRole implements RoleDriver {
 
     @Override
     public void stop(boolean erase) {
-        // nothing runs
+        // there are no programs to stop
     }
 }

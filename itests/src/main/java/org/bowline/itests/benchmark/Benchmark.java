@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bowline.itests.netns.VirtualNetwork;
 
-/** Runs the cases of the command line, see {@link Options#USAGE}, and prints each run and the median. */
+/**
+ * Runs the cases given on the command line (see {@link Options#USAGE}), and prints the result of each run and the
+ * median.
+ */
 public final class Benchmark {
     private static final int FIRST_ADDRESS = 10;
 

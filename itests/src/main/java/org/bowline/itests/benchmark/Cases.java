@@ -116,7 +116,10 @@ final class Cases {
         return figures;
     }
 
-    /** The late host keeps running throughout, because starting a JVM would take CPU time from the others. */
+    /**
+     * The late-joining host is kept running throughout, because starting a JVM would take CPU time away from the other
+     * hosts.
+     */
     private Figures join(Options options, Payload payload) throws IOException {
         Node late = group.followers().get(options.which());
         List<Node> others = without(late);
@@ -129,7 +132,7 @@ final class Cases {
         }
     }
 
-    /** Also reports the progress of the affected follower at the time the others finished. */
+    /** Also reports how far the affected follower had progressed when the other hosts finished. */
     private static Figures finish(Transfer transfer, Options options, Node one, Payload payload) throws IOException {
         return transfer.finish(options.number("rate"))
                 .put("that one received/size", (double) transfer.received(one) / payload.size());

@@ -11,12 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Counts the bytes on the control connections of followers, as {@code ss} reports them, with all headers and
- * acknowledgements. Control connections are those that carry heartbeats at rest: presence and the feed.
+ * Counts the bytes on the followers' control connections, as reported by {@code ss}, including all headers and
+ * acknowledgements. Control connections are the presence and feed connections, which carry heartbeats while the group
+ * is idle.
  */
 final class ControlTraffic {
     private static final Duration REST = Duration.ofSeconds(8);
-    private static final int HEADERS = 66; // bytes of Ethernet, IP and TCP
+    private static final int HEADERS = 66; // bytes of Ethernet, IP and TCP headers
     private static final List<String> SS =
             List.of("ss", "-tinOH", "state", "established", "( sport = :5082 or dport = :5082 )");
 

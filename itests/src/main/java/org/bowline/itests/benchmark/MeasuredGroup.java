@@ -26,7 +26,7 @@ final class MeasuredGroup implements AutoCloseable {
         site = new Site(Path.of(options.text("home")).toAbsolutePath(), folder);
     }
 
-    /** Starts an agent behind each link, and waits until all follow the first. */
+    /** Starts an agent behind each link, and waits until all other agents follow the first one. */
     void start(List<VirtualNetwork.Host> links) throws IOException {
         for (VirtualNetwork.Host link : links) {
             if (!options.text("congestion").isEmpty()) {
@@ -88,7 +88,7 @@ final class MeasuredGroup implements AutoCloseable {
         }
     }
 
-    /** Waits until the leader shows that host Unreachable. */
+    /** Waits until the leader shows the given host as Unreachable. */
     void awaitUnreachable(Node node) throws IOException {
         String name = node.agent().name();
         Site.await(
@@ -97,7 +97,7 @@ final class MeasuredGroup implements AutoCloseable {
                 () -> health(Site.row(leader().agent(), name)).equals("unreachable"));
     }
 
-    /** Waits until every host holds the content, and checks the bytes on each. */
+    /** Waits until every host has the content, and verifies each host's copy. */
     void check(Payload payload) throws IOException {
         for (Node node : nodes) {
             Site.await(node.agent().name() + " holds the content", Site.TIMEOUT, () -> node.holds(payload));

@@ -9,7 +9,7 @@ import java.util.List;
 import org.bowline.itests.Agent;
 import org.bowline.itests.netns.VirtualNetwork;
 
-/** An agent and its link. Uploads and downloads start inside its namespace, so they do not use the link. */
+/** An agent and its network link. Uploads and downloads run inside the agent's namespace, so they bypass the link. */
 record Node(Agent agent, VirtualNetwork.Host link) {
     /** Starts a program in the agent's namespace. */
     Process start(List<String> program) throws IOException {

@@ -65,7 +65,7 @@ record Options(String name, Map<String, String> values) {
             Map.entry("transport", "tls"),
             Map.entry("congestion", ""));
 
-    /** The cases, each with the defaults that it overrides. */
+    /** The benchmark cases, each with its overrides of the default options. */
     private static final Map<String, Map<String, String>> CASES = Map.of(
             "fanout", Map.of(),
             "slow", Map.of(),

@@ -12,8 +12,8 @@ import org.bowline.itests.Site;
 /**
  * A file to distribute.
  *
- * @param size in bytes
- * @param digest {@code sha256:} and hex digits
+ * @param size the size in bytes
+ * @param digest the digest, as {@code sha256:} followed by hex digits
  */
 record Payload(Path file, long size, String digest) {
     static Payload of(Path file) throws IOException {

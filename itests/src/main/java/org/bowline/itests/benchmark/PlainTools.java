@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 
-/** The baselines for the benchmark: a chain of socat over TLS, OpenSSL's SHA-256, and rsync. */
+/** The baselines for the benchmark: a chain of socat relays over TLS, OpenSSL's SHA-256, and rsync. */
 final class PlainTools {
     private static final int PORT = 7000;
     private static final String SOCAT = "socat -u -b 131072 ";
@@ -21,7 +21,7 @@ final class PlainTools {
     /** Both ends present a certificate, as agents do. */
     private static final String KEYS = ",pf=ip4,cert=tls.pem,key=tls.key,cafile=tls.pem,verify=1";
 
-    /** A time as the shell's {@code times} prints it. */
+    /** Matches a duration in the output of the shell's {@code times} command. */
     private static final Pattern TIME = Pattern.compile("(\\d+)m([\\d.]+)s");
 
     private static final Pattern RSYNC_SENT = Pattern.compile("Total bytes sent: (\\d+)");
@@ -39,7 +39,7 @@ final class PlainTools {
         this.folder = folder;
     }
 
-    /** Sends the file from the first host through all others; each writes it and passes it on. */
+    /** Sends the file from the first host through all the others. Each host writes it to disk and forwards it. */
     Copy chain(List<Node> nodes, Payload payload) throws IOException {
         Node leader = nodes.get(0);
         awaitCpuSeconds(shell(
@@ -70,7 +70,10 @@ final class PlainTools {
         return copy;
     }
 
-    /** The CPU time that OpenSSL takes for one SHA-256 of the file. It differs fivefold between processors. */
+    /**
+     * Returns the CPU time that OpenSSL needs to compute the file's SHA-256. This varies up to fivefold between
+     * processors.
+     */
     double sha256(Node node, Payload payload) throws IOException {
         return awaitCpuSeconds(shell(node, "openssl dgst -sha256 \"$2\" > /dev/null", payload));
     }
@@ -103,7 +106,10 @@ final class PlainTools {
                 .sum();
     }
 
-    /** The bytes that {@code rsync -z} sends to turn the old file into the new one, excluding TCP and TLS overhead. */
+    /**
+     * Returns the number of bytes that {@code rsync -z} sends to turn the old file into the new one, excluding TCP and
+     * TLS overhead.
+     */
     long rsync(Payload old, Payload next) throws IOException {
         Path copy = Files.copy(old.file(), folder.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
         String statistics = ExternalProgram.run(
@@ -122,7 +128,7 @@ final class PlainTools {
         return Long.parseLong(sent.group(1));
     }
 
-    /** The seconds that {@code rsync --fsync} takes to make several local copies of a directory in parallel. */
+    /** Returns how many seconds {@code rsync --fsync} takes to make several local copies of a directory in parallel. */
     double rsync(SmallFiles files, int copies) throws IOException {
         List<Path> targets = IntStream.range(0, copies)
                 .mapToObj(i -> folder.resolve("copy-" + i))

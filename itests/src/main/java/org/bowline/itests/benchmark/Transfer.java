@@ -15,7 +15,7 @@ final class Transfer implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     private final Payload payload; // the uploaded file
-    private final List<Payload> contents; // the content items that result from it
+    private final List<Payload> contents; // the content items that the upload creates
     private final List<Node> measured;
     private final Map<Node, Counters> before = new HashMap<>();
     private final long began; // nanos
@@ -60,7 +60,7 @@ final class Transfer implements AutoCloseable {
         watch = new StatusWatch(measured);
     }
 
-    /** Waits until one of these hosts has received half as many bytes as the content has. */
+    /** Waits until one of the given hosts has received an amount of data equal to half the content's size. */
     void awaitHalf(List<Node> nodes) throws IOException {
         await("half of the content has arrived", () -> {
             for (Node node : nodes) {
@@ -77,7 +77,7 @@ final class Transfer implements AutoCloseable {
         });
     }
 
-    /** Waits until these hosts hold the content; returns the seconds since the start. */
+    /** Waits until the given hosts have the content, and returns the elapsed time in seconds. */
     double awaitHeld(List<Node> nodes) throws IOException {
         for (Payload content : contents) {
             await("all hold the content", () -> nodes.stream().allMatch(node -> node.holds(content)));
@@ -86,8 +86,8 @@ final class Transfer implements AutoCloseable {
     }
 
     /**
-     * Waits until the leader shows all hosts as Synced, and returns the seconds since the start. Call it once all hosts
-     * have the content.
+     * Waits until the leader shows all hosts as Synced, and returns the elapsed time in seconds. Call this only after
+     * all hosts have the content.
      */
     double awaitSynced() throws IOException {
         Site.awaitHosts(measured.get(0).agent(), measured.size(), Site::synced, "all are Synced", Site.TIMEOUT);
@@ -107,7 +107,7 @@ final class Transfer implements AutoCloseable {
         }
     }
 
-    /** Bytes since the start. */
+    /** Returns the number of bytes that the host has received since the upload started. */
     long received(Node node) throws IOException {
         return node.link().received() - before.get(node).received();
     }

@@ -107,19 +107,19 @@ public final class VirtualNetwork implements AutoCloseable {
             ip = other;
         }
 
-        /** Drops the address announcements of other hosts from now on. */
+        /** Starts dropping address announcements from other hosts. */
         void dropAnnouncements() throws IOException {
             in("iptables -A INPUT -p udp --dport 5083 -j DROP");
         }
 
-        /** Drops all incoming packets from these hosts from now on. */
+        /** Starts dropping all incoming packets from the given hosts. */
         void dropPacketsFrom(Collection<Host> others) throws IOException {
             for (Host other : others) {
                 in("iptables -A INPUT -s " + other.ip + " -j DROP");
             }
         }
 
-        /** Drops the given share of packets from all other hosts except {@link #SELF}. */
+        /** Drops the given fraction of the packets from all other hosts except {@link #SELF}. */
         void setPacketLoss(double share) throws IOException {
             in("iptables -A INPUT ! -s "
                     + SELF
@@ -138,8 +138,8 @@ public final class VirtualNetwork implements AutoCloseable {
         }
 
         /**
-         * Limits both directions with a token bucket. The burst fits a full 64 KiB frame, as the kernel passes them to
-         * an interface, and the queue holds 50 ms.
+         * Limits the rate in both directions with a token bucket. The burst size fits a full 64 KiB frame, which is
+         * what the kernel passes to an interface. The queue holds 50 ms of traffic.
          *
          * @param mbits the rate in Mbit/s; 0 removes the limit, together with any delay and loss
          */
@@ -164,7 +164,7 @@ public final class VirtualNetwork implements AutoCloseable {
                     + lossPercent + "%");
         }
 
-        /** Sets the congestion control of new TCP connections, such as {@code reno}. */
+        /** Sets the congestion control algorithm for new TCP connections, such as {@code reno}. */
         public void congestionControl(String name) throws IOException {
             in("sysctl -qw net.ipv4.tcp_congestion_control=" + name);
         }

@@ -46,7 +46,7 @@ public final class AgentCopy {
         return copy;
     }
 
-    /** For scripts; takes the arguments of {@link #of}. */
+    /** The entry point for scripts. Takes the same arguments as {@link #of}. */
     public static void main(String[] args) throws IOException {
         of(Path.of(args[0]), Path.of(args[1]), args[2]);
     }

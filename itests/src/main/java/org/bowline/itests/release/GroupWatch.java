@@ -18,9 +18,9 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
 
 /**
- * Polls all hosts of a group, as open pages do, and measures how long REST was unavailable and how long one host could
- * not reach another. Also records whether a host showed another as missing, unlinked or unreachable. Owns several
- * threads per agent.
+ * Polls all hosts in a group, as open browser pages would, and measures how long REST was unavailable and how long one
+ * host could not reach another. Also records whether a host showed another as missing, unlinked or unreachable. Owns
+ * several threads per agent.
  */
 final class GroupWatch implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(2); // response timeout
@@ -181,7 +181,7 @@ final class GroupWatch implements AutoCloseable {
                     note(response.body());
                 }
             } catch (IOException e) {
-                // this is a REST outage of the probing host, which the other pollers record
+                // a REST outage on the probing host is already recorded by the other pollers
                 return;
             }
         }

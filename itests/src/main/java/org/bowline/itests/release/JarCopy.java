@@ -31,7 +31,7 @@ public final class JarCopy {
         return this;
     }
 
-    /** Renames the OSGi bundle, so that it belongs to no Maven module. */
+    /** Renames the OSGi bundle, so that it no longer corresponds to any Maven module. */
     JarCopy symbolicName(String name) {
         headers.put("Bundle-SymbolicName", name);
         withoutPom = true;

@@ -33,7 +33,7 @@ public final class ReleaseSite extends Site {
         this.releases = new Releases(home, files.resolve("releases"));
     }
 
-    /** Makes releases that are signed by the publisher. */
+    /** Returns a builder for releases signed by the trusted publisher. */
     public Releases releases() {
         return releases;
     }
@@ -65,7 +65,7 @@ public final class ReleaseSite extends Site {
         group.add(follower);
     }
 
-    /** Has a follower unlink itself, and waits until both hosts show the change. */
+    /** Makes a follower unlink itself, and waits until both hosts show the change. */
     public void unlink(Agent follower) throws IOException {
         unlink(follower, follower);
     }
@@ -83,13 +83,13 @@ public final class ReleaseSite extends Site {
         awaitHosts(follower, 1, row -> true, "alone", TIMEOUT);
     }
 
-    /** Uploads a megabyte on the leader and waits until the given host has it in its catalog and store. */
+    /** Uploads a 1 MiB file to the leader, and waits until the given host has it in its catalog and store. */
     public void uploadReaches(Agent host, String name) throws IOException {
         leader().rest().upload(random(name, 1 << 20), name);
         awaitHeld(host, name);
     }
 
-    /** Uploads a megabyte and waits until all hosts of the group hold it and show each other Synced. */
+    /** Uploads a 1 MiB file, and waits until all hosts in the group have it and show each other as Synced. */
     public void uploadReachesAll(String name) throws IOException {
         leader().rest().upload(random(name, 1 << 20), name);
         for (Agent agent : group) {
@@ -105,7 +105,7 @@ public final class ReleaseSite extends Site {
         });
     }
 
-    /** Waits until an agent shows the whole group Synced. */
+    /** Waits until the agent shows every host in the group as Synced. */
     public void awaitSynced(Agent agent) throws IOException {
         awaitHosts(agent, group.size(), Site::synced, "Synced hosts", TIMEOUT);
     }

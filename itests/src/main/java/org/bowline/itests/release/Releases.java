@@ -43,7 +43,7 @@ public final class Releases {
         return key;
     }
 
-    /** Installs the publisher's key as the operator of a host would. */
+    /** Installs the publisher's key on a host, as an operator would. */
     public void trust(Path base) throws IOException {
         trust(base, "tests");
     }
@@ -59,7 +59,7 @@ public final class Releases {
         return next(List.of(feature), version, sequence);
     }
 
-    /** Builds one release of several modules with a new version. */
+    /** Builds a single release that contains a new version of several modules. */
     public Path next(List<String> features, String version, long sequence) throws IOException {
         ReleaseDraft draft = draft(version, sequence);
         for (String feature : features) {
@@ -70,8 +70,8 @@ public final class Releases {
     }
 
     /**
-     * Builds a release that replaces a module with an OSGi bundle and feature of another name:
-     * {@code swap("bowline-content", "acme-content", "1.0.0", 2)}.
+     * Builds a release that replaces a module with a differently named OSGi bundle and feature: {@code
+     * swap("bowline-content", "acme-content", "1.0.0", 2)}.
      */
     public Path swap(String feature, String other, String version, long sequence) throws IOException {
         ReleaseDraft draft = draft(version, sequence);
@@ -115,7 +115,7 @@ public final class Releases {
         return file;
     }
 
-    /** Builds a release of arbitrary jars, as one feature named after the first jar. */
+    /** Builds a release from arbitrary jars, packaged as a single feature that is named after the first jar. */
     public Path of(String version, long sequence, Path... jars) throws IOException {
         return write(draft(version, sequence).feature("", "", "", List.of(jars)), version, sequence);
     }

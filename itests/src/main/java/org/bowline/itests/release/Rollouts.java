@@ -73,7 +73,7 @@ public final class Rollouts {
                 .asText();
     }
 
-    /** Waits until the rollout has ended, and returns its JSON. */
+    /** Waits for the rollout to finish, and returns its JSON. */
     public JsonNode ended(String id) throws IOException {
         JsonNode[] rollout = new JsonNode[1];
         Site.await("rollout " + id + " ends", limit, () -> {
@@ -84,7 +84,7 @@ public final class Rollouts {
         return rollout[0];
     }
 
-    /** Returns the rollout's JSON, or a missing node while the whole agent restarts. */
+    /** Returns the rollout's JSON, or a missing node while the whole agent is restarting. */
     private static JsonNode getOrMissing(Agent agent, String path) throws IOException {
         try {
             return get(agent, path);
@@ -128,7 +128,10 @@ public final class Rollouts {
         return rollout;
     }
 
-    /** The versions of an agent's active OSGi bundles with the given name. More than one indicates a bug. */
+    /**
+     * Returns the versions of the agent's active OSGi bundles that have the given name. More than one version indicates
+     * a bug.
+     */
     public static List<String> versions(Agent agent, String symbolicName) throws IOException {
         List<String> versions = new ArrayList<>();
         for (JsonNode bundle : inventory(agent)) {
@@ -141,7 +144,7 @@ public final class Rollouts {
         return versions;
     }
 
-    /** All OSGi bundles of an agent, sorted by name, each as name, version and state. */
+    /** Returns the name, version and state of each of the agent's OSGi bundles, sorted by name. */
     public static List<String> bundles(Agent agent) throws IOException {
         List<String> bundles = new ArrayList<>();
         for (JsonNode bundle : inventory(agent)) {
@@ -155,7 +158,7 @@ public final class Rollouts {
         return bundles;
     }
 
-    /** The OSGi bundles of an agent; empty while a module that lists them is being replaced. */
+    /** Returns the agent's OSGi bundles. The result is empty while a module needed to list them is being replaced. */
     private static JsonNode inventory(Agent agent) throws IOException {
         for (JsonNode host : get(agent, "/hosts").path("items")) {
             if (host.path("self").asBoolean()) {

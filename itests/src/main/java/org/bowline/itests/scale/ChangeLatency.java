@@ -103,7 +103,7 @@ final class ChangeLatency {
         return (System.nanoTime() - began) / 1e6;
     }
 
-    /** Whether a host has the newest mark. */
+    /** Whether the host has received the latest marker. */
     boolean isUpToDate(InProcessAgent host) {
         return host.group().slice(SLICE, Mark.class).get(KEY).stream()
                 .anyMatch(entry -> entry.value().number() == number);

@@ -56,7 +56,7 @@ public final class ClusterCosts {
         Map<Agent, Double> before = new LinkedHashMap<>();
         agents.forEach(agent -> before.put(agent, agent.cpuSeconds()));
         TimeUnit.SECONDS.sleep(seconds);
-        Map<Agent, Double> used = new LinkedHashMap<>(); // read before ProcessUsage collects garbage
+        Map<Agent, Double> used = new LinkedHashMap<>(); // read before ProcessUsage forces a GC
         before.forEach((agent, cpu) -> used.put(agent, agent.cpuSeconds() - cpu));
         for (Agent agent : agents) {
             double share = 100 * used.get(agent) / seconds;
@@ -70,7 +70,7 @@ public final class ClusterCosts {
         }
     }
 
-    /** Kills one node; returns the milliseconds until the next one accepts a change. */
+    /** Kills one node, and returns how many milliseconds pass until the next node accepts a change. */
     private static double changeAfterKill(Site site, List<Agent> controlPlane, int index) throws IOException {
         site.awaitSynced();
         for (Agent node : controlPlane) {
@@ -78,7 +78,7 @@ public final class ClusterCosts {
         }
         Agent killed = controlPlane.get(index);
         Agent other = controlPlane.get((index + 1) % controlPlane.size());
-        long began = System.nanoTime(); // kill() waits until the process has ended
+        long began = System.nanoTime(); // kill() returns only after the process has exited
         killed.kill();
         Site.await("a change after the kill of " + killed.name(), Site.TIMEOUT, () -> {
             var upload = BodyPublishers.ofString("" + began);

@@ -59,7 +59,7 @@ record ComponentDescriptor(
             String bind,
             String unbind) {}
 
-    /** Every component of the bundles on the class path. */
+    /** Returns the components of all OSGi bundles on the class path. */
     static List<ComponentDescriptor> all(ClassLoader loader) throws IOException {
         List<ComponentDescriptor> all = new ArrayList<>();
         for (URL url : Collections.list(loader.getResources("META-INF/MANIFEST.MF"))) {

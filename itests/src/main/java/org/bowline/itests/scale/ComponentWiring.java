@@ -57,7 +57,7 @@ final class ComponentWiring {
         return this;
     }
 
-    /** Wraps each service of a type before components get it. */
+    /** Wraps each service of the given type before it is injected into components. */
     <T> ComponentWiring around(Class<T> type, UnaryOperator<T> wrapper) {
         wrappers.put(type.getName(), service -> wrapper.apply(type.cast(service)));
         return this;

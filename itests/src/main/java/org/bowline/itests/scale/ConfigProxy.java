@@ -6,7 +6,7 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Objects;
 
-/** Implements a component's annotation type for its configuration, with the defaults of that type. */
+/** Implements a component's configuration annotation, falling back to the annotation's default values. */
 final class ConfigProxy {
     private ConfigProxy() {}
 

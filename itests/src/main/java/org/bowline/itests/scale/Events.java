@@ -19,8 +19,8 @@ import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 
 /**
- * Listens to an agent's event stream, as an open page does, and records when each name first appears. Owns a thread
- * that exits when the stream ends.
+ * Listens to an agent's event stream, as an open browser page would, and records when each name first appears. Owns a
+ * thread that exits when the stream ends.
  */
 final class Events {
     private static final Pattern NAME = Pattern.compile("\"name\":\"(change-[0-9]+)\"");
@@ -68,7 +68,7 @@ final class Events {
         }
     }
 
-    /** Waits until the name appears, and returns the {@link System#nanoTime} at which it did. */
+    /** Waits until the name appears, and returns the {@link System#nanoTime} of its first appearance. */
     long seen(String name, Duration limit) throws IOException {
         Site.await(name + " in the events", limit, () -> seen.containsKey(name));
         return seen.get(name);

@@ -17,7 +17,7 @@ import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.ComponentContext;
 
-/** The part of an OSGi framework that Bowline's modules use, on top of a {@link ComponentWiring}. */
+/** Implements the subset of the OSGi framework that Bowline's modules use, on top of a {@link ComponentWiring}. */
 final class FrameworkProxies {
     private static final Version VERSION = new Version(0, 1, 0);
 
@@ -67,7 +67,7 @@ final class FrameworkProxies {
                 });
     }
 
-    /** Configuration Admin that passes configurations on to the wiring. */
+    /** Returns a Configuration Admin service that forwards configurations to the wiring. */
     static Object settingsOf(ComponentWiring wiring) {
         return proxy(
                 ConfigurationAdmin.class,

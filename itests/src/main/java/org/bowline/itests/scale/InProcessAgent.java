@@ -26,8 +26,8 @@ import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 
 /**
- * One of many agents in this JVM, without REST, Local UI and shell. It has its own key, directory and port, and uses
- * real TLS on loopback. All its threads are in one thread group, so that its CPU time can be measured.
+ * One of many agents in this JVM. It has no REST API, Local UI or shell, but it has its own key, directory and port,
+ * and uses real TLS on loopback. All its threads are in one thread group, so that its CPU time can be measured.
  */
 final class InProcessAgent implements AutoCloseable {
     static final Actor OPERATOR = new Actor("operator", "rest");

@@ -82,7 +82,7 @@ public final class Latency {
         }
     }
 
-    /** Links each host in turn, and prints how long that took from the paste to Completed. */
+    /** Links each host in turn, and prints the time from pasting the token until the link is Completed. */
     private static void links(String what, Agent leader, List<Agent> followers) throws IOException {
         Timings times = new Timings();
         for (Agent follower : followers) {

@@ -105,9 +105,9 @@ final class ManyHosts implements AutoCloseable {
     }
 
     /**
-     * Starts and links followers until there are as many as requested. Hosts start in small batches, because a
-     * standalone host uses more CPU than a follower, and each links only after all hosts know the previous one.
-     * Otherwise linked hosts would be starved of CPU time and lose contact.
+     * Starts and links followers until the requested number is reached. Hosts are started in small batches, because a
+     * standalone host uses more CPU than a follower. Each host is linked only after all hosts know about the previous
+     * one. Otherwise linked hosts would be starved of CPU time and lose contact.
      */
     void growTo(int count) throws IOException {
         while (followers.size() < count) {

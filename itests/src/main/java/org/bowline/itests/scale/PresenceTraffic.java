@@ -14,8 +14,9 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.Uploads;
 
 /**
- * Measures the bytes of presence that a follower sends and receives, at rest and while content syncs to all. All hosts
- * are whole agents in this JVM. The leader sends content slowly, so that the sync lasts and leaves the CPU free.
+ * Measures the presence traffic that a follower sends and receives, both while idle and while content is syncing to all
+ * hosts. Each host is a complete agent in this JVM. The leader sends content slowly, so that the sync lasts long enough
+ * and uses little CPU.
  *
  * <p>Run on demand: {@code java -Xss256k -cp … org.bowline.itests.scale.PresenceTraffic 100 300}.
  */
@@ -26,7 +27,7 @@ public final class PresenceTraffic {
     private static final int RATE =
             128 << 10; // bytes per second, so that every presence report in a large group contains changes
 
-    /** The average bytes per second of one follower. */
+    /** The average traffic of one follower, in bytes per second. */
     private record Traffic(double sent, double received) {
         @Override
         public String toString() {

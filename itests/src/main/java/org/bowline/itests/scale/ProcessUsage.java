@@ -25,7 +25,7 @@ import org.bowline.itests.ExternalProgram;
  * @param rss the resident set size in KB
  */
 public record ProcessUsage(Map<String, Integer> threads, int files, int sockets, long heap, long rss) {
-    /** Compiler threads of the JVM, and threads of Jetty's and HttpClient's pools. */
+    /** Allows for the JVM's compiler threads and for the thread pools of Jetty and HttpClient. */
     private static final int THREAD_TOLERANCE = 4;
 
     /** The JVM opens its jars and logs at unpredictable times. */
@@ -64,7 +64,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
         return threads.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** The threads whose count has grown, by name. */
+    /** Returns the increase in thread count for each thread name whose count has grown. */
     public Map<String, Integer> extraThreads(ProcessUsage before) {
         Map<String, Integer> more = new TreeMap<>();
         threads.forEach((name, count) -> {

@@ -23,7 +23,7 @@ import org.bowline.api.transport.Transport;
  */
 final class StallableTransport {
     private static final int TLS_RECORD = 22; // bytes of overhead per write
-    private static final int HEADERS = 66; // bytes of Ethernet, IP and TCP
+    private static final int HEADERS = 66; // bytes of Ethernet, IP and TCP headers
     private static final int SEGMENT = 1448; // bytes
 
     private final Set<HostId> stalled = ConcurrentHashMap.newKeySet();

@@ -87,7 +87,7 @@ class AccessIT {
         typeTwice(OTHER);
         ui.look("access-reset");
         ui.press("Reset");
-        ui.seeNo("Reset the password of bob");
+        ui.seeNo("Reset the password for bob");
         assertThat(signIn("bob", OTHER).status()).isEqualTo(200);
 
         ui.go("/access").press("End the session of bob");

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** A page object for one browser tab with the Local UI of one host. */
+/** A page object for a browser tab that shows one host's Local UI. */
 final class LocalUi {
     private static final int TIMEOUT = 90_000; // ms
     private static final int RESPONSE_TIMEOUT = 6_000; // ms; loading a page of the audit log takes at most 5 s
@@ -69,7 +69,7 @@ final class LocalUi {
     /**
      * Waits until the open dialog shows one of the two texts.
      *
-     * @return whether it shows the first
+     * @return whether the dialog shows the first text
      */
     boolean seeEither(String text, String other) {
         Locator box = page.getByRole(AriaRole.DIALOG);
@@ -178,7 +178,7 @@ final class LocalUi {
                 .last(); // a dialog may have the same name
     }
 
-    /** Returns the displayed token once it is valid for at least another minute. */
+    /** Waits until the displayed token is valid for at least another minute, and returns it. */
     String token() {
         assertThat(page.locator(".ring text"))
                 .containsText(

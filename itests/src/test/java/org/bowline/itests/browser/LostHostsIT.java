@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Tests Activity, Run check, Forget and Take over in the browser, with three packaged agents of which two are lost. */
+/**
+ * Tests Activity, Run check, Forget and Take over in the browser, with three packaged agents, two of which are lost.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostHostsIT {
     private static final String PASSWORD = "correct horse battery";

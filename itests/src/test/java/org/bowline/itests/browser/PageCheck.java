@@ -18,8 +18,8 @@ final class PageCheck {
     private static final Path SHOTS = Path.of("target", "screenshots");
 
     /**
-     * Lists the elements that clip or scroll their content horizontally. Input fields and preformatted text may scroll,
-     * and so may the content diagram, because a table shows the same data.
+     * Lists the elements that clip or scroll their content horizontally. Input fields and preformatted text are allowed
+     * to scroll. The content diagram is also exempt, because a table shows the same data.
      */
     private static final String CUT_OFF = """
             () => [...document.querySelectorAll('html, body *:not(pre, input, textarea, select, .matrix)')]
@@ -75,7 +75,10 @@ final class PageCheck {
         page.setViewportSize(wide.width, wide.height);
     }
 
-    /** Loads axe once for each document: {@link AxeBuilder#analyze} would load it twice, and open a tab, each time. */
+    /**
+     * Loads axe only once per document. {@link AxeBuilder#analyze} would load it twice and open a new tab on every
+     * call.
+     */
     private void bothThemes(String name, Page.ScreenshotOptions how) {
         if (!(Boolean) page.evaluate("'axe' in window")) {
             page.evaluate(AxeBuilder.getAxeScript());

@@ -276,7 +276,7 @@ class UpdatesIT {
         a.menu("Diagnostics");
         a.pick("Read from", "beta");
         a.press("Logs");
-        a.see("Logs of beta", "| INFO");
+        a.see("Logs for beta", "| INFO");
         a.look("diagnostics-logs");
         a.press("Close");
 

@@ -47,8 +47,8 @@ import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 @ExamReactorStrategy(PerClass.class)
 public class ModuleReplacementSlowIT {
     /**
-     * Excluded because the installer is never replaced, other modules import from the SPI, and SSH is not configured
-     * here.
+     * These features are excluded: the installer is never replaced, other modules import from the SPI, and SSH is not
+     * configured here.
      */
     private static final Set<String> EXCLUDED = Set.of("bowline-installer", "bowline-spi", "bowline-transport-ssh");
 
@@ -86,7 +86,7 @@ public class ModuleReplacementSlowIT {
     public void eachFeatureIsRemovedAndRestoredAlone() throws Exception {
         for (String feature : modules()) {
             if (feature.equals("bowline-registry")) {
-                continue; // the drivers import its API, so it can only be replaced
+                continue; // the drivers import its API, so it can be replaced but not uninstalled
             }
             Map<String, String> others = othersThan(feature);
 

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 
-/** Sends a {@code pair/1} hello for a token without knowing its one-time password. */
+/** Sends a {@code pair/1} hello for a token without knowing the token's one-time password. */
 record ForgedHello(SSLContext context, Agent leader, StolenToken token, String from) {
 
     /** Returns the refusal code; empty if the hello was accepted. */

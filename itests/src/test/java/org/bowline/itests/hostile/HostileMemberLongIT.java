@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A stolen host sends random messages to its leader; the other hosts must be unaffected. Configure it with
+ * A compromised host sends random messages to its leader; the other hosts must be unaffected. Configure the test with
  * {@code -Dhostile.minutes=10} and {@code -Dhostile.seed=1}.
  */
 class HostileMemberLongIT {

@@ -33,16 +33,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Attacks three packaged agents from the LAN while they link. Each attack must fail with a specific refusal and cause
- * no damage.
+ * Attacks three packaged agents from the LAN while they are linking. Each attack must fail with a specific refusal and
+ * cause no damage.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostileSlowIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;
 
     /**
-     * The documented limit is two seconds; a busy machine gets ten. An idle feed would time out soon afterwards anyway,
-     * so the test also checks that no new stream can be opened.
+     * The documented limit is two seconds, but the test allows ten for a busy machine. An idle feed would time out soon
+     * afterwards anyway, so the test also checks that no new stream can be opened.
      */
     private static final long OUT_MS = 10_000;
 

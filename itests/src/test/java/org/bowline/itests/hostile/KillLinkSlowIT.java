@@ -28,9 +28,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * An interrupted link must not leave a half-linked member. The test cuts the power of either host right after a chosen
- * TLS record. By default it does so after each message from the proof onwards, because nothing is stored earlier. With
- * {@code -Dkill.all=true} it does so after every record, including handshakes, which takes about 15 minutes.
+ * An interrupted link must not leave a half-linked member. The test cuts the power to either host right after a chosen
+ * TLS record. By default, it covers each message from the proof onwards, because nothing is stored before then. With
+ * {@code -Dkill.all=true}, it covers every record, including handshakes, which takes about 15 minutes.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KillLinkSlowIT {

@@ -66,7 +66,7 @@ final class ManInTheMiddle implements AutoCloseable {
                 raw.setSoTimeout(TIMEOUT_MS);
                 impersonate(raw);
             } catch (IOException e) {
-                continue; // the host hung up, or the test is over
+                continue; // the host disconnected, or the test has finished
             }
         }
     }

@@ -37,7 +37,7 @@ class RandomOperationsLongIT {
     private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("random.minutes", 60));
     private static final long SEED = Long.getLong("random.seed", System.nanoTime());
 
-    /** The recovery time allowed for a host that was killed with a full disk while others sync. */
+    /** The recovery time allowed for a host that was killed with a full disk while other hosts were syncing. */
     private static final Duration HEALED = Duration.ofMinutes(5);
 
     private static final String NTP = "/config/bowline.ntp";
@@ -174,7 +174,7 @@ class RandomOperationsLongIT {
         }
     }
 
-    /** Runs an operation that may be refused while hosts are down. If it is acknowledged, it must persist. */
+    /** Runs an operation that may be refused while hosts are down. If it is acknowledged, its effect must persist. */
     private void tried(String what, Site.Condition operation) {
         try {
             done.merge(operation.holds() ? what : what + ", not possible", 1, Integer::sum);
@@ -186,7 +186,7 @@ class RandomOperationsLongIT {
     private boolean upload() throws IOException {
         if (acknowledged.size() >= MAX_CONTENT_ITEMS) {
             String oldest = acknowledged.keySet().iterator().next();
-            acknowledged.remove(oldest); // also if the response is lost, because the outcome is then unknown
+            acknowledged.remove(oldest); // even if the response is lost, because the outcome is then unknown
             leader.rest().delete("/content/" + oldest);
         }
         String name = "content-" + number++;
@@ -233,7 +233,7 @@ class RandomOperationsLongIT {
         agent.start();
     }
 
-    /** Every other time the host also loses power while its disk is full. */
+    /** Fills the host's disk. Half of the time, the host also loses power while its disk is full. */
     private void fillDisk(Agent agent) throws Exception {
         Path filler = agent.base().resolve("filler");
         byte[] block = new byte[1 << 20];

@@ -30,7 +30,7 @@ final class RawTlsConnection implements AutoCloseable {
     }
 
     /**
-     * Connects. The agent may still have rejected the key: in TLS 1.3 the client finds out only when it reads.
+     * Connects. Success does not mean that the key was accepted: a TLS 1.3 client finds out only when it reads.
      *
      * @param from the loopback source address
      */

@@ -8,9 +8,9 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
 
 /**
- * A link through a relay. The leader has three seconds to connect back to the host. If a busy machine takes longer, the
- * failure is unrelated to the relay, so the link is retried. Each retry gets a new relay and token, so that its
- * connections are counted from 0.
+ * A link attempt that goes through a relay. The leader has three seconds to connect back to the host. If a busy machine
+ * takes longer, the failure is unrelated to the relay, so the link is retried. Each retry uses a new relay and token,
+ * so that connection numbers start at 0 again.
  */
 final class RelayedLink implements AutoCloseable {
     private final Agent leader;

@@ -59,7 +59,9 @@ class SshScanSlowIT {
         good = HostKey.stolenFrom(linked);
     }
 
-    /** The MAC algorithm is never used, since AES-GCM includes one, but the list must not be empty. */
+    /**
+     * The MAC algorithm is never used, because AES-GCM provides its own authentication, but the list must not be empty.
+     */
     @Test
     @Order(1)
     void sshAuditSeesOnlyTheListedAlgorithms() throws Exception {

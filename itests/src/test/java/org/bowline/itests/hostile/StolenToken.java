@@ -64,7 +64,7 @@ record StolenToken(ObjectNode json) {
         return new StolenToken(other);
     }
 
-    /** All encodings in which a file could contain the token's secret, by name. */
+    /** Returns every encoding in which the token's secret could appear in a file, keyed by the encoding's name. */
     Map<String, byte[]> secrets() {
         byte[] otp = otp();
         Base64.Encoder base64 = Base64.getEncoder().withoutPadding();

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Debian's testssl.sh and sslscan check both TLS ports of an agent. */
+/** Scans both of an agent's TLS ports with Debian's testssl.sh and sslscan. */
 class TlsScanSlowIT {
     private static final Set<String> FINE = Set.of("OK", "INFO", "DEBUG");
 
-    /** Findings of testssl.sh that are intended or concern the scanner itself, each with the reason. */
+    /** The testssl.sh findings that are intentional or caused by the scanner itself, each with its reason. */
     private static final Map<String, String> BY_DESIGN = Map.ofEntries(
             Map.entry("cert_chain_of_trust", "self-signed: trust comes from group membership, not from a CA"),
             Map.entry("cert_trust", "the certificate identifies a pinned key, not an address"),

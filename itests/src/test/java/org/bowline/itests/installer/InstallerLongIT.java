@@ -88,7 +88,10 @@ class InstallerLongIT {
         agent.awaitReady();
     }
 
-    /** Kills at arbitrary times, when OSGi bundles may be stopped, uninstalled, or installed but not started. */
+    /**
+     * Kills the agent at arbitrary times, when OSGi bundles may be stopped, uninstalled, or installed but not yet
+     * started.
+     */
     @ParameterizedTest
     @ValueSource(ints = {100, 250, 400, 600})
     void anAgentKilledAtAnyTimeEndsUpWithEitherTheOldOrTheNewModules(int millis) throws Exception {

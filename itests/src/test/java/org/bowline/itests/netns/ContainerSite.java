@@ -24,7 +24,7 @@ public final class ContainerSite implements AutoCloseable {
     private final Map<Agent, List<String>> entering = new LinkedHashMap<>();
     private final Site site;
 
-    /** Starts alpha, beta and gamma, and waits for them. */
+    /** Starts alpha, beta and gamma, and waits until they are ready. */
     public ContainerSite(String name, String passwordHash) throws IOException {
         site = TestAgents.site(name);
         for (String host : List.of("alpha", "beta", "gamma")) {
@@ -58,8 +58,8 @@ public final class ContainerSite implements AutoCloseable {
     }
 
     /**
-     * Writes a file of {@code examples/providers/containers} in the given version. The extension is {@code tar} or
-     * {@code yaml}.
+     * Writes the given version of an example file from {@code examples/providers/containers}. The extension is {@code
+     * tar} or {@code yaml}.
      */
     public Path example(int version, String ending) throws IOException {
         Path file = folder.resolve("hello-" + version + "." + ending);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real podman, skopeo and containerd pull from a follower that has no other network. */
+/** Tests image pulls with real podman, skopeo and containerd, from a follower that has no other network access. */
 class EnginesNetnsIT {
 
     private static final String SAVED = "docker.io/library/saved:1";

@@ -49,7 +49,10 @@ final class GenerationWatch implements AutoCloseable {
         }
     }
 
-    /** The forbidden transitions that occurred: to an older generation, or to another group of the same generation. */
+    /**
+     * Returns the forbidden transitions that occurred: moving to an older generation, or to another group in the same
+     * generation.
+     */
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         synchronized (histories) {

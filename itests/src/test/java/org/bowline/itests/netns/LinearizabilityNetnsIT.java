@@ -38,7 +38,7 @@ class LinearizabilityNetnsIT {
     /** Refusals after which the request may still be committed. All other refusals guarantee that nothing changed. */
     private static final Set<String> UNKNOWN = Set.of("no-quorum", "internal");
 
-    /** The role of the fourth host. Removing it is idempotent. */
+    /** The role of the fourth host. Removing this host is idempotent. */
     private enum Place {
         FREE,
         NODE,

@@ -22,7 +22,7 @@ final class NetworkedSite implements AutoCloseable {
         site = TestAgents.site(name);
     }
 
-    /** Starts an agent at the address with the given host number, without waiting for it. */
+    /** Starts an agent at the address with the given host number. Does not wait for the agent to become ready. */
     Agent start(String name, int number) throws IOException {
         VirtualNetwork.Host host = virtualNetwork.host(number);
         AgentFiles files =

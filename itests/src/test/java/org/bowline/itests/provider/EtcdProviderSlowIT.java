@@ -84,7 +84,7 @@ class EtcdProviderSlowIT {
         assertThat(etcd(CONTROL.get(2)).read("colour")).isEqualTo("red");
     }
 
-    /** This happens if the node failed to start the first time, or started but never reported back. */
+    /** A node is admitted again if it failed to start the first time, or if it started but never reported back. */
     @Test
     @Order(4)
     void aNodeMayBeAdmittedAgain() throws Exception {

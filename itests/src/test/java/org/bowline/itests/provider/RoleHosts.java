@@ -25,7 +25,7 @@ import org.bowline.itests.Site;
 import org.bowline.testkit.MemoryContentStore;
 import org.bowline.testkit.TestHost;
 
-/** Simulated hosts on separate loopback addresses that are assigned roles one at a time, as the cluster module does. */
+/** Simulated hosts on separate loopback addresses. Roles are assigned one at a time, as in the cluster module. */
 final class RoleHosts implements AutoCloseable {
     private static final Duration LIMIT = Site.TIMEOUT;
     private static final String SECRET = "0123456789abcdef".repeat(4);
@@ -73,7 +73,7 @@ final class RoleHosts implements AutoCloseable {
         return node;
     }
 
-    /** Removes a host. A host whose process is dead does not take part. */
+    /** Removes a host. If the host's process is dead, the host takes no part in its removal. */
     void leave(Node node) throws IOException {
         Node other = nodes.stream().filter(one -> one != node).findFirst().orElseThrow();
         other.driver().expel(assignment(other), node.peer());

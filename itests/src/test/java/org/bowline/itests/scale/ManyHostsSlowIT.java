@@ -17,12 +17,12 @@ import org.bowline.itests.Site;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A hundred hosts link with the same token, over real TLS. */
+/** A hundred hosts try to link with the same token, over real TLS. */
 class ManyHostsSlowIT {
     private static final int HOSTS = 100;
     private static final Duration TIMEOUT = Site.TIMEOUT;
 
-    /** The leader and a follower hold a channel for the feed and one for presence. */
+    /** The leader and each follower keep two channels open: one for the feed and one for presence. */
     private static final int SOCKETS_PER_LINK = 4;
 
     /** The leader's threads per follower: one for each channel, plus the writers. */

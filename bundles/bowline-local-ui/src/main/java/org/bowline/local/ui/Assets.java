@@ -21,7 +21,7 @@ final class Assets {
 
     final Asset apiUnavailable = Asset.of("problem", read("api-away.json"));
 
-    /** The source expression with which the Content Security Policy allows the page's inline import map. */
+    /** The Content Security Policy source expression that allows the page's inline import map. */
     final String importMapSource;
 
     private final Map<String, Asset> byPath;

@@ -17,7 +17,7 @@ final class Markdown {
     private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
 
-    /** A relative link to a document of any module. */
+    /** Matches a relative link to a document in any module. */
     private static final Pattern DOCUMENT = Pattern.compile("(?:[^:]*/)?([a-z0-9-]+)\\.md(?:#.*)?");
 
     private Markdown() {}

@@ -21,7 +21,7 @@ public final class UiContext extends ServletContextHelper {
     static final String NAME = "org.bowline.local.ui";
     static final String SELECT = "(osgi.http.whiteboard.context.name=" + NAME + ")";
 
-    /** Selects the HTTPS listener for users and scripts, rather than the registry's listener. */
+    /** Selects the HTTPS listener that serves users and scripts, rather than the registry's listener. */
     static final String TARGET = "(org.apache.felix.http.name=bowline)";
 
     @Override

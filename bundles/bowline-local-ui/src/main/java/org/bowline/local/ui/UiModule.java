@@ -15,8 +15,8 @@ import org.bowline.base.hash.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files in the {@code bowline-ui} directory of a module. They are served below a path that contains the hash of all
- * of them, so browsers can cache them indefinitely, and one script can import another by a relative URL. Thread-safe.
+ * The files in a module's {@code bowline-ui} directory. They are served under a path that includes their combined hash,
+ * so browsers can cache them indefinitely and scripts can import each other by relative URL. Thread-safe.
  */
 final class UiModule {
     private static final Pattern DOCUMENT = Pattern.compile("docs/([a-z0-9-]+)\\.md");
@@ -44,7 +44,7 @@ final class UiModule {
     private final Map<String, Asset> served = new ConcurrentHashMap<>(); // documents are rendered on first use
     private final View view;
 
-    /** @param content the files by their path inside the directory, such as {@code docs/hello.md} */
+    /** @param content the files, keyed by their path within the directory, such as {@code docs/hello.md} */
     UiModule(String name, Map<String, byte[]> content) {
         MessageDigest hash = Sha256.digest();
         new TreeMap<>(content).forEach((path, bytes) -> hash.update((path + Sha256.hex(bytes)).getBytes(UTF_8)));
@@ -69,7 +69,7 @@ final class UiModule {
         return view;
     }
 
-    /** The file at this URL path. Markdown is returned as HTML. */
+    /** Returns the file at the given URL path. Markdown is rendered as HTML. */
     Optional<Asset> find(String path) {
         return Optional.ofNullable(files.get(path))
                 .map(bytes -> served.computeIfAbsent(path, key -> asset(key, bytes)));

@@ -104,7 +104,7 @@ public final class UiModules implements EventSource {
         }
     }
 
-    /** The file of a module at this URL path. */
+    /** Returns the module file at the given URL path. */
     Optional<Asset> find(String path) {
         return modules.values().stream()
                 .flatMap(module -> module.find(path).stream())

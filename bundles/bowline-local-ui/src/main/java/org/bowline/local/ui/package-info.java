@@ -1,4 +1,4 @@
-/** The Local UI: its own files and those that other modules add, and the servlet that serves them. */
+/** The Local UI: its own files, the files contributed by other modules, and the servlet that serves them. */
 @NullMarked
 package org.bowline.local.ui;
 

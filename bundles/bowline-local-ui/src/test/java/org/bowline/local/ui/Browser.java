@@ -163,7 +163,7 @@ final class Browser implements AutoCloseable {
         interact(button::click);
     }
 
-    /** Sends the second click of a double click to the button that now has this name. */
+    /** Sends the second click of a double click to whichever button now has this name. */
     void pressAgain(String name) {
         HtmlElement button = button(name);
         interact(() -> button.fireEvent(

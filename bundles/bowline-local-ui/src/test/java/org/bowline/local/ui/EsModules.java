@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * HtmlUnit has no ES modules, so this turns one into a plain script whose value is the object of its exports. It covers
- * what esbuild writes and what the tests use: named imports from {@code bowline}, an export list, a default export, and
- * {@code import()}, for which {@code htmlunit.js} has a replacement.
+ * Converts an ES module into a plain script that evaluates to an object containing the module's exports, because
+ * HtmlUnit does not support ES modules. It handles the syntax that esbuild emits and that the tests use: named imports
+ * from {@code bowline}, an export list, a default export, and {@code import()}, which {@code htmlunit.js} replaces.
  */
 final class EsModules {
     private static final Pattern IMPORT = Pattern.compile("import ?\\{([^}]*)} ?from ?[\"']bowline[\"']");

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests extensions on an open page. They are plain JavaScript without a build step, as in a plug-in. */
+/** Tests extensions on an open page. The extensions are plain JavaScript with no build step, as in a plug-in. */
 class ExtensionsTest extends PageTest {
     private static final String HELLO = """
             import { h, Card, PageHead, useTopic } from 'bowline';

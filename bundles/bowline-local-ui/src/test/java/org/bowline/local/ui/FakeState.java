@@ -116,7 +116,7 @@ final class FakeState {
         history.addObject().put("name", name).set("data", data);
     }
 
-    /** Returns the events after the first {@code from}, or a snapshot if {@code from} is negative. */
+    /** Returns all events except the first {@code from}, or a snapshot if {@code from} is negative. */
     synchronized String since(int from) {
         ObjectNode answer = json.createObjectNode().put("next", history.size());
         ArrayNode events = answer.putArray("events");
@@ -136,7 +136,7 @@ final class FakeState {
         return snapshot;
     }
 
-    /** Returns a subject as the page receives it: synced entries have no row. */
+    /** Returns a subject in the form that the page receives, with synced entries omitted. */
     JsonNode asSent(String subject) {
         JsonNode value = get(subject);
         if (!subject.equals("sync")) {

@@ -109,7 +109,7 @@ class HostMenuTest extends PageTest {
         browser.see("edge-7", "Pending", "waiting for confirmation", "edge-6", "Failed");
         assertThat(browser.text()).doesNotContain("192.0.2.11:5082");
 
-        browser.press("Checks of edge-6");
+        browser.press("Checks for edge-6");
 
         browser.see("Reachable from the leader", "edge-6 ubuntu 24.04.");
     }

@@ -7,8 +7,8 @@ import org.htmlunit.WebRequest;
 import org.htmlunit.WebResponse;
 
 /**
- * A browser's cache that keeps the parsed script and style sheet of the app for later tests. Parsing them takes a third
- * of a test's CPU time. The browser still requests them.
+ * A browser cache that keeps the app's parsed script and style sheet for later tests, because parsing them takes a
+ * third of a test's CPU time. The browser still requests both files.
  */
 final class ParsedAssets extends Cache {
     /** Keyed by path, which contains a content hash. Thread-local, because parsed CSS is not thread-safe. */

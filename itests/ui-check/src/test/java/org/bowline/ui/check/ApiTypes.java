@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TypeScript types that the UI imports from {@code rest}, generated from the Java records of the same names. A
- * record is looked up in the importing module, and then in the {@link #SHARED} ones.
+ * Generates the TypeScript types that the UI imports from {@code rest}, from the Java records with the same names. Each
+ * record is looked up first in the importing module, and then in the {@link #SHARED} modules.
  */
 final class ApiTypes {
     private static final List<String> SHARED = List.of("bowline-api", "bowline-spi", "bowline-rest");
@@ -38,7 +38,7 @@ final class ApiTypes {
 
     private final ClassLoader loader;
 
-    /** The binary names of the classes of each module that was searched. */
+    /** The binary class names in each module that has been searched. */
     private final Map<Path, List<String>> classes = new HashMap<>();
 
     private ApiTypes(ClassLoader loader) {

@@ -37,7 +37,7 @@ class TypeScriptTest {
         }
     }
 
-    /** Returns the content of every file that the compiler may need, by its path in the project. */
+    /** Returns the content of every file that the compiler may need, keyed by its path in the project. */
     private static Map<String, String> files() throws IOException {
         Map<String, String> files = new TreeMap<>();
         List<Path> sources = new ArrayList<>(List.of(TYPES, UiSources.BUNDLES.resolve("tsconfig.json")));
