@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-join-tokens</artifactId>
   <name>Bowline :: join tokens</name>
-  <description>Links new hosts by a token in their configuration file.</description>
+  <description>Links new hosts using a token in their configuration file.</description>
 
   <dependencies>
     <dependency>

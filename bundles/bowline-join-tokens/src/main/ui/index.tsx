@@ -28,7 +28,7 @@ const STATES: Record<JoinToken['state'], [Tone, string]> = {
   valid: ['good', 'Valid'],
   'used-up': ['calm', 'Used up'],
   expired: ['calm', 'Expired'],
-  'not-yet-valid': ['warn', 'Not yet valid on this host’s clock'],
+  'not-yet-valid': ['warn', 'Not yet valid (check this host’s clock)'],
 };
 
 /** Opens the list of join tokens, which link new hosts automatically. */

@@ -34,7 +34,7 @@ function Power() {
   const reason = useRole('admin');
   const [selected, select] = useState<Action | null>(null);
   const [scheduled, setScheduled] = useState<PowerPlan | null>(null);
-  if (scheduled && !connected) setScheduled(null); // the host is down, and the top bar already shows that
+  if (scheduled && !connected) setScheduled(null); // the host is down, which the top bar already shows
   const buttons = ACTIONS.map((action) => (
     <Button key={action.path} icon={action.icon} reason={reason} onClick={() => select(action)}>
       {action.verb}

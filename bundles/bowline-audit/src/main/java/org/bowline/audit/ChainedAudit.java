@@ -53,14 +53,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The audit log in {@code audit/}. It is a hash chain of lines (see {@link org.bowline.audit.log.LineCodec}) whose
- * newest hash, the head, is published in presence. This host records the heads that other hosts publish, and
+ * newest hash, the head, is published through presence. This host records the heads that other hosts publish, and
  * verification checks that each head is still in its host's log. Members can read the log over {@code audit/1}.
  *
  * <p>Each event is written before {@link #record} returns. Refusals and failures that repeat within ten seconds, or too
  * often within an hour, are counted instead (see {@link RepeatFilter}).
  *
  * <p>Owns the {@code bowline-audit} thread, which once a second writes the repeat counts, publishes this host's head
- * and collects the heads of other hosts. It runs less often while the host is idle.
+ * and collects the heads of other hosts. The thread runs less often while the host is idle.
  */
 @Component(
         service = {Audit.class, HealthCheck.class, ProtocolHandler.class},
@@ -74,7 +74,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration IDLE_TICK_INTERVAL = Duration.ofSeconds(10);
     private static final String FIX =
-            "Free up space on the disk of the data directory, and check that the agent's user can write to it.";
+            "Free up space on the disk that holds the data directory, and check that the agent's user can write to it.";
 
     private final HostId self;
     private final Trust trust;

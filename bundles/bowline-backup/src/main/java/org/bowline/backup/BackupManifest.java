@@ -18,7 +18,7 @@ import org.bowline.api.identity.HostId;
  * @param onlyLeader whether the host was its group's only leader
  * @param role whether the host had a role in a cluster
  * @param content whether content is included
- * @param parts the directories of {@code data} that are included, even if they are empty
+ * @param parts the subdirectories of {@code data} that are included, even if they are empty
  */
 record BackupManifest(
         int format,
@@ -35,7 +35,7 @@ record BackupManifest(
     static final String FILE = "backup.json";
     static final int FORMAT = 1;
 
-    /** The entries of {@code etc} that are backed up. The others come from the installation directory. */
+    /** The entries in {@code etc} that are backed up. All other entries come from the installation directory. */
     static final List<String> ETC = List.of("bowline.yaml", "publishers", "tls");
 
     private static final String NAME = "/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+";
@@ -55,12 +55,12 @@ record BackupManifest(
         }
     }
 
-    /** Whether the name is valid for a part's directory. {@code staged} is reserved for restores. */
+    /** Returns whether the name is valid for a part's directory. The name {@code staged} is reserved for restores. */
     static boolean isDirectory(String name) {
         return name.matches("[a-z][a-z0-9.-]{0,63}") && !name.equals("staged");
     }
 
-    /** Whether a backup may contain this path, which is relative to the base directory. */
+    /** Returns whether a backup may contain the given path, which is relative to the base directory. */
     static boolean isAllowed(String path) {
         return ALLOWED.matcher(path).matches();
     }

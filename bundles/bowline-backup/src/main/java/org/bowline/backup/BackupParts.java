@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * {@code data/backup/parts.json}, so that backups stay complete while a module is being replaced. Thread-safe.
  */
 final class BackupParts {
-    /** The rules for the operator's files. */
+    /** The backup rules for the operator's configuration files. */
     static final BackupPart ETC = new Absent("etc", BackupPart.SMALL_FILE);
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupParts.class);
@@ -35,7 +35,7 @@ final class BackupParts {
     private final List<BackupPart> registered = new ArrayList<>();
     private final Map<String, Kind> known = new TreeMap<>(); // by directory
 
-    /** A part whose module is not running. Includes all its files, with a size limit in bytes for each. */
+    /** A part whose module is not running. All of its files are included, subject to a per-file limit in bytes. */
     record Absent(String directory, long limit) implements BackupPart {
         @Override
         public boolean includes(String path) {
@@ -58,7 +58,7 @@ final class BackupParts {
                 .ifPresent(known::putAll);
     }
 
-    /** Whether a file of a part belongs in a backup. */
+    /** Returns whether the given file of a part should be included in a backup. */
     static boolean includes(BackupPart part, String path) {
         return Stream.of(".copy", ".tmp", StateFile.DAMAGED).noneMatch(path::endsWith) && part.includes(path);
     }
@@ -72,13 +72,13 @@ final class BackupParts {
         registered.remove(part);
     }
 
-    /** Includes that directory in all later backups. */
+    /** Records the part so that its directory is included in all future backups. */
     synchronized void remember(BackupPart part) {
         if (BackupManifest.isDirectory(part.directory()) && known.put(part.directory(), part.kind()) != part.kind()) {
             try {
                 file.write(Json.bytes(new Stored(known)));
             } catch (IOException e) {
-                LOG.warn("Cannot write {}; retrying at the next start", file.path(), e);
+                LOG.warn("Cannot write {}; will retry at the next startup", file.path(), e);
             }
         }
     }
@@ -100,7 +100,7 @@ final class BackupParts {
     /**
      * Returns the parts of a new backup, in the order in which they are written.
      *
-     * @throws RefusedException {@code BEING_UPDATED} if a part needs its module, which is unavailable
+     * @throws RefusedException {@code BEING_UPDATED} if the module required to back up a part is unavailable
      */
     synchronized List<BackupPart> toWrite(boolean content) throws RefusedException {
         Map<String, BackupPart> parts = new TreeMap<>();
@@ -124,7 +124,7 @@ final class BackupParts {
                 .toList();
     }
 
-    /** Returns the parts that the manifest lists, using this host's rules for each. */
+    /** Returns the parts listed in the manifest, each with the rules that apply on this host. */
     synchronized List<BackupPart> toRestore(BackupManifest manifest) {
         return manifest.parts().stream()
                 .map(directory -> find(directory).orElse(new Absent(directory, BackupPart.LARGE_FILE)))

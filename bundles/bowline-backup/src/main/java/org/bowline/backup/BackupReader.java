@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /** Reads one backup. Invalid input is refused with {@code BACKUP_INVALID}. Not thread-safe. */
 final class BackupReader implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupReader.class);
-    private static final int MAX_STATE_FILES = 10_000; // outside the store; a host has a few dozen
-    private static final long RESERVE = 64 << 20; // bytes that stay free for the running agent
+    private static final int MAX_STATE_FILES = 10_000; // not counting the content store; a typical host has a few dozen
+    private static final long RESERVE = 64 << 20; // bytes to leave free for the running agent
     private static final int MAX_MANIFEST_SIZE = 64 << 10; // bytes
 
     private final GZIPInputStream gzip;
@@ -60,7 +60,7 @@ final class BackupReader implements Closeable {
         }
     }
 
-    /** Reads the first file. */
+    /** Reads the manifest, which is the first file in the backup. */
     BackupManifest manifest() throws IOException {
         reading(tar::next)
                 .filter(first -> first.path().equals(BackupManifest.FILE) && first.size() <= MAX_MANIFEST_SIZE)
@@ -92,10 +92,10 @@ final class BackupReader implements Closeable {
             String name = etc ? path : path.split("/", 3)[2];
             boolean included = !next.get().directory() && BackupParts.includes(part, name);
             if (!(included && part.kind() == BackupPart.Kind.CONTENT) && ++stateFiles > MAX_STATE_FILES) {
-                throw invalid("The backup has more than " + MAX_STATE_FILES + " files besides its content");
+                throw invalid("The backup contains more than " + MAX_STATE_FILES + " non-content files");
             }
             if (size > part.maxSize(name)) {
-                throw invalid("%s has %d bytes; the limit is %d".formatted(path, size, part.maxSize(name)));
+                throw invalid("%s is %d bytes long; the limit is %d".formatted(path, size, part.maxSize(name)));
             }
             if (!included) {
                 LOG.info("{} is not restored, because its module excludes it", path);
@@ -116,7 +116,7 @@ final class BackupReader implements Closeable {
                 .orElseThrow(() -> invalid(path + " does not belong to any part of the backup"));
     }
 
-    /** Returns false and discards the file if its digest does not match its name. */
+    /** Unpacks one file. If its digest does not match its name, discards the file and returns false. */
     private boolean unpack(String path, long size, Path folder, boolean hashed) throws IOException {
         try {
             Path file = folder.resolve(path);

@@ -12,7 +12,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code GET /api/v1/host/backup} makes a backup of this host; {@code PUT /api/v1/host/restore} restores one here. */
+/**
+ * The backup routes: {@code GET /api/v1/host/backup} creates a backup of this host, and {@code PUT
+ * /api/v1/host/restore} restores a backup onto it.
+ */
 @Component
 @RoutePaths({"/host/backup", "/host/restore"})
 public final class BackupRoutes implements Routes {
@@ -27,8 +30,8 @@ public final class BackupRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/host/backup", Role.ADMIN, this::backup)
-                        .describedAs("Downloads an unencrypted backup, with this host's key and the group's secrets.")
-                        .withQuery("noContent", "With true, omits the content.")
+                        .describedAs("Downloads an unencrypted backup, including the host key and group secrets.")
+                        .withQuery("noContent", "If true, content is omitted from the backup.")
                         .returns(200, "application/gzip"),
                 Route.of("PUT", "/host/restore", Role.ADMIN, this::restore)
                         .describedAs(
@@ -45,7 +48,7 @@ public final class BackupRoutes implements Routes {
     }
 
     private void restore(Exchange exchange) throws IOException {
-        if (exchange.dryRun()) { // consume the whole body, or a browser would miss the response
+        if (exchange.dryRun()) { // consume the whole body, or browsers will not see the response
             exchange.respond(
                     backups.plan(new ByteArrayInputStream(exchange.input().readNBytes(Backups.HEAD))));
         } else {

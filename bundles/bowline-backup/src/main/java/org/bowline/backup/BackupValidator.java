@@ -17,13 +17,13 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 
-/** Decides whether an agent can start from an unpacked backup. */
+/** Checks whether an agent can start from an unpacked backup. */
 final class BackupValidator {
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(32)
-                    .maxTokenCount(2_000_000) // 14 for each file in settings/files.json
+                    .maxTokenCount(2_000_000) // settings/files.json needs 14 tokens per file
                     .build())
             .build();
 
@@ -32,7 +32,7 @@ final class BackupValidator {
     /**
      * Checks the syntax of all JSON files, and then lets each module check its own files.
      *
-     * @param folder contains {@code data} and {@code etc}
+     * @param folder the directory that contains {@code data} and {@code etc}
      * @throws RefusedException {@code BACKUP_INVALID}, naming the file
      */
     static void validate(Path folder, HostId host, List<BackupPart> parts) throws RefusedException {

@@ -19,7 +19,10 @@ import org.bowline.base.archive.TarHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes one backup as a gzipped tar archive. The gzip checksum shows that it is complete. Not thread-safe. */
+/**
+ * Writes one backup as a gzipped tar archive. A valid gzip checksum proves that the backup is complete. Not
+ * thread-safe.
+ */
 final class BackupWriter implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupWriter.class);
     private static final int BUFFER = 64 << 10; // bytes
@@ -59,7 +62,7 @@ final class BackupWriter implements Closeable {
                 : TarHeader.ofAnyPath(path, size);
     }
 
-    /** Adds a part from its directory. Most content is compressed already, so it is not compressed again. */
+    /** Adds the files in a part's directory. Most content is already compressed, so it is not compressed again. */
     void add(BackupPart part, Path directory) throws IOException {
         if (part.kind() == BackupPart.Kind.CONTENT) {
             out.stopCompressing();
@@ -78,14 +81,14 @@ final class BackupWriter implements Closeable {
         });
     }
 
-    /** Adds the operator's files. */
+    /** Adds the operator's configuration files. */
     void addEtc(Path etc) throws IOException {
         for (String name : BackupManifest.ETC) {
             addAll("etc/", etc, name, BackupParts.ETC);
         }
     }
 
-    /** Adds a file, or the included files below a directory. Files that are deleted concurrently are skipped. */
+    /** Adds a file, or all included files under a directory. Files that are deleted concurrently are skipped. */
     private void addAll(String root, Path directory, String path, BackupPart part) throws IOException {
         Path source = directory.resolve(path);
         try {
@@ -94,7 +97,7 @@ final class BackupWriter implements Closeable {
                     addAll(root, directory, path.isEmpty() ? name : path + "/" + name, part);
                 }
             } else if (!BackupManifest.isAllowed(root + path)) {
-                LOG.warn("{} is left out of the backup, because a restore would refuse that path", source);
+                LOG.warn("Omitting {} from the backup because a restore would reject its path", source);
             } else if (BackupParts.includes(part, path)) {
                 addFile(root + path, source, part.maxSize(path));
             }
@@ -116,7 +119,8 @@ final class BackupWriter implements Closeable {
         try (FileChannel in = FileChannel.open(file)) {
             long size = in.size();
             if (size > limit) {
-                throw new IOException("%s has %d bytes; a restore accepts at most %d".formatted(file, size, limit));
+                throw new IOException(
+                        "%s is %d bytes long, but a restore accepts at most %d".formatted(file, size, limit));
             }
             out.write(header(path, size));
             for (long left = size; left > 0; left -= buffer.position()) {

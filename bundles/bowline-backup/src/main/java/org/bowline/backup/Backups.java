@@ -41,19 +41,19 @@ import org.slf4j.LoggerFactory;
  * key, its users, its settings, its audit log, its group's state, and its content. It is not encrypted. Thread-safe;
  * callers close the streams.
  *
- * <p>A restore only unpacks, into {@code data/staged}, and restarts the agent. The launcher moves the files into place
- * while no module is running.
+ * <p>A restore just unpacks the backup into {@code data/staged} and restarts the agent. The launcher moves the files
+ * into place while no module is running.
  *
  * <pre>
  * staged/files/   the unpacked backup
- * staged/clear    the directories to empty first, one on each line
- * staged/ready    is written last: the line for the audit log. The launcher renames it to
- * staged/done     once it has moved all files into place
+ * staged/clear    the directories to empty first, one per line
+ * staged/ready    the audit log entry for the restore; written last
+ * staged/done     the new name of staged/ready once the launcher has moved all files into place
  * </pre>
  */
 @Component(service = Backups.class, immediate = true) // records a completed restore in the restored audit log
 public final class Backups {
-    /** The number of bytes at the start of a backup that {@link #plan} needs. */
+    /** The number of leading bytes of a backup that {@link #plan} needs. */
     public static final int HEAD = 1 << 20;
 
     static final RefusalType BACKUP_INVALID = RefusalType.of(
@@ -129,7 +129,7 @@ public final class Backups {
         }
     }
 
-    /** Records a completed restore in the audit log, and deletes the leftovers of an interrupted one. */
+    /** Records a completed restore in the audit log, and deletes any files left over from an interrupted restore. */
     @Activate
     void start() {
         try {
@@ -140,7 +140,7 @@ public final class Backups {
                 AtomicFiles.deleteTree(folder);
             }
         } catch (IOException e) {
-            LOG.warn("Cannot clean up {}; retrying at the next start", folder, e);
+            LOG.warn("Cannot clean up {}; will retry at the next startup", folder, e);
         }
     }
 
@@ -234,7 +234,7 @@ public final class Backups {
         }
         try {
             if (isReady()) {
-                throw new RefusedException(RESTORE_FAILED, "Another backup is waiting for the agent to restart");
+                throw new RefusedException(RESTORE_FAILED, "Another restore is waiting for the agent to restart");
             }
             return unpackOrDelete(backup, actor);
         } finally {
@@ -266,7 +266,7 @@ public final class Backups {
             AtomicFiles.deleteTree(folder);
             Path files = folder.resolve("files");
             int damaged = reader.unpack(files, included);
-            // Validate unlisted parts too, so that a backup without a key is rejected.
+            // Also validate the parts that the manifest does not list, so that a backup without a key is rejected.
             BackupValidator.validate(
                     files,
                     manifest.host(),

@@ -11,7 +11,7 @@ import org.bowline.api.identity.HostId;
  *
  * @param host the host id that this machine will take on
  * @param name the host's name at the time of the backup
- * @param time when the backup was made, by that host's clock
+ * @param time when the backup was made, according to the backed-up host's clock
  * @param effects human-readable descriptions of the effects
  * @param refused why the backup cannot be restored here; empty if it can
  */

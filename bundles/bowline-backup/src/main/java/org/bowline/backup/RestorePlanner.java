@@ -22,7 +22,7 @@ import org.bowline.base.file.MountPoints;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Determines whether a backup can be restored on this machine, and with what effects. */
+/** Determines whether a backup can be restored on this machine, and what the effects would be. */
 final class RestorePlanner {
     /** The only protocol that a host serves to untrusted peers. */
     private static final String PAIRING = "pair/1";
@@ -43,17 +43,22 @@ final class RestorePlanner {
         this.canRestart = canRestart;
     }
 
-    /** If nothing else prevents the restore, blocks while checking that the backed-up host is unreachable. */
+    /**
+     * Plans the restore. Unless it is refused for another reason, blocks while checking that the backed-up host is
+     * unreachable.
+     */
     RestorePlan plan(BackupManifest backup, List<BackupPart> parts) throws IOException {
         return new RestorePlan(
                 backup.host(), backup.name(), backup.time(), effects(backup, parts), refusal(backup, parts));
     }
 
-    /** Returns why the backup cannot be restored, if so. Blocks while probing the backed-up host. */
+    /** Returns why the backup cannot be restored, or empty if it can. Blocks while probing the backed-up host. */
     Optional<Reason> refusal(BackupManifest backup, List<BackupPart> parts) throws IOException {
         GroupView view = group.view();
         if (!canRestart) {
-            return reason(Backups.RESTORE_FAILED, "In a custom Karaf, unpack the backup manually; see docs/backup.md");
+            return reason(
+                    Backups.RESTORE_FAILED,
+                    "In a custom Karaf installation, you must unpack the backup manually; see docs/backup.md");
         }
         if (!view.hasSingleMember()) {
             Refusal linked = view.voter() ? Refusal.HAS_FOLLOWERS : Refusal.ALREADY_FOLLOWER;
@@ -101,22 +106,22 @@ final class RestorePlanner {
     private List<String> effects(BackupManifest backup, List<BackupPart> parts) {
         List<String> effects = new ArrayList<>();
         effects.add("The agent restarts with the key, the users, the settings and the audit log of " + backup.name()
-                + ". This machine's own are deleted.");
+                + ". They replace the ones on this machine, which are deleted.");
         effects.add(
                 "Passwords, API tokens and publisher keys that were valid at the time of the backup are valid again.");
         effects.add("This machine keeps its content, and shares it once it is a leader. It also keeps its bowline.yaml;"
-                + " the backup's is saved as bowline.yaml.restored.");
+                + " the one from the backup is saved as bowline.yaml.restored.");
         effects.add(inGroup(backup));
         parts.stream()
                 .filter(BackupParts.Absent.class::isInstance)
                 .forEach(part -> effects.add(
-                        "The module that owns data/%s is not running here. Its files are restored unchecked."
+                        "The module that owns data/%s is not running here. Its files are restored without validation."
                                 .formatted(part.directory())));
         if (!backup.content()) {
-            effects.add("The backup has no content. The host fetches it from other hosts, if available.");
+            effects.add("The backup has no content. The host will fetch content from other hosts if they have it.");
         }
         if (backup.role()) {
-            effects.add("The backup does not include the data of the cluster's workload.");
+            effects.add("The backup does not include the cluster's workload data.");
         }
         if (!backup.version().equals(host.facts().version())) {
             effects.add("The backup was made by Bowline %s; this machine runs %s."
@@ -127,7 +132,7 @@ final class RestorePlanner {
 
     private static String inGroup(BackupManifest backup) {
         if (backup.others() == 0) {
-            return "The host was standalone and will be again. It will not know hosts that were linked later.";
+            return "The host was standalone and will be again. Hosts linked after the backup will be unknown to it.";
         }
         return backup.onlyLeader()
                 ? "The host was the only leader. Unless another host has taken over, you must take over afterwards."

@@ -139,7 +139,7 @@ class BackupsTest {
         byte[] whole = backup(true);
         old.close();
 
-        for (int at = whole.length - 1; at >= 10; at -= at > whole.length - 9 ? 1 : 197) { // gzip checks no header
+        for (int at = whole.length - 1; at >= 10; at -= at > whole.length - 9 ? 1 : 197) { // skip the gzip header
             assertRefused(Arrays.copyOf(whole, at), Backups.BACKUP_INVALID);
         }
         whole[whole.length - 1500]++;

@@ -25,7 +25,7 @@ import org.bowline.testkit.TestIdentity;
 
 /** An unlinked host with the backup module. */
 final class Machine implements Closeable {
-    /** A part without subfolders, unless it is content. */
+    /** A part that excludes subdirectories, unless it is a content part. */
     record Part(String directory, Kind kind) implements BackupPart {
         @Override
         public boolean includes(String path) {

@@ -34,13 +34,13 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Adds the content of a joining host to the group's catalog. The offer is the gzipped JSON of the items that the leader
- * lacks. The data itself is fetched later, from any host that has it.
+ * Adds the content of a joining host to the group's catalog. The offer is a gzipped JSON list of the items that the
+ * leader does not have. The data itself is fetched later from any host that has it.
  */
 @Component
 public final class ContentLinkParticipant implements LinkParticipant {
-    private static final int MAX_OFFER = 1 << 20; // bytes, the limit of LinkParticipant; about 12 000 items
-    private static final int MAX_JSON = 8 << 20; // bytes; a gzipped offer could expand to far more
+    private static final int MAX_OFFER = 1 << 20; // bytes; the LinkParticipant limit, or about 12 000 items
+    private static final int MAX_JSON = 8 << 20; // bytes; limits how far a gzipped offer can expand
     private static final long MAX_SIZE = 1L << 50; // bytes per content item
     private static final int MAX_REVISION = 1 << 20; // leaves headroom for later revisions
     private static final int MAX_LINES = 20; // lines in a preview
@@ -135,8 +135,8 @@ public final class ContentLinkParticipant implements LinkParticipant {
     }
 
     /**
-     * Maps the offered precedences to values below all existing ones, preserving their order, so that no offered
-     * archive takes over an image tag of the group.
+     * Maps the offered precedences to values below all existing ones, preserving their order, so that an offered
+     * archive cannot take over one of the group's image tags.
      */
     private Map<Long, Long> loweredPrecedences(List<CatalogItem> offered) {
         long lowest =
@@ -151,8 +151,8 @@ public final class ContentLinkParticipant implements LinkParticipant {
     }
 
     /**
-     * Marks the item as added on the joining host. Other hosts decide how far to trust content by its origin, so the
-     * joining host must not be able to claim a different one.
+     * Marks the item as having been added on the joining host. Other hosts decide how much to trust content based on
+     * its origin, so the joining host must not be able to claim a different origin.
      */
     private static CatalogItem attributeTo(HostId host, CatalogItem item) {
         return new CatalogItem(

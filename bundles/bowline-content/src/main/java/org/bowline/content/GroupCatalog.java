@@ -95,7 +95,7 @@ public final class GroupCatalog implements Catalog {
 
     @Override
     public void remove(Digest digest, Optional<String> name, Actor actor) throws IOException {
-        sync.compare(); // otherwise a just-added item looks as if it was never in the catalog, and is re-added
+        sync.compare(); // otherwise a new item would seem never to have been in the catalog and be re-added
         audit.call(
                 actor,
                 "content.retire",
@@ -107,7 +107,7 @@ public final class GroupCatalog implements Catalog {
     @Override
     public void removeFolder(String folder, Actor actor) throws IOException {
         String prefix = folder.endsWith("/") ? folder : folder + "/";
-        sync.compare(); // see retire()
+        sync.compare(); // see remove()
         String subject = DisplayName.sanitise(prefix, ContentSlice.MAX_NAME_LENGTH);
         audit.call(
                 actor,

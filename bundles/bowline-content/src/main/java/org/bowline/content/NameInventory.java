@@ -21,7 +21,7 @@ final class NameInventory {
 
     private final long[] sorted;
 
-    /** Accepts any input: at worst, this host offers too many or too few items. */
+    /** Accepts arbitrary input. At worst, invalid input makes this host offer too many or too few items. */
     NameInventory(byte[] encoded) {
         LongBuffer fingerprints = ByteBuffer.wrap(encoded).asLongBuffer();
         sorted = new long[fingerprints.remaining()];
@@ -40,7 +40,7 @@ final class NameInventory {
         return encoded.array();
     }
 
-    /** Returns the items with names that the group does not have yet, reduced to those names. */
+    /** Returns the items that have names not yet known to the group. Each returned item contains only those names. */
     List<CatalogItem> missing(List<CatalogItem> items) {
         return items.stream()
                 .map(item -> item.splitByName().stream()

@@ -56,7 +56,10 @@ class ChainKillsTest {
         }
     }
 
-    /** The upload is accepted before the kill takes effect, but the network is cut at that frame. */
+    /**
+     * Uploads the data and kills a host. The upload is accepted before the kill takes effect, but the network is cut at
+     * the given frame.
+     */
     private static CatalogItem uploadAndKill(Site site, Site.Node leader, byte[] bytes, Site.Node killed, int frame)
             throws Exception {
         AtomicInteger left = new AtomicInteger(frame);

@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A leader and three followers, each with its own uplink. These tests count bytes and leave speed to the benchmarks.
+ * Tests a leader and three followers, each with its own uplink. These tests only count bytes; speed is measured by the
+ * benchmarks.
  */
 class ChainSyncTest {
     private static final int MIB = 1 << 20;
@@ -115,7 +116,8 @@ class ChainSyncTest {
     }
 
     /**
-     * The outstanding requests outlast the grace period for yielding, so a restarted transfer would need a new channel.
+     * The outstanding requests take longer than the grace period for yielding, so a restarted transfer would need a new
+     * channel.
      */
     @Test
     void aPrefetchContinuesWhenTheItemIsAddedToTheCatalog() throws IOException {
@@ -234,7 +236,7 @@ class ChainSyncTest {
         byte[] bytes = Site.random(MIB / 2, 6);
         CatalogItem item = leader.upload("bundle", bytes);
         assertReaches(followers, item, bytes);
-        AtomicReference<Site.Node> hostile = new AtomicReference<>(); // the first host that is asked
+        AtomicReference<Site.Node> hostile = new AtomicReference<>(); // the first host to receive a request
         for (Site.Node host : followers) {
             links.get(followers.indexOf(host)).trickleIf(() -> isFirst(hostile, host));
         }

@@ -29,7 +29,7 @@ import org.bowline.content.image.StoredImages;
 import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.Test;
 
-/** Images are found anywhere in an archive, and no upload can exceed its resource budgets. */
+/** Tests that images are found anywhere in an archive, and that no upload can exceed its resource budgets. */
 class ImageLayoutsTest extends ContentSiteFixture {
 
     private static final byte[] LAYER = TestImages.layer(3000, 2);

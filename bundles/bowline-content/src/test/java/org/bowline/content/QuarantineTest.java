@@ -37,7 +37,7 @@ class QuarantineTest extends ContentSiteFixture {
                 .resolve(item.digest().hex());
     }
 
-    /** Restarts the host with the marker of an interrupted parser in the given directory. */
+    /** Restarts the host after placing an interrupted parser's marker file in the given directory. */
     private void dieWhileParsing(Site.Node host, String directory) throws Exception {
         byte[] marker = host.store.parse(item.digest(), () -> Files.readAllBytes(marker(host, "parsing")));
         Files.write(marker(host, directory), marker);

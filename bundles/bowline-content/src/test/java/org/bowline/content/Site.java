@@ -54,7 +54,7 @@ import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** The hosts of one test. The stores are on disk, and everything that the content module depends on is in memory. */
+/** The hosts in one test. Their stores are on disk, and all dependencies of the content module are in memory. */
 final class Site implements AutoCloseable {
     static final Actor ADMIN = new Actor("admin", "rest");
 

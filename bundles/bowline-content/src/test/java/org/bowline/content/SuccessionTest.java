@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A takeover creates a new group with the same content: nothing is lost, added twice or brought back after retirement.
+ * Tests that a takeover creates a new group with the same content: nothing is lost or added twice, and retired content
+ * does not reappear.
  */
 class SuccessionTest {
     private static final int MIB = 1 << 20;

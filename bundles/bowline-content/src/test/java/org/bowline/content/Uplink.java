@@ -65,7 +65,8 @@ final class Uplink implements ProtocolHandler {
     }
 
     /**
-     * If the condition is true at a large frame, the channel sends only occasional valid one-byte frames from then on.
+     * If the condition is true when a large frame is sent, the channel sends only an occasional valid one-byte frame
+     * from then on.
      */
     void trickleIf(BooleanSupplier condition) {
         trickles = condition;

@@ -113,7 +113,7 @@ public final class AutomaticJoin {
         return running.containsAll(REQUIRED_PARTICIPANTS) || nanos.getAsLong() - startedAt > MODULE_TIMEOUT.toNanos();
     }
 
-    /** Also called if an operator has already linked this host or made it a leader. */
+    /** Marks the join as done. Also called if an operator has already linked this host or made it a leader. */
     private Duration finish() {
         try {
             host.markJoined();
@@ -128,7 +128,7 @@ public final class AutomaticJoin {
         JoinConfig.Leader leader = join.leaders().get(next);
         next = (next + 1) % join.leaders().size();
         if (next == 0) {
-            backoff.recordFailure(); // matters only if the host is still standalone afterwards
+            backoff.recordFailure(); // has no effect if the link succeeds
         }
         try {
             byte[] secret = join.secret().getBytes(StandardCharsets.US_ASCII);

@@ -42,8 +42,8 @@ import org.osgi.service.component.annotations.Reference;
  * itself at startup. The replicated log stores each token's hash, expiry and remaining uses, so any leader can accept
  * it.
  *
- * <p>Expiry uses the wall clock, the only clock that all leaders share and that survives a restart. A token is not
- * valid before its creation time, so a clock that is years behind does not extend its life.
+ * <p>Expiry is based on the wall clock, the only clock that all leaders share and that survives a restart. A token is
+ * not valid before its creation time, so a clock that is years behind cannot extend its lifetime.
  *
  * <p>Thread-safe. Only {@link #create} and {@link #revoke} block, until the change is committed.
  */
@@ -70,13 +70,13 @@ public final class JoinTokens implements TokenAuthority {
     private static final int SECRET_BYTES = 16;
     private static final int MAX_ADDRESSES = 4; // per leader
 
-    /** How far a leader's clock may be behind that of the leader that created a token. */
+    /** How far a leader's clock may lag behind the clock of the leader that created the token. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
 
     /**
      * A join token without its secret.
      *
-     * @param expiresAt the expiry time, by the clock of the host that created the token
+     * @param expiresAt the expiry time, according to the clock of the host that created the token
      * @param uses the initial number of uses
      * @param usesLeft the number of remaining uses
      * @param state whether this host would accept the token now
@@ -97,9 +97,9 @@ public final class JoinTokens implements TokenAuthority {
     }
 
     /**
-     * A new token. Its secret is shown only this once, and is hidden by {@link #toString}.
+     * A new token. Its secret is shown only once, and is hidden by {@link #toString}.
      *
-     * @param yaml the section {@code join} for the {@code bowline.yaml} of the new hosts
+     * @param yaml the {@code join} section to add to {@code bowline.yaml} on the new hosts
      */
     public record Created(String name, Instant expiresAt, int uses, String yaml) {
         @Override
@@ -112,7 +112,7 @@ public final class JoinTokens implements TokenAuthority {
      * A stored token, keyed by name.
      *
      * @param sha256 the hash of the secret
-     * @param createdAt seconds since the epoch, like {@code expiresAt}
+     * @param createdAt the creation time in seconds since the epoch; {@code expiresAt} uses the same unit
      */
     record StoredJoinToken(String sha256, String createdBy, long createdAt, long expiresAt, int uses, int usesLeft) {
         StoredJoinToken used() {
@@ -143,7 +143,7 @@ public final class JoinTokens implements TokenAuthority {
         this.tokens = group.slice(SLICE, StoredJoinToken.class);
     }
 
-    /** All tokens that were not revoked, by name. */
+    /** Returns all tokens that have not been revoked, sorted by name. */
     public List<Row> list() {
         return tokens.all().entrySet().stream()
                 .map(entry -> row(entry.getKey(), entry.getValue().value()))
@@ -167,7 +167,7 @@ public final class JoinTokens implements TokenAuthority {
     }
 
     /**
-     * Creates a token. A standalone host becomes a leader, as it does with Generate token.
+     * Creates a token. A standalone host becomes a leader, just as it does when a user selects Generate token.
      *
      * @param name up to 32 lower-case letters, digits and dashes
      * @param hours the lifetime, 1 to {@link #MAX_HOURS}
@@ -193,8 +193,8 @@ public final class JoinTokens implements TokenAuthority {
         require(
                 name.matches(JoinConfig.NAME),
                 "The name must be 1 to 32 lower-case letters, digits or dashes, and not start with a dash");
-        require(hours >= 1 && hours <= MAX_HOURS, "Hours must be 1 to " + MAX_HOURS + ", not " + hours);
-        require(uses >= 1 && uses <= MAX_USES, "Uses must be 1 to " + MAX_USES + ", not " + uses);
+        require(hours >= 1 && hours <= MAX_HOURS, "Hours must be from 1 to " + MAX_HOURS + ", not " + hours);
+        require(uses >= 1 && uses <= MAX_USES, "Uses must be from 1 to " + MAX_USES + ", not " + uses);
         RefusedException.throwIf(group.view().cannotChange(clock.instant()));
         if (tokens.get(name).isPresent()) {
             throw new RefusedException(JOIN_TOKEN_EXISTS, "The name " + name + " is taken");
@@ -208,7 +208,7 @@ public final class JoinTokens implements TokenAuthority {
         }
     }
 
-    /** Precondition: no token has that name. */
+    /** Generates and commits a token, provided that no token with that name exists. */
     private Created store(String name, int hours, int uses, Actor actor) throws IOException {
         byte[] bytes = new byte[SECRET_BYTES];
         random.nextBytes(bytes);
@@ -224,7 +224,7 @@ public final class JoinTokens implements TokenAuthority {
         return new Created(name, Instant.ofEpochSecond(end), uses, join.yaml());
     }
 
-    /** The addresses of this host, and then those of the other leaders. */
+    /** Returns this host's addresses, followed by the addresses of the other leaders. */
     private List<JoinConfig.Leader> leaders() {
         Map<HostId, HostFacts> hosts = new LinkedHashMap<>();
         GroupView view = group.view();
@@ -269,7 +269,10 @@ public final class JoinTokens implements TokenAuthority {
         return tokens.get(name).filter(token -> secretHash.equals(token.value().sha256()));
     }
 
-    /** The use commits only if the token is unchanged, so two hosts cannot both take its last use. */
+    /**
+     * Prepares one use of a token. The commit succeeds only if the token is unchanged, so two hosts cannot both consume
+     * the last use.
+     */
     @Override
     public Use use(String name, String secretHash, boolean retry) throws RefusedException {
         Entry<StoredJoinToken> entry = find(name, secretHash).orElseThrow(() -> refused("The join token was revoked"));

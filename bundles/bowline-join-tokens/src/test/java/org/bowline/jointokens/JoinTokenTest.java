@@ -229,7 +229,7 @@ class JoinTokenTest {
         AutomaticJoin automatic = new AutomaticJoin(b.pairing, b.host, b.group, nanos::get);
         automatic.round();
         assertThat(b.pairing.link().operations())
-                .as("it waits for its content module")
+                .as("the host waits for its content module")
                 .isEmpty();
         nanos.addAndGet(Duration.ofSeconds(121).toNanos());
 

@@ -57,7 +57,7 @@ public final class Power implements Routes {
 
     record Confirmation(Optional<String> name) {}
 
-    /** {@code system.apply} and {@code system.root} of {@code bowline.yaml}. */
+    /** The {@code system.apply} and {@code system.root} settings in {@code bowline.yaml}. */
     public @interface Config {
         boolean apply() default false;
 
@@ -124,8 +124,8 @@ public final class Power implements Routes {
     }
 
     /**
-     * Schedules the action a few seconds from now, which leaves time to write the audit record and send a response.
-     * Blocks until systemd has accepted the timer.
+     * Schedules the action to run a few seconds from now, which leaves time to write the audit record and send a
+     * response. Blocks until systemd has accepted the timer.
      *
      * @param name the name of this host, as confirmation
      * @return the plan that is being carried out

@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 final class BlobLookup {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlobLookup.class);
-    private static final int MAX_WAITING = 24; // requests; each has a thread
+    private static final int MAX_WAITING = 24; // requests; each one occupies a thread
 
-    /** A blob, and an archive on this host that has it. */
+    /** A blob, together with a local archive that contains it. */
     record Found(CatalogItem archive, Images.Blob blob) {}
 
     private final Images images;
@@ -43,7 +43,7 @@ final class BlobLookup {
     }
 
     /**
-     * Searches the local archives, and waits for those that are still syncing.
+     * Searches the local archives for a blob, waiting for any archives that are still syncing.
      *
      * @param unknown the error code if there is no such blob
      */
@@ -58,7 +58,7 @@ final class BlobLookup {
             }
             if (syncing.isEmpty()) {
                 throw new RegistryException(
-                        404, unknown, "Bowline has no " + digest + " in " + repository.name() + ".");
+                        404, unknown, "Bowline cannot find " + digest + " in " + repository.name() + ".");
             }
             if (!awaitAny(syncing, Duration.ofNanos(deadline - System.nanoTime()))) {
                 throw new RegistryException(
@@ -77,12 +77,12 @@ final class BlobLookup {
         return Optional.empty();
     }
 
-    /** The blobs of an archive; none if it is not on this host or is invalid. */
+    /** Returns the blobs in an archive, or an empty map if the archive is invalid or not on this host. */
     Map<Digest, Images.Blob> blobs(CatalogItem archive) throws IOException {
         try {
             return images.blobs(archive);
         } catch (RefusedException e) {
-            LOG.debug("{} has no blobs to offer", archive.name(), e);
+            LOG.debug("Cannot read blobs from {}", archive.name(), e);
             return Map.of();
         }
     }

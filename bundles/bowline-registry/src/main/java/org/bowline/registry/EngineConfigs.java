@@ -9,7 +9,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.base.hash.Sha256;
 import org.bowline.registry.api.ImageRegistry.Mirror;
 
-/** The files that make container engines pull from this host's registry. */
+/** Generates the configuration files that make container engines pull from this host's registry. */
 final class EngineConfigs {
 
     private static final String MARK = "# Written by Bowline, which keeps this file as it is if you change it. ";
@@ -17,7 +17,7 @@ final class EngineConfigs {
     private static final List<String> DEFAULT_REGISTRIES =
             List.of("docker.io", "ghcr.io", "quay.io", "registry.k8s.io");
 
-    private static final int MAX_REGISTRIES = 100; // in podman's file, from the newest archives
+    private static final int MAX_REGISTRIES = 100; // limit for podman's file; the newest archives take priority
 
     private EngineConfigs() {}
 
@@ -26,12 +26,12 @@ final class EngineConfigs {
         return MARK + Sha256.hex(text.getBytes(StandardCharsets.ISO_8859_1)).substring(0, 8) + "\n" + text;
     }
 
-    /** Whether a file is as Bowline wrote it. */
+    /** Returns whether a file is unchanged since Bowline wrote it. */
     static boolean isUnchanged(String file) {
         return file.equals(marked(file.substring(file.indexOf('\n') + 1)));
     }
 
-    /** @param address of the registry, with its port */
+    /** @param address the address of the registry, including the port */
     static List<Mirror> all(String address, List<CatalogItem> archives) {
         return List.of(
                 podman(address, archives),
@@ -41,7 +41,7 @@ final class EngineConfigs {
                 docker(address));
     }
 
-    /** See containers-registries.conf(5). It has no pattern for all registries. */
+    /** See containers-registries.conf(5). The format has no wildcard that matches all registries. */
     private static Mirror podman(String address, List<CatalogItem> archives) {
         Set<String> registries = new TreeSet<>(DEFAULT_REGISTRIES);
         archives.stream()
@@ -81,9 +81,9 @@ final class EngineConfigs {
                 "containerd",
                 "/etc/containerd/certs.d/_default/hosts.toml",
                 marked(text.formatted(address)),
-                "The section of the CRI registry in /etc/containerd/config.toml needs"
+                "The CRI registry section in /etc/containerd/config.toml must contain"
                         + " config_path = \"/etc/containerd/certs.d\"."
-                        + " Registries without their own directory there are no longer contacted.");
+                        + " Registries that have no directory under that path are no longer contacted.");
     }
 
     private static Mirror rancher(String engine, String address) {
@@ -96,7 +96,7 @@ final class EngineConfigs {
                 engine,
                 "/etc/rancher/" + engine + "/registries.yaml",
                 marked(text.formatted(address)),
-                "Restart " + engine + ". It needs version 1.26.15, 1.27.12, 1.28.8, 1.29.3 or later.");
+                "Restart " + engine + ". Version 1.26.15, 1.27.12, 1.28.8, 1.29.3 or later is required.");
     }
 
     private static Mirror docker(String address) {
@@ -104,7 +104,7 @@ final class EngineConfigs {
                 "docker",
                 "/etc/docker/daemon.json",
                 "{\"registry-mirrors\": [\"http://" + address + "\"]}\n",
-                "Restart Docker. It uses a mirror only for images from docker.io; pull others as " + address
+                "Restart Docker. Docker uses mirrors only for docker.io; pull other images as " + address
                         + "/quay.io/team/app.");
     }
 }

@@ -55,9 +55,9 @@ public final class HostRegistry implements ImageRegistry {
             "Add the output of content:registry for this engine to the file manually.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HostRegistry.class);
-    private static final Duration MAX_WAIT = Duration.ofSeconds(60); // podman and containerd wait longer than that
+    private static final Duration MAX_WAIT = Duration.ofSeconds(60); // shorter than the podman and containerd timeouts
 
-    /** From {@code etc/bowline.yaml}: {@code ports.registry}, {@code bind} and {@code system}. */
+    /** The {@code ports.registry}, {@code bind} and {@code system} settings in {@code etc/bowline.yaml}. */
     @ObjectClassDefinition(name = "Bowline registry")
     public @interface Config {
         @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
@@ -66,7 +66,7 @@ public final class HostRegistry implements ImageRegistry {
         @AttributeDefinition(name = "Listen address, in addition to loopback")
         String bind() default "0.0.0.0";
 
-        @AttributeDefinition(name = "Whether files of container engines may be written")
+        @AttributeDefinition(name = "Whether container engine configuration files may be written")
         boolean apply() default false;
 
         @AttributeDefinition(name = "Root directory of the operating system's files")
@@ -139,7 +139,7 @@ public final class HostRegistry implements ImageRegistry {
                 .filter(one -> one.engine().equals(engine))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.NOT_FOUND, "The engines are podman, containerd, k3s, rke2 and docker"));
+                        Refusal.NOT_FOUND, "The supported engines are podman, containerd, k3s, rke2 and docker"));
         return audit.call(actor, "registry.configure", engine, () -> write(mirror), Mirror::path);
     }
 
@@ -166,7 +166,7 @@ public final class HostRegistry implements ImageRegistry {
         return mirror;
     }
 
-    /** Creates a world-readable directory regardless of the umask, because every user's podman reads it. */
+    /** Creates a directory that is world-readable regardless of the umask, because any user may run podman. */
     private static void createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             createFolder(Objects.requireNonNull(folder.getParent()));

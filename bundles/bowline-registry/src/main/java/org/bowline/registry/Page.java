@@ -11,12 +11,12 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Fields;
 
 /**
- * One page of a list in lexical order, selected by the query parameters {@code n} and {@code last}. It keeps only its
- * own entries, however long the list is. Not thread-safe.
+ * One page of a lexically sorted list, selected by the query parameters {@code n} and {@code last}. Only the entries on
+ * the page are kept in memory, no matter how long the list is. Not thread-safe.
  */
 final class Page<T> {
 
-    /** Entries on a page, also if the client asks for more or sets no limit. */
+    /** The maximum number of entries per page, even if the client requests more or sets no limit. */
     static final int MAX_SIZE = 1000;
 
     private final Response response;
@@ -33,12 +33,15 @@ final class Page<T> {
         last = Objects.requireNonNullElse(query.getValue("last"), "");
         String n = Objects.requireNonNullElse(query.getValue("n"), Integer.toString(MAX_SIZE));
         if (!n.matches("[0-9]{1,9}")) {
-            throw new RegistryException(400, "UNSUPPORTED", "The parameter n must be a number of entries.");
+            throw new RegistryException(400, "UNSUPPORTED", "The parameter n must be a non-negative integer.");
         }
         size = Math.min(Integer.parseInt(n), MAX_SIZE);
     }
 
-    /** Offers the entries of the list in any order. Of two with the same key, the first is kept. */
+    /**
+     * Offers an entry for this page. Entries may be offered in any order. If two have the same key, the first one is
+     * kept.
+     */
     void offer(String key, T value) {
         if (key.compareTo(last) > 0) {
             entries.putIfAbsent(key, value);

@@ -19,7 +19,7 @@ import org.eclipse.jetty.server.Response;
 
 /**
  * Serves the referrers API. The annotations of each manifest are copied from the archive to the response without being
- * parsed or held in memory. Thread-safe; calls block on the disk and on the client.
+ * parsed or held in memory. Thread-safe; calls block on disk and network I/O.
  */
 final class Referrers {
 
@@ -68,7 +68,10 @@ final class Referrers {
         return manifest.blob().referrer().orElseThrow();
     }
 
-    /** The length is announced because some clients require it. If the disk fails, Jetty closes the connection. */
+    /**
+     * Writes the response. The content length is sent because some clients require it. If a disk read fails, Jetty
+     * closes the connection.
+     */
     private void write(Response response, List<BlobLookup.Found> manifests) throws IOException {
         long length = START.length() + Math.max(0, manifests.size() - 1) + "]}".length();
         for (BlobLookup.Found manifest : manifests) {
@@ -88,7 +91,7 @@ final class Referrers {
         out.close();
     }
 
-    /** The descriptor up to the value of its annotations, without the closing brace. */
+    /** Returns the start of the descriptor, up to but not including the annotations value and the closing brace. */
     private static byte[] descriptorStart(BlobLookup.Found manifest) {
         Images.Blob blob = manifest.blob();
         ObjectNode descriptor = JsonNodeFactory.instance

@@ -13,14 +13,17 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Decides who may pull: any local program, and remote clients only over HTTPS with an API token as the password. */
+/**
+ * Decides who may pull images. Local programs are always allowed. Remote clients must use HTTPS, with an API token as
+ * the password.
+ */
 final class RegistryAccess {
 
     private static final String BASIC = "Basic ";
 
     private final Supplier<List<TokenCheck>> checks;
 
-    /** @param checks empty while the REST module is being replaced */
+    /** @param checks supplies the token checks; the list is empty while the REST module is being replaced */
     RegistryAccess(Supplier<List<TokenCheck>> checks) {
         this.checks = checks;
     }
@@ -31,7 +34,8 @@ final class RegistryAccess {
     }
 
     void require(Request request) throws RegistryException {
-        // A web page could reach loopback under a name of its own (DNS rebinding), so other names need a token.
+        // A web page could reach the loopback address through its own host name (DNS rebinding), so requests for any
+        // other host name need a token.
         String name = Request.getServerName(request).replaceAll("[\\[\\]]", "");
         boolean direct = name.equals("localhost") || IpLiteral.parse(name).isPresent();
         if (direct && isLocal(request.getConnectionMetaData().getRemoteSocketAddress())) {
@@ -43,18 +47,18 @@ final class RegistryAccess {
         }
         List<TokenCheck> now = checks.get();
         if (now.isEmpty()) {
-            throw new RegistryException(503, "UNAVAILABLE", "Tokens cannot be checked now. Try again in a moment.");
+            throw new RegistryException(503, "UNAVAILABLE", "Tokens cannot be verified right now. Try again shortly.");
         }
         Optional<String> password = password(request.getHeaders().get(HttpHeader.AUTHORIZATION));
         if (password.isEmpty() || !now.get(0).isValid(password.get(), Request.getRemoteAddr(request))) {
             throw new RegistryException(
                     401,
                     "UNAUTHORIZED",
-                    "Log in with any user name. The password is an API token with the role pull, or operator or above.");
+                    "Log in with any user name and an API token (role pull, operator or higher) as the password.");
         }
     }
 
-    /** RFC 7617. Clients that have no password send an empty one. */
+    /** Extracts the Basic authentication password (RFC 7617). Clients without a password send an empty one. */
     private static Optional<String> password(@Nullable String header) {
         if (header == null || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return Optional.empty();

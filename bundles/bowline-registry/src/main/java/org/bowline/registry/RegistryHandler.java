@@ -102,7 +102,10 @@ final class RegistryHandler extends Handler.Abstract {
         }
     }
 
-    /** A refusal closes the connection. Otherwise a client could block a thread with requests that it never reads. */
+    /**
+     * Checks access, and closes the connection if it is denied. Otherwise, a client could tie up a thread by sending
+     * requests and never reading the responses.
+     */
     private void authorize(Request request, Response response) throws RegistryException {
         try {
             access.require(request);
@@ -136,7 +139,7 @@ final class RegistryHandler extends Handler.Abstract {
         send(response, type, found, 0, found.blob().size());
     }
 
-    /** Several ranges are answered with the whole blob, as RFC 9110 allows. */
+    /** Sends a blob. If several ranges are requested, the whole blob is sent, as RFC 9110 allows. */
     private void blob(Response response, BlobLookup.Found found) throws IOException {
         long size = found.blob().size();
         String rangeHeader = response.getRequest().getHeaders().get(HttpHeader.RANGE);
@@ -148,7 +151,7 @@ final class RegistryHandler extends Handler.Abstract {
         List<ByteRange> ranges = ByteRange.parse(List.of(rangeHeader), size);
         if (ranges.isEmpty()) {
             response.getHeaders().put(HttpHeader.CONTENT_RANGE, ByteRange.toNonSatisfiableHeaderValue(size));
-            throw new RegistryException(416, "SIZE_INVALID", "The blob has " + size + " bytes.");
+            throw new RegistryException(416, "SIZE_INVALID", "The blob is " + size + " bytes long.");
         }
         ByteRange range = ranges.get(0);
         response.setStatus(206);
@@ -163,7 +166,8 @@ final class RegistryHandler extends Handler.Abstract {
     }
 
     /**
-     * Not part of the OCI specification, but of Docker's, and used by {@code crane catalog} and {@code oras repo ls}.
+     * Lists the repositories. This endpoint is part of Docker's registry API rather than the OCI specification, and is
+     * used by {@code crane catalog} and {@code oras repo ls}.
      */
     private void catalog(Response response) throws IOException {
         Page<String> page = new Page<>(response);

@@ -12,7 +12,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** {@code /api/v1/registry}: where this host's registry listens, and the files that make engines pull from it. */
+/**
+ * {@code /api/v1/registry}: shows the address of this host's registry, and the configuration files that make container
+ * engines pull from it.
+ */
 @Component
 @RoutePaths("/registry")
 public final class RegistryRoutes implements Routes {
@@ -31,7 +34,7 @@ public final class RegistryRoutes implements Routes {
                         .describedAs("Shows this host's registry and the mirror files for container engines.")
                         .returns(ImageRegistry.View.class),
                 Route.of("POST", "/registry/mirrors/{engine}", Role.ADMIN, this::write)
-                        .describedAs("Writes the mirror file of podman, containerd, k3s, rke2 or docker."
+                        .describedAs("Writes the mirror file for podman, containerd, k3s, rke2 or docker."
                                 + " Requires bowline manage-host or system.apply.")
                         .returns(ImageRegistry.Mirror.class));
     }

@@ -26,9 +26,9 @@ final class RegistryServer {
     static final String LOOPBACK = "127.0.0.1";
 
     static final int MAX_ANONYMOUS = 128; // connections
-    private static final int MAX_AUTHORIZED = 64; // local and remote connections each
+    private static final int MAX_AUTHORIZED = 64; // applies separately to local and remote connections
     private static final int MAX_THREADS = 64;
-    private static final int MAX_REMOTE = 32; // concurrent requests; they leave threads to the engine on this host
+    private static final int MAX_REMOTE = 32; // concurrent requests; leaves threads free for local engines
     private static final int IDLE = 30_000; // ms
 
     private final Server server;
@@ -76,7 +76,7 @@ final class RegistryServer {
             context.init(HostKeyManagers.of(identity.privateKey(), identity.certificate()), new TrustManager[0], null);
             tls.setSslContext(context);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform from 11 on has TLS 1.3", e);
+            throw new IllegalStateException("TLS 1.3 is unavailable, although Java 11 and later support it", e);
         }
         tls.setIncludeProtocols("TLSv1.3");
         return tls;
@@ -87,7 +87,7 @@ final class RegistryServer {
         server.start();
     }
 
-    /** The port that was opened; useful if 0 was requested. */
+    /** Returns the port that was opened, which is useful if port 0 was requested. */
     int port() {
         return ((ServerConnector) server.getConnectors()[0]).getLocalPort();
     }

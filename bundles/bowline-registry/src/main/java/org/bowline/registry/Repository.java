@@ -11,7 +11,7 @@ import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 
 /**
- * A snapshot of the images with one name in the catalog. Includes all blobs of the archives that contain them, because
+ * A snapshot of the catalog's images that share a name. Includes all blobs of the archives that contain them, because
  * signatures and other attachments have no name of their own.
  *
  * @param name the name including the original registry, such as {@code docker.io/library/nginx}
@@ -21,8 +21,8 @@ import org.bowline.api.content.Images;
 record Repository(String name, String path, List<CatalogItem> archives) {
 
     /**
-     * Finds the repository that a request means. Podman is configured to put the original registry into the path,
-     * containerd sends it as {@code ns}, and Docker asks a mirror only for images of docker.io.
+     * Finds the repository that a request refers to. Podman is configured to put the original registry into the path,
+     * containerd sends it as {@code ns}, and Docker uses a mirror only for docker.io images.
      *
      * @throws RegistryException {@code NAME_UNKNOWN}
      */
@@ -43,7 +43,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
         throw new RegistryException(404, "NAME_UNKNOWN", "Bowline has no image " + name + ". Upload it on the leader.");
     }
 
-    /** The path of every repository, in any order and with duplicates. */
+    /** Returns the paths of all repositories, in no particular order and possibly with duplicates. */
     static Stream<String> paths(Images images) {
         return images.archives().stream()
                 .flatMap(archive -> archive.images().stream())
@@ -51,7 +51,10 @@ record Repository(String name, String path, List<CatalogItem> archives) {
                 .map(name -> asPath(Image.repository(name)));
     }
 
-    /** A path can have neither colons nor capitals, so the registry {@code Hub:5000} is {@code hub_5000} there. */
+    /**
+     * Converts a name to a path. Paths cannot contain colons or upper-case letters, so the registry {@code Hub:5000}
+     * becomes {@code hub_5000}.
+     */
     static String asPath(String name) {
         return name.replace(':', '_').toLowerCase(Locale.ROOT);
     }
@@ -71,7 +74,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
     }
 
     /**
-     * The digest that a tag stands for: that in the archive with the highest precedence.
+     * Resolves a tag to a digest. If several archives contain the tag, the one with the highest precedence wins.
      *
      * @throws RegistryException {@code MANIFEST_UNKNOWN}
      */

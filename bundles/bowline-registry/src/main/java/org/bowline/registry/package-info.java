@@ -1,4 +1,4 @@
-/** The read side of the OCI Distribution Specification 1.1, served from the content of this host. */
+/** Implements the read-only part of the OCI Distribution Specification 1.1, backed by the content on this host. */
 @NullMarked
 package org.bowline.registry;
 

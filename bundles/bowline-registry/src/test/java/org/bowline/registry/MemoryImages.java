@@ -19,7 +19,7 @@ import org.bowline.testkit.MemoryContentStore;
 import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.TestImages;
 
-/** Archives that all have the same blobs. */
+/** An in-memory set of archives that all share the same blobs. */
 final class MemoryImages implements Images {
 
     final MemoryContentStore store = new MemoryContentStore();
@@ -29,7 +29,7 @@ final class MemoryImages implements Images {
     private final Map<Digest, Blob> blobs = new ConcurrentHashMap<>();
     private final Map<Digest, byte[]> bytes = new ConcurrentHashMap<>();
 
-    /** Lists an archive with one image, and returns the digest of its manifest. */
+    /** Adds an archive with one image, and returns the digest of the image's manifest. */
     Digest addImage(List<String> names) {
         Digest digest = addManifest("{\"image\":" + archives.size() + "}", Optional.empty());
         Image image = new Image(names, digest, List.of("linux/amd64"), 1, false);
@@ -50,7 +50,7 @@ final class MemoryImages implements Images {
         return digest;
     }
 
-    /** @param annotations a JSON object in ASCII, or empty text */
+    /** @param annotations an ASCII-only JSON object, or an empty string */
     Digest addReferrer(Digest subject, String artifactType, String annotations) {
         String start = "{\"referrer\":" + blobs.size() + (annotations.isEmpty() ? "" : ",\"annotations\":");
         return addManifest(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The registry on a loopback port. {@code RegistrySlowIT} covers the pull API on packaged agents. */
+/** Tests the registry on a loopback port. {@code RegistrySlowIT} covers the pull API on packaged agents. */
 class RegistryServerTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -8,7 +8,7 @@ import java.util.Objects;
  *
  * @param number the line number
  * @param hash the hash of the line, in hexadecimal
- * @param heard when this host first received the head, by its own clock
+ * @param heard the local time at which this host first received the head
  * @param missed whether verification failed to find the line; such heads are retained
  */
 public record AuditHead(long number, String hash, Instant heard, boolean missed) {

@@ -56,7 +56,7 @@ public final class AuditHeads {
         file = new StateFile(directory.resolve("heads.json"));
     }
 
-    /** Encodes a head for publication in presence. */
+    /** Encodes a head so that it can be published through presence. */
     public static byte[] encode(long number, String hash) {
         return Json.bytes(new Reported(number, hash));
     }
@@ -124,7 +124,7 @@ public final class AuditHeads {
         return heads.getOrDefault(host, List.of());
     }
 
-    /** Marks heads that verification did not find. They are retained, so that later checks report them too. */
+    /** Marks the heads that verification did not find. They are retained so that later checks also report them. */
     public synchronized void missed(HostId host, Collection<AuditHead> notFound) {
         if (notFound.isEmpty() || !heads.containsKey(host)) {
             return;

@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Selects which heads of a host to retain: the newest, older ones at distances that grow by a factor of four, and some
- * that verification did not find. A jump of more than {@value #JUMP} lines, which is more than a log holds, starts a
- * new series. A forged line number therefore cannot evict earlier heads, however large it is.
+ * Selects which of a host's heads to retain: the newest one, older ones at exponentially increasing distances (a factor
+ * of four apart), and some of those that verification did not find. A jump of more than {@value #JUMP} lines, which is
+ * more than a log can hold, starts a new series. As a result, a forged line number cannot evict earlier heads, no
+ * matter how large it is.
  */
 final class RetainedHeads {
     static final int MAX_HEADS = 33; // per series: one for each distance

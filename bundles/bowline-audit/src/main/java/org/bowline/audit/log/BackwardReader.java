@@ -32,7 +32,7 @@ final class BackwardReader {
             while (from > 0 && block[from - 1] != LINE_FEED) {
                 from--;
             }
-            boolean whole = from > 0 || at == start || left == BLOCK; // a full block is an oversized line
+            boolean whole = from > 0 || at == start || left == BLOCK; // oversized lines fill a block
             if (left > 0 && whole) {
                 left = from;
                 return Arrays.copyOfRange(block, from, stop);
@@ -44,7 +44,7 @@ final class BackwardReader {
         }
     }
 
-    /** Returns the file offset of the line that was returned last. */
+    /** Returns the file offset of the most recently returned line. */
     long position() {
         return at + left;
     }

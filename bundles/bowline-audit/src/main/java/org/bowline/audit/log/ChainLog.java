@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Appends hash-chained lines to this host's audit log and rotates its files. Existing lines are never modified.
  * Thread-safe. Calls block on disk I/O.
  *
- * <p>The log records its own failures as soon as it can be written again. An incomplete line left by a crash is
+ * <p>The log records its own failures as soon as it becomes writable again. An incomplete line left by a crash is
  * truncated, a file that was modified externally is left untouched and a new one is started, and lines that could not
  * be written are counted. A small reserve file is released when the disk fills up, so that the first lost line is
  * recorded immediately and is still visible after a restart.
@@ -46,7 +46,7 @@ public final class ChainLog implements Closeable {
     private LogTail tail = LogTail.EMPTY;
     private final List<AuditEvent> pending = new ArrayList<>(); // the log's own events, not yet written
     private @Nullable LostLines gap;
-    private long reported; // the number of lost lines that have already been logged
+    private long reported; // the number of lost lines that have already been reported in the log
     private @Nullable String lastError;
     private boolean closed;
 
@@ -86,7 +86,7 @@ public final class ChainLog implements Closeable {
             write(event);
             lastError = null;
             if (gap != null) {
-                closeGap(gap); // the whole gap was already logged using the reserve
+                closeGap(gap); // the entire gap has already been logged using the reserved space
             }
         } catch (IOException e) {
             lost(e);
@@ -169,7 +169,7 @@ public final class ChainLog implements Closeable {
         reportGap();
     }
 
-    /** Releases the reserve file, if there is one, and uses its space to log the gap. The gap remains open. */
+    /** Deletes the reserve file, if there is one, and uses the freed space to log the gap. The gap remains open. */
     private void reportGap() {
         try {
             if (gap != null && reported == 0 && files.release()) {
@@ -276,7 +276,7 @@ public final class ChainLog implements Closeable {
     }
 
     private void closeGap(LostLines ended) {
-        LOG.info("The audit log can be written again; {} lines are missing", ended.lines());
+        LOG.info("The audit log is writable again; {} lines were lost", ended.lines());
         gap = null;
         reported = 0;
     }
@@ -323,7 +323,10 @@ public final class ChainLog implements Closeable {
         return output == null ? 0 : output.length();
     }
 
-    /** Returns a strictly increasing timestamp, so that paging by time skips no line, unless the clock was set back. */
+    /**
+     * Returns the timestamp for the next line. Timestamps are strictly increasing unless the clock is set back, so that
+     * paging by time does not skip any lines.
+     */
     private Instant time() {
         long now = clock.millis();
         boolean soon = now <= tail.time() && tail.time() - now < SMALL_STEP;

@@ -22,7 +22,7 @@ final class ClockJumpIndex {
     private List<Run> runs = List.of(); // guarded by this
     private long scanned; // guarded by this
 
-    /** A run whose timestamps are kept as text, which sorts the same way and avoids parsing. */
+    /** A run whose timestamps are kept as strings. The strings sort chronologically, so they need not be parsed. */
     private record Span(long start, long end, String oldest, String newest) {
         Run run() {
             return new Run(start, end, millis(oldest).orElse(0), millis(newest).orElse(0));

@@ -20,7 +20,7 @@ final class FileLogOutput implements LogOutput {
         this.end = end;
     }
 
-    /** Opens a file and truncates it to the length in the snapshot. */
+    /** Opens a file and truncates it to the length recorded in the snapshot. */
     static FileLogOutput open(LogFileSnapshot extent) throws IOException {
         if (found(extent.file()) < extent.length()) {
             throw foreign(extent.file(), extent.length());
@@ -56,7 +56,8 @@ final class FileLogOutput implements LogOutput {
     private static ForeignException foreign(Path path, long expected) throws IOException {
         long found = found(path);
         return new ForeignException(
-                path.getFileName() + (found < 0 ? " was deleted" : " has " + found + " bytes, expected " + expected));
+                path.getFileName()
+                        + (found < 0 ? " was deleted" : " is " + found + " bytes long instead of " + expected));
     }
 
     @Override

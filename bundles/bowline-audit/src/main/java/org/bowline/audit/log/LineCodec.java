@@ -40,7 +40,7 @@ public final class LineCodec {
     /** The value of {@code prev} in the first line of a log. */
     public static final String NO_LINE = "0".repeat(64);
 
-    /** The maximum size of a line that can be read, in bytes. Written lines are much shorter. */
+    /** The maximum size of a line that can be read, in bytes. The lines that this class writes are much shorter. */
     public static final int MAX_LINE_SIZE = 8 << 10;
 
     static final String REPAIRED = "audit.repaired";
@@ -122,7 +122,8 @@ public final class LineCodec {
      */
     public static StoredLine read(byte[] raw) throws IOException {
         if (raw.length > MAX_LINE_SIZE) {
-            throw new IOException("the audit line has " + raw.length + " bytes, but the limit is " + MAX_LINE_SIZE);
+            throw new IOException(
+                    "the audit line is " + raw.length + " bytes long, but the limit is " + MAX_LINE_SIZE);
         }
         Fields fields = READER.readValue(raw);
         if (fields == null

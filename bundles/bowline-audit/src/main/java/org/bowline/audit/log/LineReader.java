@@ -21,7 +21,7 @@ public final class LineReader implements Closeable {
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private long read; // the file offset after the buffered block
 
-    /** Reads the file up to the length in the snapshot. */
+    /** Creates a reader that stops at the length recorded in the snapshot. */
     public LineReader(LogFileSnapshot extent) throws IOException {
         this(extent, 0);
     }

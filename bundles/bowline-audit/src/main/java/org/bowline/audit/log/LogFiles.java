@@ -62,7 +62,7 @@ record LogFiles(Path directory) {
     }
 
     /**
-     * Creates the reserve file, which holds disk space for the line that reports a full disk.
+     * Creates the reserve file, which sets aside enough space to log that the disk is full.
      *
      * @throws IOException if there is not enough space; no partial file is left behind
      */
@@ -91,8 +91,8 @@ record LogFiles(Path directory) {
     }
 
     /**
-     * Syncs the directory. This requires a channel, which an interrupt closes. An interrupted writer must not lose its
-     * line, so the interrupt is deferred until the sync completes.
+     * Syncs the directory. This requires a channel, and channels are closed when their thread is interrupted. An
+     * interrupted writer must not lose its line, so the interrupt is deferred until the sync completes.
      */
     private void force() throws IOException {
         boolean interrupted = Thread.interrupted();

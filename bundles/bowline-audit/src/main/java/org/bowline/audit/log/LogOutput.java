@@ -17,7 +17,7 @@ interface LogOutput extends Closeable {
     /** Returns the length of the file in bytes. */
     long length();
 
-    /** Opens outputs. Tests use it to inject failures. */
+    /** A factory for outputs. Tests use it to inject failures. */
     interface Opener {
         /**
          * Opens a file for appending.

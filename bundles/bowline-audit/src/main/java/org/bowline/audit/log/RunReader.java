@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.bowline.audit.log.ClockJumpIndex.Run;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one run backwards, starting at the newest line before a given time. The file is opened lazily. */
+/** Reads one run backwards, starting at the newest line that precedes a given time. The file is opened lazily. */
 final class RunReader implements Closeable {
     private final LogFileSnapshot extent;
     private final Run run;

@@ -73,7 +73,7 @@ public final class AuditRequester {
         into.add(lines, end.more(), end.cut());
     }
 
-    /** Streams every line of a host's log to the check, in order. */
+    /** Streams every line of a host's log to the given {@link ChainCheck}, in order. */
     public void check(HostId host, ChainCheck check) throws IOException {
         send(host, AuditFrame.of(AuditFrame.ALL, new AuditFrame.End(false, false)), CHECK_TIMEOUT, raw -> {
             check.line(raw);
@@ -91,7 +91,7 @@ public final class AuditRequester {
                 return receive(channel, handler);
             } catch (SocketTimeoutException e) {
                 throw new IOException("the host is not responding", e);
-            } catch (JsonProcessingException e) { // its message would quote untrusted input
+            } catch (JsonProcessingException e) { // the original message would quote untrusted input
                 throw new IOException("the host sent a malformed response", e);
             } catch (IOException e) {
                 throw deadline.expired()

@@ -33,8 +33,8 @@ public final class AuditResponder {
     private static final int BUFFER = 16 << 10; // bytes
 
     private final AuditLogReader log;
-    private final Semaphore pages = new Semaphore(8); // each permit holds a page in memory
-    private final Semaphore checks = new Semaphore(4); // each permit reads the whole log from disk
+    private final Semaphore pages = new Semaphore(8); // each request holds a page in memory
+    private final Semaphore checks = new Semaphore(4); // each request reads the whole log from disk
 
     private final Map<HostId, Permits> peers = new ConcurrentHashMap<>(); // bounded, since only members can connect
     private final ConnectionDeadlines timeouts = new ConnectionDeadlines("bowline-audit-answer");

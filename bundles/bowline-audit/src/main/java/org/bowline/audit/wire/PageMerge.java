@@ -18,7 +18,7 @@ import org.bowline.api.identity.HostId;
  */
 public final class PageMerge {
     static final long MAX_CHARACTERS = 4 << 20;
-    private static final int FRAME = 256; // characters per line in addition to its free text
+    private static final int FRAME = 256; // per-line overhead in characters, excluding free-text fields
 
     private final int maxLines;
     private final TreeSet<AuditLine> lines = new TreeSet<>(PagePosition.NEWEST_FIRST); // guarded by this

@@ -25,7 +25,7 @@ class LostLinesTest {
     private boolean full;
     private @Nullable Path untilFree; // deleting this file frees space for one line
 
-    /** Writes half of a line and fails, as a full disk does. */
+    /** Writes half a line and then fails, simulating a full disk. */
     private final class FullSink implements LogOutput {
         private final Path file;
         private final LogOutput sink;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
         name = "backup",
         description = "Writes a backup of this host and its group's state." + " It contains the host's private key.")
 public final class HostBackupCommand extends BowlineCommand {
-    @Option(name = "--no-content", description = "Omits the content; a restored host fetches it from other hosts.")
+    @Option(name = "--no-content", description = "Omits the content; the restored host will fetch it from other hosts.")
     boolean noContent;
 
     @Option(

@@ -47,7 +47,7 @@ public final class HostRestoreCommand extends ConfirmedCommand {
                 done.effects().stream()
                         .filter(effect -> !lines.contains(effect))
                         .forEach(out::warn);
-                return "The agent is restarting. Check link:status afterwards.";
+                return "The agent is restarting. Run link:status once it is back up.";
             });
         }
     }

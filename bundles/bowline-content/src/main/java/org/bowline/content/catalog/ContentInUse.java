@@ -20,9 +20,9 @@ final class ContentInUse {
     private ContentInUse() {}
 
     /**
-     * Checks a removal, and returns the preconditions under which the result holds.
+     * Checks that a removal is allowed, and returns the preconditions that the commit must include.
      *
-     * @param removed selects the items that lose their last name
+     * @param removed selects the items that are being removed entirely
      * @throws RefusedException {@code CONTENT_IN_USE}
      */
     static List<Precondition> requireUnused(
@@ -56,8 +56,8 @@ final class ContentInUse {
     }
 
     /**
-     * Compares more than the digest, because another archive may contain the same image under a different name, or
-     * without the layers of some platforms.
+     * Returns whether the archive can provide the image. Comparing digests is not enough, because another archive may
+     * contain the same image under a different name, or may lack the layers for some platforms.
      */
     private static boolean provides(CatalogItem archive, Image image) {
         return archive.images().stream()

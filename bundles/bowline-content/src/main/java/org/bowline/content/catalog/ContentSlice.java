@@ -32,7 +32,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * The group's {@code content} slice, which maps digests to catalog items. Only this class writes it.
+ * The group's {@code content} slice, which maps digests to catalog items. Only this class writes to it.
  *
  * <p>Thread-safe. Changes block until the group has committed them. They are serialised, so that two items with the
  * same name get different revisions.
@@ -93,7 +93,7 @@ public final class ContentSlice {
         return items.size() == 1 ? text(first) : items.size() + " files, " + size + ", starting with " + first.name();
     }
 
-    /** All entries by digest. */
+    /** Returns all entries, keyed by digest. */
     public Map<Digest, Entry<CatalogItem>> all() {
         return index().entries();
     }
@@ -125,7 +125,7 @@ public final class ContentSlice {
 
     /**
      * Returns a consistent snapshot of the catalog and the group it belongs to. This host may switch groups between the
-     * two reads, and mistaking the new group's empty catalog for the old group's would delete all content.
+     * two reads, and mistaking the new group's empty catalog for the old group's catalog would delete all content.
      */
     public DesiredContent desired() {
         while (true) {
@@ -225,7 +225,7 @@ public final class ContentSlice {
         }
     }
 
-    /** Adds as many drafts as fit into one commit, and returns their number. */
+    /** Adds as many drafts as fit into one commit, and returns how many were added. */
     private int addFirst(List<CatalogItem> drafts, List<Change> changes, List<Precondition> preconditions) {
         Map<Digest, Entry<CatalogItem>> listed = all();
         int bytes = 0;

@@ -21,13 +21,16 @@ public final class ContentUsers {
         users.put(user.getClass().getName(), user);
     }
 
-    /** Remembers the user's last needs, because a cluster continues to run while its module is being replaced. */
+    /**
+     * Unregisters a user but remembers what it last needed, because a cluster keeps running while its module is being
+     * replaced.
+     */
     public synchronized void removeUser(ContentUser user) {
         Needs last = user.needs();
         users.replace(user.getClass().getName(), user, () -> last);
     }
 
-    /** Returns the needs of all modules. */
+    /** Returns the content that each module needs. */
     public synchronized List<Needs> needs() {
         return users.values().stream().map(ContentUser::needs).toList();
     }

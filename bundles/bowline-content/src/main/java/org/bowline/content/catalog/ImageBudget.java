@@ -14,8 +14,8 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 
 /**
- * Limits the image names in the catalog. Every host keeps the whole catalog in memory, and a few compressed kilobytes
- * can carry thousands of names. Sizes are estimates of heap, in bytes.
+ * Limits the total size of the image names in the catalog. Every host keeps the whole catalog in memory, and a few
+ * kilobytes of compressed data can contain thousands of names. All sizes are estimates of heap usage, in bytes.
  */
 public final class ImageBudget {
 
@@ -31,7 +31,7 @@ public final class ImageBudget {
         return images.size() <= Image.MAX_PER_ARCHIVE && size(images) <= MAX_ARCHIVE;
     }
 
-    /** The estimated size of the images in a catalog item. */
+    /** Returns the estimated size of the images in a catalog item. */
     public static long size(List<Image> images) {
         return (long) IMAGE * images.size()
                 + images.stream()
@@ -52,7 +52,7 @@ public final class ImageBudget {
             return;
         }
         Map<Digest, Set<String>> names = new HashMap<>();
-        Map<Digest, Long> sizes = new HashMap<>(); // an existing item keeps its images, whatever a draft claims
+        Map<Digest, Long> sizes = new HashMap<>(); // a draft cannot change the images of an existing item
         Stream.concat(listed.stream(), drafts.stream())
                 .filter(item -> !item.images().isEmpty())
                 .forEach(item -> {

@@ -29,7 +29,8 @@ final class Revisions {
     }
 
     /**
-     * Returns the item with a revision that is higher than all others of its name, and no lower than its current one.
+     * Returns a copy of the item with a revision that is higher than any other revision of the same name, and no lower
+     * than its current revision.
      */
     CatalogItem next(CatalogItem item) {
         int revision = Math.max(item.revision(), newest.getOrDefault(item.name(), 0) + 1);

@@ -25,7 +25,7 @@ public record ChunkEncoding(boolean compressed, List<Digest> bases) {
         }
     }
 
-    /** Returns whether a host that requested this encoding can also decode the other one. */
+    /** Returns whether a host that requested this encoding can also decode the given encoding. */
     public boolean allows(ChunkEncoding other) {
         return other.equals(RAW) || other.equals(this) || compressed && other.equals(COMPRESSED);
     }

@@ -115,7 +115,7 @@ public final class ChunkList implements Closeable {
         void visit(Chunk chunk) throws IOException;
     }
 
-    /** Reads the list to its end, and closes it. */
+    /** Passes each remaining chunk to the visitor, and then closes the list. */
     public void forEach(Visitor visitor) throws IOException {
         try (in) {
             for (var chunk = next(); chunk.isPresent(); chunk = next()) {

@@ -31,7 +31,7 @@ public final class Chunker {
         this(new Cutter());
     }
 
-    /** Resumes at the cutter's position. The cutter advances past a chunk even if the sink fails to accept it. */
+    /** Resumes chunking at the cutter's position. The cutter advances past a chunk even if the sink rejects it. */
     public Chunker(Cutter cutter) {
         this.cutter = cutter;
     }

@@ -31,14 +31,17 @@ public record ChunkingParameters(int method, int min, int average, int max) {
     /** The number of leading bytes that are used to select the parameters. */
     public static final int MAGIC_LENGTH = TarHeader.BLOCK;
 
-    /** For compressed content, whose versions share no chunks regardless of where the boundaries are. */
+    /**
+     * The parameters for compressed content. Different versions of such content share no chunks, regardless of where
+     * the boundaries are.
+     */
     public static final ChunkingParameters COMPRESSED = new ChunkingParameters(FIXED, MAX_CHUNK, MAX_CHUNK, MAX_CHUNK);
 
     /** The default parameters. See {@code docs/measurements.md} for how the sizes were chosen. */
     public static final ChunkingParameters PLAIN =
             new ChunkingParameters(CONTENT_DEFINED, 64 << 10, 256 << 10, MAX_CHUNK);
 
-    /** For tar archives. */
+    /** The parameters for tar archives. */
     public static final ChunkingParameters TAR =
             new ChunkingParameters(BY_MEMBERS, PLAIN.min, PLAIN.average, PLAIN.max);
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cutter {
     private final TarMemberScanner tar = new TarMemberScanner();
-    private @Nullable ChunkingParameters content; // chosen by the first chunk
+    private @Nullable ChunkingParameters content; // determined from the first chunk
     private ChunkingParameters member = ChunkingParameters.PLAIN; // for the most recent large tar member
     private boolean ended;
 
@@ -24,7 +24,7 @@ public final class Cutter {
         advance(chunk, 0, chunk.length);
     }
 
-    /** Returns whether the last chunk was so short that it must be the final one. */
+    /** Returns whether the most recent chunk was so short that it must be the final one. */
     public boolean hasEnded() {
         return ended;
     }

@@ -24,7 +24,7 @@ final class TarMemberScanner {
     private boolean atMemberEnd;
     private int members;
 
-    /** Returns the number of bytes left in the current large member, or 0 outside of one. */
+    /** Returns the number of bytes left in the current large member, or 0 if not inside a large member. */
     long memberLeft() {
         return memberLeft;
     }

@@ -1,4 +1,4 @@
-/** Splits content into chunks, and lists them in manifests. */
+/** Splits content into chunks, and lists the chunks in manifests. */
 @NullMarked
 package org.bowline.content.chunk;
 

@@ -29,18 +29,18 @@ import org.bowline.content.chunk.Digests;
  */
 final class ArchiveFiles {
 
-    /** Files with longer paths, in characters, are ignored. */
+    /** The maximum path length in characters. Files with longer paths are ignored. */
     static final int MAX_PATH = 512;
 
     private static final int MAX_MEMBERS = 50_000;
-    private static final int MAX_PATHS = 4_000_000; // characters in total; the path of a blob has 77
-    private static final int MAX_JSON = 4 << 20; // bytes; the limit of the OCI Distribution Specification
+    private static final int MAX_PATHS = 4_000_000; // total characters; a blob path is 77 characters long
+    private static final int MAX_JSON = 4 << 20; // bytes; the limit in the OCI Distribution Specification
     private static final int MAX_TOTAL_JSON = 256 << 20; // bytes; a few seconds of parsing
     private static final int MAX_DOCUMENTS = 10_000;
-    private static final int MAX_SEEKS = 4000; // each one hashes a whole chunk, which takes about a millisecond
+    private static final int MAX_SEEKS = 4000; // each seek hashes a whole chunk, which takes about a millisecond
     private static final int MAX_CACHED = 4 << 20; // bytes of small JSON files that are cached to avoid seeks
     private static final int MAX_CACHED_FILE = 32 << 10; // bytes
-    private static final int MAX_REFERENCES = 30_000; // each one retains up to 400 bytes of heap
+    private static final int MAX_REFERENCES = 30_000; // each reference retains up to 400 bytes of heap
     private static final int MAX_NAMES = 1 << 20; // bytes of heap for names and platforms
     private static final int ENTRY_OVERHEAD = 80; // bytes for a string or an array, and its map entry
 
@@ -74,7 +74,10 @@ final class ArchiveFiles {
         }
     }
 
-    /** A link to a file counts as that file. If two files have the same path, the last one wins. */
+    /**
+     * Indexes the archive. A link is treated as the file it points to. If two files have the same path, the last one
+     * wins.
+     */
     private void index(TarReader tar) throws IOException {
         Map<String, String> links = new HashMap<>();
         int members = 0;
@@ -83,7 +86,7 @@ final class ArchiveFiles {
             TarReader.Entry entry = next.get();
             characters += entry.path().length() + entry.link().length();
             if (++members > MAX_MEMBERS || characters > MAX_PATHS) {
-                throw invalid("has more than %d members, or paths of more than %d characters in total"
+                throw invalid("has more than %d members, or its paths total more than %d characters"
                         .formatted(MAX_MEMBERS, MAX_PATHS));
             }
             if (Math.max(entry.path().length(), entry.link().length()) > MAX_PATH) {
@@ -137,7 +140,10 @@ final class ArchiveFiles {
         return path.substring(0, path.lastIndexOf('/') + 1);
     }
 
-    /** The sorted paths of the image lists. Includes an {@code index.json} that is missing from an OCI layout. */
+    /**
+     * Returns the sorted paths of the image lists. The {@code index.json} of an OCI layout is included even if the file
+     * is missing.
+     */
     SortedSet<String> lists() {
         return lists;
     }
@@ -166,7 +172,7 @@ final class ArchiveFiles {
         }
     }
 
-    /** Counts image names or platforms while they are collected; {@code ImageBudget} checks the final list. */
+    /** Counts image names or platforms as they are collected. {@code ImageBudget} checks the final list. */
     void countNames(Collection<String> names) throws RefusedException {
         nameBytes +=
                 names.stream().mapToInt(text -> ENTRY_OVERHEAD + text.length()).sum();
@@ -194,7 +200,7 @@ final class ArchiveFiles {
 
     ImageJson json(File file) throws IOException {
         if (file.size() > MAX_JSON) {
-            throw invalid("has a manifest of more than 4 MiB: " + shown(file));
+            throw invalid("contains a manifest larger than 4 MiB: " + shown(file));
         }
         jsonBytes += file.size();
         if (++documents > MAX_DOCUMENTS || jsonBytes > MAX_TOTAL_JSON) {
@@ -204,7 +210,7 @@ final class ArchiveFiles {
         try (InputStream in = open(file)) {
             return new ImageJson(in);
         } catch (JsonProcessingException e) {
-            throw invalid("has invalid or oversized JSON in " + shown(file));
+            throw invalid("contains invalid or oversized JSON in " + shown(file));
         }
     }
 
@@ -239,7 +245,8 @@ final class ArchiveFiles {
         try {
             return new Digest(field.asText());
         } catch (IllegalArgumentException e) {
-            throw invalid("has a digest that is not SHA-256: " + DisplayName.sanitise(field.asText(), Image.MAX_NAME));
+            throw invalid(
+                    "contains a digest that is not SHA-256: " + DisplayName.sanitise(field.asText(), Image.MAX_NAME));
         }
     }
 

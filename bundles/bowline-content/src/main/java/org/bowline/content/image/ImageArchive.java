@@ -29,7 +29,10 @@ public final class ImageArchive {
 
     /** Reads the bytes of an archive. */
     public interface Source {
-        /** The caller closes the stream, which may extend past the end of the archive. */
+        /**
+         * Opens the archive at the given offset. The caller closes the stream, which may extend past the end of the
+         * archive.
+         */
         InputStream open(long offset) throws IOException;
     }
 
@@ -43,7 +46,7 @@ public final class ImageArchive {
     /**
      * Reads an archive and verifies the digests of all blobs. Blocks on disk I/O.
      *
-     * @param name the file name, from which unnamed images get their name
+     * @param name the file name, which is used to name unnamed images
      * @return the images; empty if the archive lists none
      * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}
      */
@@ -93,8 +96,9 @@ public final class ImageArchive {
     }
 
     /**
-     * Reads all layouts. Docker 25 writes both lists, and leaves {@code index.json} empty for an image without a name;
-     * in sorted order, {@code index.json} comes before the {@code manifest.json} of the same folder.
+     * Reads all layouts. Docker 25 writes both {@code index.json} and {@code manifest.json}, but leaves the former
+     * empty for an unnamed image. Because the paths are sorted, {@code index.json} is read before the {@code
+     * manifest.json} in the same directory.
      */
     private static Map<Digest, ImageParts> read(ArchiveFiles files, String name) throws IOException {
         Map<Digest, ImageParts> found = new LinkedHashMap<>();
@@ -136,7 +140,7 @@ public final class ImageArchive {
         return Collections.unmodifiableMap(blobs);
     }
 
-    /** The blobs of each image, by the image's digest. */
+    /** Returns the blobs of each image, keyed by image digest. */
     Map<Digest, List<Digest>> blobsByImage() {
         return Collections.unmodifiableMap(blobsByImage);
     }

@@ -45,7 +45,7 @@ final class ImageJson {
             ImageNames.HAULER_KIND,
             ImageNames.HAULER_SUBJECT);
 
-    private static final int MAX_COST = 1 << 20; // characters kept, plus NODE_COST for each value: about 8000 layers
+    private static final int MAX_COST = 1 << 20; // retained characters plus NODE_COST per value; about 8000 layers
     private static final int NODE_COST = 48;
     private static final StreamReadConstraints CONSTRAINTS = StreamReadConstraints.builder()
             .maxStringLength(1024) // applies only to the strings that are kept

@@ -26,7 +26,7 @@ final class ImageNames {
 
     /**
      * @param descriptors all entries of the index
-     * @param defaultRepository for images that have only a tag
+     * @param defaultRepository the repository for images that have only a tag
      * @param zarf whether this is a Zarf package; elsewhere {@link #ZARF} names the base image, not the image itself
      */
     ImageNames(JsonNode descriptors, String defaultRepository, boolean zarf) {
@@ -42,8 +42,8 @@ final class ImageNames {
     }
 
     /**
-     * Returns the full name of one entry of the index. Hauler lists a signature under the name of the image that it
-     * signs. It must not take that image's tag, so it gets the tag that cosign looks for.
+     * Returns the full name of one index entry. Hauler lists a signature under the name of the image that it signs. The
+     * signature must not take over that image's tag, so it is given the tag that cosign looks for.
      */
     Optional<String> of(JsonNode descriptor) {
         Matcher attachment = attachment(descriptor);
@@ -64,7 +64,10 @@ final class ImageNames {
                 descriptor.path("annotations").path(HAULER_KIND).asText(""));
     }
 
-    /** containerd and Docker write the full name and the tag separately; podman writes either as the reference. */
+    /**
+     * Returns the name in the annotations. containerd and Docker write the full name and the tag separately, whereas
+     * podman writes one or the other as the reference.
+     */
     private Optional<String> annotated(JsonNode descriptor) {
         JsonNode annotations = descriptor.path("annotations");
         String full = annotations

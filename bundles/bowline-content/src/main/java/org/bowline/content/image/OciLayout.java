@@ -37,9 +37,9 @@ record OciLayout(ArchiveFiles files, String folder) {
     }
 
     /**
-     * Adds the images of the layout by their digests.
+     * Adds the layout's images to the map, keyed by digest.
      *
-     * @param defaultRepository for images that have only a tag
+     * @param defaultRepository the repository for images that have only a tag
      * @return whether the layout lists any image
      */
     boolean read(String defaultRepository, Map<Digest, ImageParts> images) throws IOException {
@@ -61,7 +61,7 @@ record OciLayout(ArchiveFiles files, String folder) {
 
     private ImageParts manifest(JsonNode descriptor, int depth) throws IOException {
         if (depth > MAX_DEPTH) {
-            throw files.invalid("has indexes that are nested more than " + MAX_DEPTH + " deep");
+            throw files.invalid("has indexes that are nested more than " + MAX_DEPTH + " levels deep");
         }
         ArchiveFiles.File file = blob(descriptor);
         ImageJson json = files.json(file);
@@ -97,7 +97,10 @@ record OciLayout(ArchiveFiles files, String folder) {
                 json.annotationsLength()));
     }
 
-    /** One complete platform is enough: {@code docker save} keeps the whole index, but only the layers it has. */
+    /**
+     * Reads an index. One complete platform is sufficient, because {@code docker save} writes the whole index but only
+     * the layers that are available locally.
+     */
     private ImageParts index(JsonNode index, int depth) throws IOException {
         ImageParts image = new ImageParts();
         MissingBlobException missing = null;
@@ -145,7 +148,8 @@ record OciLayout(ArchiveFiles files, String folder) {
         long announced = descriptor.path("size").asLong(-1);
         if (file.size() != announced) {
             throw files.invalid(
-                    "has %d bytes of %s, but a manifest specifies %d".formatted(file.size(), digest, announced));
+                    "contains %d bytes for blob %s, but a manifest specifies %d"
+                            .formatted(file.size(), digest, announced));
         }
         return file;
     }

@@ -23,7 +23,7 @@ public final class OuterCompression {
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
     private static final byte[] ZSTD = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
     private static final int WINDOW_LOG = 27; // 128 MiB, the default limit of zstd
-    private static final int MAX_WINDOW_LOG = 31; // only for peeking, which touches little of that memory
+    private static final int MAX_WINDOW_LOG = 31; // used only for peeking, which touches very little of the window
 
     private OuterCompression() {}
 
@@ -40,7 +40,7 @@ public final class OuterCompression {
         return bytes.length >= magic.length && Arrays.equals(bytes, 0, magic.length, magic, 0, magic.length);
     }
 
-    /** The name of a compressed file once it is decompressed. */
+    /** Returns the name that a compressed file should have after decompression. */
     public static String plainName(String name) {
         return name.replaceFirst("(?<=[^/])(\\.tar)?\\.(gz|tgz|zst|zstd|tzst)$", ".tar");
     }
@@ -151,7 +151,10 @@ public final class OuterCompression {
             return count;
         }
 
-        /** Always positive, because {@link GZIPInputStream} might otherwise stop after the first of several members. */
+        /**
+         * Always returns a positive number, because {@link GZIPInputStream} might otherwise stop after the first member
+         * of a multi-member file.
+         */
         @Override
         public int available() {
             return 1;

@@ -91,7 +91,7 @@ public final class StoredImages implements Images {
         }
     }
 
-    /** Counts the images on this host that have each of these blobs. */
+    /** Counts how many images on this host use each of the given blobs. */
     private Map<Digest, Integer> countUsers(Set<Digest> blobs) throws IOException {
         Map<Digest, Integer> users = new HashMap<>();
         for (CatalogItem other : archives()) {

@@ -59,7 +59,7 @@ public final class ChunkBatch implements AutoCloseable {
         first.forEach(chunk -> unforced.remove(chunk.digest()));
     }
 
-    /** Removes the first {@code count} chunks, once they have been flushed and recorded elsewhere. */
+    /** Removes the first {@code count} chunks. Call this after they have been flushed and recorded elsewhere. */
     public synchronized void forget(int count) {
         chunks.subList(0, count).clear();
     }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ChunkFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkFiles.class);
 
-    private static final int MAX_CHECKSUMS = 4096; // chunks; 1 GiB of content in less than 1 MB of heap
+    private static final int MAX_CHECKSUMS = 4096; // chunks; covers 1 GiB of content in less than 1 MB of heap
 
     private final StoreLayout layout;
     private final StoreCapacity capacity;
@@ -66,7 +66,10 @@ public final class ChunkFiles {
         });
     }
 
-    /** Returns 0 if the file does not exist. {@link Files#size} would throw an exception for every new chunk. */
+    /**
+     * Returns the file size, or 0 if the file does not exist. {@link Files#size} is avoided because it would throw an
+     * exception for every new chunk.
+     */
     private static long sizeOf(Path file) {
         return file.toFile().length();
     }

@@ -31,7 +31,7 @@ public final class ChunkVerifier {
     private final Set<Digest> unforced;
     private final AtomicLong alarms = new AtomicLong();
 
-    /** @param unforced the unflushed chunks, from which corrupt chunks are removed */
+    /** @param unforced the set of unflushed chunks; corrupt chunks are removed from it */
     ChunkVerifier(StoreLayout layout, StoreCapacity capacity, SweepLock sweepLock, Set<Digest> unforced) {
         this.layout = layout;
         this.capacity = capacity;
@@ -112,7 +112,7 @@ public final class ChunkVerifier {
         unforced.remove(digest);
         capacity.release(size);
         alarm();
-        LOG.warn("{} is corrupt; moved it to {} and fetching it again", file, target);
+        LOG.warn("{} is corrupt; it was moved to {} and will be fetched again", file, target);
         return true;
     }
 }

@@ -45,7 +45,10 @@ public final class ContentBackupPart implements BackupPart {
         return !path.startsWith("refs/");
     }
 
-    /** Adds the content that remains complete from the start of the backup until its chunks have been copied. */
+    /**
+     * Adds the content to the backup. An item is included only if it stays complete from the start of the backup until
+     * its chunks have been copied.
+     */
     @Override
     public void write(Path directory, Archive archive) throws IOException {
         List<Path> before = references(directory);

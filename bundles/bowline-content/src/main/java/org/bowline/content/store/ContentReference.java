@@ -7,7 +7,7 @@ import org.bowline.api.content.CatalogItem;
  * Keeps a content item on this host's disk, and records its name.
  *
  * @param item the current or last known catalog item
- * @param group the id of the group whose catalog last contained the item; empty if none has yet
+ * @param group the id of the group whose catalog last contained the item; empty if there is no such group
  * @param seen the revision of the catalog entry at that time. If the group has reached this revision and no longer has
  *     the entry, the item was retired
  * @param aside the id of the set-aside changes that include the item, or empty. A set-aside item is kept until those

@@ -27,7 +27,10 @@ final class ContentStream extends BulkInputStream {
         seek(offset);
     }
 
-    /** Seeks to an offset after the current chunk. Returns the number of bytes by which it exceeds the content. */
+    /**
+     * Seeks to an offset past the current chunk. Returns the number of bytes by which the offset exceeds the end of the
+     * content.
+     */
     private long seek(long offset) throws IOException {
         long left = offset;
         Optional<Chunk> chunk = chunks.next();

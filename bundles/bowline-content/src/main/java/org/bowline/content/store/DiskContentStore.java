@@ -71,7 +71,7 @@ public final class DiskContentStore implements ContentStore {
     private final ChunkVerifier verifier;
     private final ContentReferences<ContentReference> refs;
     private final ContentReferences<CatalogItem> fetches;
-    private final ReadWriteLock fetchEnd = new ReentrantReadWriteLock(); // shared to complete, exclusive to abandon
+    private final ReadWriteLock fetchEnd = new ReentrantReadWriteLock(); // read lock: complete; write lock: abandon
     private final GarbageCollector sweeper;
     private final ArrivingChunks arriving = new ArrivingChunks();
     private final UploadChunkIndex uploadIndex;
@@ -121,7 +121,7 @@ public final class DiskContentStore implements ContentStore {
             capacity.counted();
         } else {
             sweeping.execute(() -> capacity.count(List.of(layout.chunks(), layout.objects()))); // before any sweep
-            scheduleSweep(); // the agent may have been about to delete something when it was killed
+            scheduleSweep(); // the agent may have been killed just before a sweep
         }
     }
 
@@ -230,7 +230,7 @@ public final class DiskContentStore implements ContentStore {
         return layout;
     }
 
-    /** Returns whether the agent's user may write into the store. */
+    /** Returns whether the agent's user has write access to the store. */
     public boolean isWritable() {
         return Files.isWritable(layout.tmp());
     }
@@ -323,7 +323,7 @@ public final class DiskContentStore implements ContentStore {
                 LOG.info("Freed {} of unreferenced content", ByteSizes.text(freed));
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Cannot delete unreferenced content; retrying after the next change", e);
+            LOG.warn("Cannot delete unreferenced content; will retry after the next change", e);
         }
     }
 

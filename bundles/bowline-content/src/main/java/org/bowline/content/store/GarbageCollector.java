@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A mark-and-sweep collector that deletes the chunks and manifests that no reference, fetch, upload or batch needs. It
- * can be stopped at any point and restarted. Only one thread may sweep at a time.
+ * A mark-and-sweep collector that deletes chunks and manifests that are not needed by any reference, fetch, upload or
+ * batch. It can be stopped at any point and restarted. Only one thread may sweep at a time.
  */
 final class GarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
@@ -39,8 +39,8 @@ final class GarbageCollector {
     /** The roots of the collection: everything that must be kept. */
     interface Roots {
         /**
-         * Visits the chunks of incomplete content. Called first, so that content that completes concurrently is covered
-         * by {@link #manifests}.
+         * Visits the chunks of incomplete content. This method is called first, so any content that is completed in the
+         * meantime is covered by {@link #manifests}.
          */
         void chunks(Consumer<Chunk> visitor) throws IOException;
 
@@ -49,7 +49,7 @@ final class GarbageCollector {
     }
 
     /**
-     * @param unforced the unflushed chunks, from which deleted chunks are removed
+     * @param unforced the set of unflushed chunks; deleted chunks are removed from it
      * @param verifier moves corrupt manifests out of the store
      */
     GarbageCollector(

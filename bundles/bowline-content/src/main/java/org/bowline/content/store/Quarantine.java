@@ -20,17 +20,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps content that crashed the agent from crashing it again. The state is in files that are named by digest:
+ * Prevents content that crashed the agent from crashing it again. The state is kept in files named by digest:
  *
  * <pre>
  * parsing/&lt;hex&gt;       exists while the content is being parsed
- * interrupted/&lt;hex&gt;   has one byte for each consecutive time that the agent was killed while parsing it
+ * interrupted/&lt;hex&gt;   contains one byte for each consecutive time the agent was killed while parsing it
  * quarantined/&lt;hex&gt;   the content is not parsed until an operator retries
  * </pre>
  *
  * <p>When the JVM runs out of memory or aborts, {@code bin/bowline-agent} moves the files in {@code parsing} to
- * {@code quarantined}. A SIGKILL may come from the kernel's OOM killer, but also from an operator, so it takes three in
- * a row. The files are not synced to disk, because a power failure is not the content's fault. Thread-safe.
+ * {@code quarantined}. A SIGKILL may come from the kernel's OOM killer, but also from an operator, so content is
+ * quarantined only after three consecutive kills. The files are not synced to disk, because a power failure is not the
+ * content's fault. Thread-safe.
  */
 public final class Quarantine {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
@@ -104,7 +105,10 @@ public final class Quarantine {
         }
     }
 
-    /** A full disk must not keep a cluster from starting, so the parser runs even if the marker cannot be written. */
+    /**
+     * Marks the content as being parsed. A full disk must not prevent a cluster from starting, so the parser runs even
+     * if the marker cannot be written.
+     */
     private synchronized void begin(Digest content) {
         parsers.merge(content, 1, Integer::sum);
         try {
@@ -127,7 +131,7 @@ public final class Quarantine {
             try {
                 Files.deleteIfExists(quarantined.resolve(digest.hex()));
                 digests.remove(digest);
-                LOG.info("Content {} is released from quarantine", digest);
+                LOG.info("Content {} was released from quarantine", digest);
             } catch (IOException e) {
                 LOG.error("Cannot release content {} from quarantine", digest, e);
             }

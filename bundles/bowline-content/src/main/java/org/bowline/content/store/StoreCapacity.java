@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks how much can still be stored. The store is limited by a quota, and leaves a reserve of the disk free: 5 %, at
- * least 2 GiB, but never more than a quarter of the disk.
+ * Tracks how much more data can be stored. The store is limited by a quota, and also keeps part of the disk free. This
+ * reserve is 5 % of the disk or 2 GiB, whichever is larger, but never more than a quarter of the disk.
  *
- * <p>Existing files are counted first, and writes and deletions block until that is done. Thread-safe.
+ * <p>Existing files are counted first, and writes and deletions block until the count is complete. Thread-safe.
  */
 final class StoreCapacity {
     private static final Logger LOG = LoggerFactory.getLogger(StoreCapacity.class);

@@ -54,7 +54,7 @@ public record StoreLayout(Path root) {
         return root.resolve("uploads");
     }
 
-    /** The list of an upload's chunks. */
+    /** Returns the file that lists an upload's chunks. */
     public Path uploadChunks(Path upload) {
         return upload.resolve("chunks");
     }
@@ -116,7 +116,7 @@ public record StoreLayout(Path root) {
         }
     }
 
-    /** Saves the usage, so that the next start does not have to count the files. */
+    /** Saves the usage, so that the files do not have to be counted at the next startup. */
     void saveUsage(long bytes) throws IOException {
         AtomicFiles.replace(root.resolve("usage"), Long.toString(bytes).getBytes(StandardCharsets.US_ASCII));
     }

@@ -11,9 +11,9 @@ import org.bowline.content.chunk.Chunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the chunks of a large upload while it is running, so that other hosts can fetch them before there is a
- * manifest. If several uploads are running, only the first is indexed, until it ends or pauses. Thread-safe; calls
- * block on disk I/O.
+ * Lists the chunks of a large upload while it is in progress, so that other hosts can fetch them before a manifest
+ * exists. If several uploads are in progress, only the first one is indexed until it finishes or pauses. Thread-safe;
+ * calls block on disk I/O.
  */
 public final class UploadChunkIndex {
     private static final long MIN_LENGTH = 16L << 20; // bytes; smaller uploads finish before prefetching could start

@@ -52,12 +52,12 @@ final class BulkScheduler {
     private final Queue<Job> jobs = new PriorityQueue<>(ORDER);
     private @Nullable Job running;
 
-    /** Queues the job until it is removed. */
+    /** Adds the job to the queue, where it stays until it is removed. */
     synchronized void add(Job job) {
         jobs.add(job);
     }
 
-    /** Waits up to the limit for the job's turn, and returns whether the job may run. */
+    /** Waits for the job's turn, at most for the given time, and returns whether the job may run. */
     synchronized boolean awaitTurn(Job job, Duration limit) throws InterruptedException {
         if (!mayRun(job)) {
             TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
@@ -77,8 +77,8 @@ final class BulkScheduler {
     }
 
     /**
-     * Returns whether no other job is more urgent. If one is, the running job completes its outstanding requests and
-     * waits again.
+     * Returns whether this is the most urgent job. If it is not, the job should complete its outstanding requests and
+     * then wait for its turn again.
      */
     synchronized boolean isFirst(Job job) {
         return jobs.peek() == job;

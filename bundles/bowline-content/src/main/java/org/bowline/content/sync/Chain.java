@@ -21,7 +21,7 @@ import org.bowline.api.identity.HostId;
  * @param self this host
  * @param hosts the other hosts that are eligible as sources
  * @param holders the hosts that have the complete item
- * @param sources the source of each other host, as far as reported
+ * @param sources the source of each other host, if it has reported one
  */
 record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, HostId> sources) {
     /** Returns the nearest predecessor that is not serving another host, or empty if no eligible host has the item. */
@@ -37,9 +37,9 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
     }
 
     /**
-     * Returns the new source if this host shares its source and has to move, or empty if it stays. The host that feeds
-     * the longest chain stays. In a tie, the host farthest from the source in the ring stays, because it may have
-     * skipped the others.
+     * Returns a new source if this host shares its source with another host and has to switch, or empty if it can stay.
+     * The host that feeds the longest chain stays. In a tie, the host farthest from the source in the ring stays,
+     * because it may have skipped the others.
      */
     Optional<HostId> endOfOtherChain(HostId source) {
         List<HostId> sharing = new ArrayList<>(fedBy(source));

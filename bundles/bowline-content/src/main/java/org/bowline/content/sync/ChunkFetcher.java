@@ -45,7 +45,7 @@ final class ChunkFetcher implements ContentClient.Sink {
     }
 
     /**
-     * Fetches until the source has no more missing chunks, or the download ends.
+     * Fetches chunks until the source has none left that this host needs, or until the download is stopped.
      *
      * @return false if the source is a relay and did not receive a chunk in time
      */

@@ -80,12 +80,12 @@ final class ChunkQueue implements Closeable {
         return lists.stream().mapToLong(ChunkList::left).sum();
     }
 
-    /** Returns whether all chunks so far have been read and more are expected. */
+    /** Returns whether all chunks added so far have been read and more are expected. */
     synchronized boolean waitsForUpload() {
         return !complete && lists.isEmpty();
     }
 
-    /** Waits up to the limit for unread chunks. Returns false if there will be no more. */
+    /** Waits for unread chunks, at most for the given time. Returns false if no more chunks will be added. */
     synchronized boolean awaitUnread(Duration limit) throws InterruptedIOException {
         if (waitsForUpload()) {
             ArrivingChunks.await(this, System.nanoTime() + limit.toNanos());
@@ -177,7 +177,7 @@ final class ChunkQueue implements Closeable {
         progress.received(chunk.length());
     }
 
-    /** Queues the chunk to be requested, or requested again. */
+    /** Queues the chunk to be requested or retried. */
     synchronized void failed(MissingChunk missing) {
         retries.put(++failures, missing);
     }
@@ -187,7 +187,9 @@ final class ChunkQueue implements Closeable {
         return !fetching.isEmpty();
     }
 
-    /** Returns a large requested chunk that is not the next one due, or empty if there are no outstanding requests. */
+    /**
+     * Returns a large chunk that has been requested but is not due next, or empty if there are no outstanding requests.
+     */
     synchronized Optional<Chunk> probeCandidate() {
         int count = Math.min(fetching.size(), ChunkFetcher.MAX_REQUESTS);
         return fetching.values().stream()

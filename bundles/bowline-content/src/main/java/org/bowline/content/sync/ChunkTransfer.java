@@ -35,7 +35,7 @@ final class ChunkTransfer {
     private static final long LARGE = 8L << 20; // bytes; above this, extra channels may be worth their handshakes
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration MAX_IDLE_TIME = Duration.ofMillis(4500); // a well-behaved relay times out after 4 s
-    private static final Duration STALL = Duration.ofSeconds(1); // time without data while another host has it
+    private static final Duration STALL = Duration.ofSeconds(1); // silence after which a source counts as stalled
     private static final Duration MIN_WAIT = Duration.ofSeconds(3); // distinguishes a relay's timeout from a quick miss
     private static final Duration PER_RELAY = Duration.ofMillis(250); // the time to send one frame at 2 Mbit/s
     private static final Duration MIN_STAY = Duration.ofSeconds(1); // lets other hosts' reports reflect the last switch
@@ -81,7 +81,7 @@ final class ChunkTransfer {
         this.chained = content.missing() > TINY;
     }
 
-    /** Continues as the transfer of the given content, keeping the current source. May be called from any thread. */
+    /** Switches this transfer to the given content, keeping the current source. May be called from any thread. */
     void continueAs(Content listed) {
         content = listed;
     }
@@ -132,7 +132,7 @@ final class ChunkTransfer {
         }
     }
 
-    /** Picks up a job set by {@link #continueAs}, and returns whether it changed. */
+    /** Picks up a job set by {@link #continueAs}, and returns whether the job changed. */
     private boolean updateJob() {
         BulkScheduler.Job before = job;
         job = content.job();
@@ -174,8 +174,8 @@ final class ChunkTransfer {
     }
 
     /**
-     * Decides whether to retry a relay that timed out, since data takes a while to reach the end of a long chain. This
-     * way, the hosts downstream of a failure switch sources one by one, nearest first, rather than all at once.
+     * Decides whether to retry a relay that timed out, since data takes a while to reach the end of a long chain. As a
+     * result, the hosts downstream of a failure switch sources one by one, nearest first, rather than all at once.
      */
     private boolean shouldRetryRelay(SourceDownload download, Duration idleTime) {
         int relays = chain(content.holders().get()).map(Chain::relaysBefore).orElse(0);
@@ -231,8 +231,8 @@ final class ChunkTransfer {
     }
 
     /**
-     * Returns how long to cache a chain, in nanoseconds. Larger groups cache it longer, because reading their reports
-     * costs more.
+     * Returns how long to cache a chain, in nanoseconds. The time is longer in larger groups, because reading all their
+     * reports is more expensive.
      */
     private static long validFor(Chain chain) {
         return Math.min(
@@ -274,7 +274,8 @@ final class ChunkTransfer {
     }
 
     /**
-     * Switches to another holder if there is one, but only once, because this host's own link may be the bottleneck.
+     * Switches to another host that has the content, if there is one. This is done only once, because this host's own
+     * link may be the bottleneck.
      */
     private boolean shouldSwitchOnce(HostId source, Duration idleTime) {
         if (!skipped.isEmpty()) {

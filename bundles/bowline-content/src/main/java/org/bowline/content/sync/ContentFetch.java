@@ -91,7 +91,7 @@ final class ContentFetch {
             try (ChunkBatch found = store.batch()) {
                 fetchChunks(found);
                 if (!desired.view().voters().contains(last.addedOn())) {
-                    forEach(active(), ItemFetch::verify); // only uploads on a leader have already been hashed
+                    forEach(active(), ItemFetch::verify); // content uploaded on a leader is already hashed
                 }
                 found.force(found.chunks().size());
             }
@@ -101,7 +101,7 @@ final class ContentFetch {
         }
     }
 
-    /** The items that have not failed. */
+    /** Returns the items that have not failed. */
     private List<ItemFetch> active() {
         return all.stream().filter(one -> one.failure().isEmpty()).toList();
     }

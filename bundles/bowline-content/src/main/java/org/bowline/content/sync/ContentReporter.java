@@ -95,7 +95,10 @@ final class ContentReporter {
         return List.of(report.state(), report.revision(), report.upTo(), report.others(), named);
     }
 
-    /** Returns the free space, rounded down because other hosts need it only to predict what will not fit. */
+    /**
+     * Returns the free space. The value is rounded down, because other hosts use it only to predict whether content
+     * will fit.
+     */
     private long freeSpace(DesiredContent desired) {
         long missing = desired.entries().values().stream()
                 .map(entry -> statuses.apply(entry.value()))

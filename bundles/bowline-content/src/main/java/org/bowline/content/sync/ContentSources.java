@@ -165,7 +165,10 @@ final class ContentSources {
         probes.put(host, new Probe(rate, System.nanoTime()));
     }
 
-    /** Returns whether a recent probe of the host did not exceed this rate, so that another would waste bandwidth. */
+    /**
+     * Returns whether a recent probe found the host to be no faster than the given rate, in which case another probe
+     * would waste bandwidth.
+     */
     boolean wasNoFaster(HostId host, double rate) {
         Probe last = probes.get(host);
         return last != null && last.rate() <= rate && System.nanoTime() - last.at() < PROBE_VALID.toNanos();
@@ -275,7 +278,7 @@ final class ContentSources {
                 "The host sent " + what));
     }
 
-    /** Avoids a host for at least the given time, and returns the time that was left of its previous back-off. */
+    /** Avoids a host for at least the given time, and returns the time remaining from its previous back-off. */
     private synchronized Duration avoid(HostId host, Duration time) {
         long now = System.nanoTime();
         long left = Math.max(0, avoidedUntil.getOrDefault(host, now) - now);

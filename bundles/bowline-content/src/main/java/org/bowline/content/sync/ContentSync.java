@@ -98,7 +98,10 @@ public final class ContentSync {
         loop.start();
     }
 
-    /** Partially fetched content stays on disk. Threads are not interrupted, because that would close their files. */
+    /**
+     * Stops syncing. Partially fetched content stays on disk. Threads are not interrupted, because that would close
+     * their files.
+     */
     @Deactivate
     public void stop() throws InterruptedException {
         watches.forEach(Subscription::close);
@@ -140,7 +143,7 @@ public final class ContentSync {
         return ReconcileLoop.min(untilReport, idle ? IDLE : BUSY);
     }
 
-    /** Returns false if reconciliation must be retried. A failure does not block fetches. */
+    /** Reconciles the local content, and returns false if this must be retried. A failure does not block fetches. */
     private boolean reconcile() {
         if (!stale && !reconciler.hasAlarm() && System.nanoTime() - comparedAt < MIN_COMPARE_INTERVAL.toNanos()) {
             return true;

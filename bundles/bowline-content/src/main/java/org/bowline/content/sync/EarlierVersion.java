@@ -40,9 +40,9 @@ final class EarlierVersion {
     private List<Chunk> chunks = List.of(); // the chunks of the earlier version
     private int searches;
     private boolean guessed;
-    private @Nullable Chunk lastPresent; // null once a missing chunk has followed it
-    private int gap; // index in chunks after the last chunk that both versions are known to share
-    private long offset; // bytes of the new content since that chunk
+    private @Nullable Chunk lastPresent; // reset to null when a missing chunk is encountered
+    private int gap; // the index just past the last chunk that both versions are known to share
+    private long offset; // bytes of new content since the last shared chunk
 
     /** @param size the size of the new item in bytes */
     EarlierVersion(DiskContentStore store, long size) {
@@ -89,7 +89,7 @@ final class EarlierVersion {
         return bases.stream().limit(ChunkEncoding.MAX_BASES).toList();
     }
 
-    /** Returns the index after the chunk in the earlier version, or -1 if no item contains it. */
+    /** Returns the index just past the chunk in the earlier version, or -1 if no item contains the chunk. */
     private int after(Chunk chunk) {
         int found = chunks.subList(gap, chunks.size()).indexOf(chunk);
         found = found < 0 ? chunks.indexOf(chunk) : gap + found;
@@ -103,7 +103,8 @@ final class EarlierVersion {
     }
 
     /**
-     * Returns the newest items first, so that all hosts choose the same one and can forward the deltas they receive.
+     * Returns the local items, newest first, so that all hosts choose the same item and can forward the deltas they
+     * receive.
      */
     private Stream<CatalogItem> held() {
         return store.refs().all().values().stream()

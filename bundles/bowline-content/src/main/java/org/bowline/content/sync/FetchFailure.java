@@ -102,7 +102,7 @@ record FetchFailure(HostContentStatus status, long needed, long retryAt, long se
                 && (needed == 0 || freeBytes.getAsLong() >= needed);
     }
 
-    /** Returns whether a retry is due only if a reachable host has the item. */
+    /** Returns whether a retry is waiting only for a reachable host to report that it has the item. */
     boolean isWaitingForHolder() {
         long now = System.nanoTime();
         return now - retryAt >= 0 && now - searchAt < 0;

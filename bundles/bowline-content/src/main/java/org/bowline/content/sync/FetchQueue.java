@@ -45,7 +45,7 @@ final class FetchQueue {
     private int tinyFetches; // number of running tiny fetches; guarded by this
     private @Nullable DesiredContent queued; // the argument of the last run; guarded by this
 
-    /** @param changed called after each successful or failed fetch, unless another tiny fetch follows it directly */
+    /** @param changed called after each successful or failed fetch, unless the next tiny fetch starts at once */
     FetchQueue(
             DiskContentStore store,
             ContentSources sources,
@@ -60,8 +60,9 @@ final class FetchQueue {
     }
 
     /**
-     * Starts fetching missing items, and cancels fetches that are no longer needed. Tiny items are fetched in batches
-     * that follow each other without another run, because there may be thousands and each run scans them all.
+     * Starts fetching missing items, and cancels fetches that are no longer needed. Tiny items are fetched in
+     * consecutive batches without calling this method again, because there may be thousands of them and each call scans
+     * them all.
      */
     synchronized void run(DesiredContent desired) {
         running.forEach((digest, fetch) -> {
@@ -128,8 +129,8 @@ final class FetchQueue {
     }
 
     /**
-     * New items are not batched with failed ones, because a fetch of unavailable items ends only after every host has
-     * been tried.
+     * Returns whether two items can share a batch. New items are not batched with failed ones, because a fetch of
+     * unavailable items finishes only after every host has been tried.
      */
     private boolean belongTogether(CatalogItem one, CatalogItem other) {
         return one.addedOn().equals(other.addedOn())
@@ -162,7 +163,7 @@ final class FetchQueue {
     }
 
     /**
-     * Orders items that have not failed first, by urgency and size, followed by failed items in order of their retry
+     * Returns the fetch order: first the items that have not failed, by urgency and size, then failed items by retry
      * time. Otherwise, items that no host has could starve all others.
      *
      * @param failed must not change while the comparator is in use

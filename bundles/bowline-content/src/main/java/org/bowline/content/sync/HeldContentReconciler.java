@@ -105,7 +105,10 @@ final class HeldContentReconciler {
         }
     }
 
-    /** Reads the set-aside content only if some local item is not in the catalog, because it requires disk I/O. */
+    /**
+     * Returns the set-aside content. Reading it requires disk I/O, so this is done only if a local item is not in the
+     * catalog.
+     */
     private SetAsideContent setAside(DesiredContent desired) {
         Set<Digest> unlisted = new HashSet<>(store.refs().all().keySet());
         unlisted.addAll(store.fetches().all().keySet());
@@ -149,7 +152,8 @@ final class HeldContentReconciler {
     }
 
     /**
-     * Marks corrupt content to be fetched again. Content outside the catalog is kept, because no host could send it.
+     * Marks corrupt content so that it is fetched again. Content that is not in the catalog is kept, because no other
+     * host could supply it.
      */
     private void dropDamaged(DesiredContent desired) throws IOException {
         long alarms = store.verifier().alarms();

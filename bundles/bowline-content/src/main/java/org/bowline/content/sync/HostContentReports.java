@@ -63,7 +63,7 @@ public final class HostContentReports {
         return free;
     }
 
-    /** Reachable hosts that report the item as Synced. */
+    /** Returns the reachable hosts that report the item as Synced. */
     Set<HostId> holders(CatalogItem item) {
         long listed = contentSlice.get(item.digest()).map(Entry::revision).orElse(Long.MAX_VALUE);
         Map<HostId, ContentReport> reports = reachable();

@@ -58,7 +58,7 @@ final class ItemFetch {
         return counted && failure == null ? progress.bytesLeft() : 0;
     }
 
-    /** Cancels this item. The fetch ends soon after all its items have been cancelled. */
+    /** Cancels this item. The fetch stops shortly after all of its items have been cancelled. */
     void stop() {
         stopped = true;
     }
@@ -138,7 +138,7 @@ final class ItemFetch {
         }
     }
 
-    /** Verifies each chunk, because those that were already stored may have been corrupted on disk. */
+    /** Verifies each chunk, because chunks that were already stored may have been corrupted on disk. */
     private void requireUndamaged() throws IOException {
         boolean undamaged = true;
         try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {

@@ -46,7 +46,7 @@ final class OwnContentReport {
         int percent = size == 0 ? 100 : (int) ((size - left) * 100 / size);
         percent = missing.isEmpty() ? 100 : Math.min(99, percent);
         ContentReport report = reportWith(0, desired, missing, percent);
-        for (int named = 1; named <= missing.size(); named++) { // count up: only a few of possibly thousands fit
+        for (int named = 1; named <= missing.size(); named++) { // start small, since only a few items fit
             ContentReport longer = reportWith(named, desired, missing, percent);
             if (Json.bytes(longer).length > Presence.MAX_VALUE) {
                 return report;

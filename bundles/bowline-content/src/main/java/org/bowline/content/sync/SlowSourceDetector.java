@@ -23,7 +23,7 @@ final class SlowSourceDetector {
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final int FASTER = 2; // required speed-up factor
     private static final int WINS = 2; // consecutive probes that must be faster
-    private static final long TRICKLE = 16 << 10; // bytes; less is not progress, unless it completes a chunk
+    private static final long TRICKLE = 16 << 10; // bytes; smaller amounts count only if they complete a chunk
 
     /** The download's counters at a given nano time. */
     private record Sample(long at, long received, long worked) {
@@ -63,7 +63,7 @@ final class SlowSourceDetector {
         return new Sample(System.nanoTime(), download.received(), download.worked());
     }
 
-    /** Returns how long the source has sent little or no data although data was expected. */
+    /** Returns how long the source has been sending little or no data while data was expected. */
     Duration idleTime() {
         Sample now = sample();
         boolean moved = now.received() - lastProgress.received() >= TRICKLE || now.worked() > lastProgress.worked();
@@ -142,7 +142,7 @@ final class SlowSourceDetector {
         }
     }
 
-    /** Discards the data, because the chunk has also been requested from the source. */
+    /** Measures the transfer rate. The data is discarded, because the chunk has also been requested from the source. */
     private static double measure(ContentClient client, Chunk chunk) throws IOException {
         long began = System.nanoTime();
         long[] received = new long[1];

@@ -25,7 +25,8 @@ final class SourceDownload {
     private static final int MAX_CHANNELS = 16;
 
     /**
-     * In bytes. At 1 % packet loss, TCP Reno keeps about 17 KB in flight regardless of latency (Mathis et al., 1997).
+     * The number of bytes in flight per channel. At 1 % packet loss, TCP Reno keeps about 17 KB in flight regardless of
+     * latency (Mathis et al., 1997).
      */
     private static final int IN_FLIGHT_PER_CHANNEL = 10 << 10;
 
@@ -75,7 +76,10 @@ final class SourceDownload {
         open();
     }
 
-    /** Opens more channels if needed, only two at a time, because a new one may measure a lower round-trip time. */
+    /**
+     * Opens more channels if needed. At most two are opened at a time, because a new channel may measure a lower
+     * round-trip time.
+     */
     synchronized void addChannels() {
         for (int i = 0; i < 2 && channels < neededChannels() && !ending; i++) {
             open();
@@ -83,9 +87,9 @@ final class SourceDownload {
     }
 
     /**
-     * Returns the number of channels to use. A lost packet slows only its own channel, so high-latency hosts get
-     * several. Too many would fill the network's queues and slow the next hosts of the chain. A relay gets twice as
-     * many, because some of its channels are always waiting for its own source.
+     * Returns the number of channels to use. A lost packet slows down only its own channel, so several channels are
+     * used for high-latency hosts. Too many would fill the network's queues and slow down the hosts further down the
+     * chain. Twice as many are used for a relay, because some of them are always waiting for the relay's own source.
      */
     private int neededChannels() {
         if (!large || roundTrip < FAR.toNanos()) {
@@ -173,7 +177,7 @@ final class SourceDownload {
         notifyAll();
     }
 
-    /** Waits up to the limit, and returns whether the download has ended. */
+    /** Waits at most for the given time, and returns whether the download has finished. */
     synchronized boolean await(Duration limit) throws InterruptedException {
         if (!isFinished()) {
             TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
@@ -225,9 +229,9 @@ final class SourceDownload {
     }
 
     /**
-     * Returns the request window of one channel, in bytes. With several channels, the window covers only a short time.
-     * Otherwise chunks would queue behind one that lost packets, and each host of a chain would fall a whole window
-     * behind its source.
+     * Returns the request window of one channel, in bytes. When there are several channels, the window covers only a
+     * short time. Otherwise, chunks would queue up behind a chunk that is delayed by packet loss, and each host in a
+     * chain would fall a whole window behind its source.
      */
     long window() {
         if (channels == 1) {

@@ -131,7 +131,10 @@ final class UploadPrefetcher {
             return !ended.isDone();
         }
 
-        /** A wrong guess is harmless, because the transfer then fetches the chunks of the item's manifest anyway. */
+        /**
+         * Guesses whether the item is the one being uploaded. A wrong guess is harmless, because the transfer then
+         * fetches the chunks in the item's manifest anyway.
+         */
         boolean mayMatch(CatalogItem item) {
             return leader.equals(item.addedOn()) && upload.length() == item.size();
         }
@@ -164,7 +167,7 @@ final class UploadPrefetcher {
             }
         }
 
-        /** Returns when the upload has ended. */
+        /** Reads the upload's chunk list, blocking until the upload has finished. */
         private boolean readList(ContentClient client) throws IOException {
             long known = 0;
             do {

@@ -39,7 +39,7 @@ final class ChunkWriter implements AutoCloseable {
     private long recorded;
     private long added;
 
-    // The write of the most recent chunk. Chunks are written in order.
+    // The pending write for the most recent chunk. Chunks are written in order.
     private @Nullable Future<?> last;
     private volatile @Nullable IOException failed;
 

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class ContentInspector {
     private static final Logger LOG = LoggerFactory.getLogger(ContentInspector.class);
     private static final long MAX_SEARCH = 2L << 30; // decompressed bytes to search for images; takes a few seconds
-    private static final long MIN_DECOMPRESSED = 32L << 20; // bytes that are allowed at any ratio
+    private static final long MIN_DECOMPRESSED = 32L << 20; // bytes allowed regardless of the compression ratio
     private static final int MAX_PROVIDER_SEARCH = 200; // members
 
     private final DiskContentStore store;
@@ -74,8 +74,8 @@ final class ContentInspector {
     }
 
     /**
-     * A broken layout at the top level or one directory down is rejected. A deeper one is probably test data in a
-     * source archive, which is still useful as an ordinary file.
+     * Inspects a tar archive. An invalid image layout at the top level or one directory down is rejected. A more deeply
+     * nested layout is probably test data in a source archive, so the archive is accepted as an ordinary file.
      */
     private static Identified inspectTar(String name, long size, ImageArchive.Source bytes, FolderUpload target)
             throws IOException {
@@ -87,7 +87,8 @@ final class ContentInspector {
         if (layout.isEmpty()) {
             return Identified.withoutImages(name, size, Kind.FILE, providerNote(head, bytes));
         }
-        String reason = name + " has files of an image layout, but no index.json or manifest.json that lists an image";
+        String reason =
+                name + " contains image layout files, but no index.json or manifest.json that lists an image";
         try {
             Identified found = OuterCompression.isCompressed(head)
                     ? decompress(name, head, size, bytes, target)
@@ -128,7 +129,10 @@ final class ContentInspector {
         return "";
     }
 
-    /** The first bytes are searched separately, because they can be decompressed even if the window is too large. */
+    /**
+     * Searches for an image layout. The first bytes are searched separately, because they can be decompressed even if
+     * the compression window is too large.
+     */
     private static Optional<String> findLayout(String name, byte[] head, long size, ImageArchive.Source bytes)
             throws IOException {
         try (InputStream in = bytes.open(0)) {
@@ -147,7 +151,7 @@ final class ContentInspector {
         }
     }
 
-    /** An archive that turns out to be corrupt or too long before any image is found counts as an ordinary file. */
+    /** An archive that turns out to be corrupt or too long before any image is found is treated as an ordinary file. */
     private static Optional<String> findLayout(String name, InputStream tar) throws IOException {
         try {
             return ImageDetector.findLayout(

@@ -110,8 +110,8 @@ public final class DiskUploads implements Uploads {
     }
 
     /**
-     * Running requests may continue for a while, but can no longer write, because the next instance of this component
-     * takes over the uploads.
+     * Stops this component. Requests in progress may continue for a while but can no longer write, because the next
+     * instance of this component takes over the uploads.
      */
     @Deactivate
     void stop() {
@@ -271,7 +271,10 @@ public final class DiskUploads implements Uploads {
         return new UploadFiles(store, store.layout().uploads().resolve(id));
     }
 
-    /** Ends one upload at a time, because this needs as much memory as an append. It never waits for a sender. */
+    /**
+     * Finalises an upload. Only one upload is finalised at a time, because this needs as much memory as an append.
+     * Never waits for a client.
+     */
     private OpenUpload.Completed end(OpenUpload upload) throws IOException {
         upload.touch(nanoTime.getAsLong());
         synchronized (endLock) {
@@ -347,7 +350,7 @@ public final class DiskUploads implements Uploads {
                     upload.description().name(),
                     STALE.toDays());
         } catch (IOException e) {
-            LOG.warn("Cannot delete the stale upload {}; retrying after the next restart", id, e);
+            LOG.warn("Cannot delete the stale upload {}; will retry after the next restart", id, e);
         }
     }
 

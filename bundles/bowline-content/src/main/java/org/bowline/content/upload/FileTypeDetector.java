@@ -27,8 +27,9 @@ final class FileTypeDetector {
     private FileTypeDetector() {}
 
     /**
-     * Releases, providers and charts are recognised by their first member. Any other tar archive is reported as
-     * {@link Kind#IMAGE}, because its images may be anywhere; {@link ContentInspector} decides.
+     * Detects the kind of a file. Releases, providers and charts are recognised by their first member. Any other tar
+     * archive is reported as {@link Kind#IMAGE}, because it may contain images anywhere; {@link ContentInspector} makes
+     * the final decision.
      */
     static Kind kind(byte[] head) {
         boolean compressed = OuterCompression.isCompressed(head);

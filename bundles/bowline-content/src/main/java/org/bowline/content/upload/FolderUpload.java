@@ -78,12 +78,12 @@ final class FolderUpload implements Closeable {
         return store((chunker, writer) -> cut(name, Kind.IMAGE, content, maxBytes, chunker, writer));
     }
 
-    /** Reads a stored file from an offset; the caller closes the stream, which continues with the next file. */
+    /** Reads a stored file from an offset. The stream runs on into the next file, and the caller must close it. */
     InputStream open(File file, long offset) throws IOException {
         return store.read(chunks(), file.offset() + offset);
     }
 
-    /** The chunks of all stored files; the caller closes the list. */
+    /** Returns the chunks of all stored files. The caller closes the list. */
     ChunkList chunks() throws IOException {
         return directory.chunks();
     }

@@ -34,7 +34,7 @@ final class OpenUpload {
     /** The digest and chunking parameters of a complete upload. */
     record Completed(Digest digest, ChunkingParameters chunking) {}
 
-    /** Exclusive access to the upload, until closed. */
+    /** Exclusive access to the upload, held until the claim is closed. */
     interface Claim extends AutoCloseable {
         @Override
         void close();
@@ -161,7 +161,8 @@ final class OpenUpload {
     }
 
     /**
-     * Aborts the request that is sending data with the given exception, and claims the upload. Blocks only on disk I/O.
+     * Claims the upload, first failing any request that is sending data with the given exception. Blocks only on disk
+     * I/O.
      */
     Claim take(RefusedException reason) throws IOException {
         try {
@@ -182,7 +183,7 @@ final class OpenUpload {
         return new RefusedException(Refusal.UPLOAD_UNKNOWN, "Upload " + id + " does not exist");
     }
 
-    /** Appends the whole stream. Requires the claim. */
+    /** Appends the whole stream. The caller must hold the claim. */
     void append(long at, InputStream in) throws IOException {
         if (at != offset) {
             throw new RefusedException(
@@ -193,7 +194,10 @@ final class OpenUpload {
         write(before, chunker, sink -> chunker.feed(in, sink));
     }
 
-    /** Returns how many more bytes may be appended. None may follow the final chunk, because it can be short. */
+    /**
+     * Returns how many more bytes may be appended. Nothing may be appended after the final chunk, because that chunk
+     * can be shorter than the minimum.
+     */
     private long bytesLeft() {
         if (ended) {
             return 0;
@@ -213,7 +217,7 @@ final class OpenUpload {
         }
     }
 
-    /** Writes the last chunks. Requires the claim. */
+    /** Writes the last chunks. The caller must hold the claim. */
     Completed end() throws IOException {
         requireChunks();
         if (description.length() > offset) {
@@ -240,7 +244,10 @@ final class OpenUpload {
         list.forEach(draft::chunk);
     }
 
-    /** Reads the upload from an offset. Call this after {@link #end}, while holding the claim, and close the stream. */
+    /**
+     * Reads the upload from an offset. Call this after {@link #end}, while holding the claim. The caller closes the
+     * stream.
+     */
     InputStream read(long from) throws IOException {
         return store.read(files.chunks(), from);
     }
@@ -252,7 +259,7 @@ final class OpenUpload {
         }
     }
 
-    /** Deletes the upload. Requires the claim. */
+    /** Deletes the upload. The caller must hold the claim. */
     void drop() throws IOException {
         dropped = true;
         store.uploadIndex().end(id);

@@ -13,9 +13,9 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
 /**
- * Uploads that are sent in a single request. Their clients never learn an upload id, so an interrupted upload is
- * identified by user, name and length. If a file was sent several times, only the longest partial upload is kept, and
- * none once the file is complete.
+ * Tracks uploads that are sent in a single request. Their clients never learn an upload id, so an interrupted upload is
+ * identified by user, name and length. If a file was sent several times, only the longest partial upload is kept. Once
+ * the file is complete, all partial uploads are deleted.
  */
 final class PlainUploads {
     private final Collection<OpenUpload> open;
@@ -40,7 +40,7 @@ final class PlainUploads {
     }
 
     /**
-     * Returns the interrupted upload of the file, aborting its earlier request if that is still running.
+     * Returns the interrupted upload of the file, aborting its earlier request if it is still running.
      *
      * @throws RefusedException {@code UPLOAD_OFFSET} if the upload is at a different offset
      */

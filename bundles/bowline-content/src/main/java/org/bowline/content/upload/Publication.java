@@ -81,7 +81,9 @@ final class Publication {
         }
     }
 
-    /** Adds the files of a folder to the catalog; see {@link #publish(OpenUpload, OpenUpload.Whole, FolderUpload)}. */
+    /**
+     * Adds the files in a folder to the catalog; see {@link #publish(OpenUpload, OpenUpload.Completed, FolderUpload)}.
+     */
     List<CatalogItem> publish(FolderUpload folder, Actor actor) throws IOException {
         Map<FolderUpload.File, Identified> files = new LinkedHashMap<>();
         long imageBytes = 0;
@@ -119,7 +121,7 @@ final class Publication {
         return list(drafts, named, actor);
     }
 
-    /** Writes the manifests in one pass over the chunks, skipping those of files that were decompressed. */
+    /** Writes the manifests in one pass over the chunks, skipping the chunks of files that were decompressed. */
     private Map<FolderUpload.File, Digest> writeAll(
             Collection<FolderUpload.File> files, FolderUpload folder, Map<Digest, ManifestFiles.Draft> manifests)
             throws IOException {
@@ -173,7 +175,7 @@ final class Publication {
         }
     }
 
-    /** Merges identical files into one item each, and refuses more names per item than the catalog allows. */
+    /** Merges identical files into a single item, and rejects any item with more names than the catalog allows. */
     private List<CatalogItem> joined(List<CatalogItem> named) throws RefusedException {
         Map<Digest, List<CatalogItem>> same = named.stream()
                 .collect(Collectors.groupingBy(CatalogItem::digest, LinkedHashMap::new, Collectors.toList()));
@@ -231,7 +233,9 @@ final class Publication {
         }
     }
 
-    /** Creates the catalog item. An image archive takes over its tags, even if it was uploaded before. */
+    /**
+     * Creates the catalog item. An image archive takes precedence for all of its tags, even if it was uploaded before.
+     */
     private CatalogItem item(Digest digest, Identified file, Digest manifest, Actor actor) {
         return new CatalogItem(
                 digest,
@@ -253,7 +257,7 @@ final class Publication {
         return contentSlice.items().stream().mapToLong(CatalogItem::precedence).reduce(0, Math::max);
     }
 
-    /** Writes the manifest and the reference, after which the content survives a crash. */
+    /** Writes the manifest and the reference. From then on, the content survives a crash. */
     private CatalogItem keep(OpenUpload upload, OpenUpload.Completed whole, Function<Digest, CatalogItem> withManifest)
             throws IOException {
         try (ManifestFiles.Draft draft = store.manifests().draft()) {

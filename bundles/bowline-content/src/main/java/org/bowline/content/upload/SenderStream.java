@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The reader is interrupted only while it waits for the client, because an interrupt elsewhere would close files.
  */
 final class SenderStream extends FilterInputStream {
-    /** The minimum that a client must send per {@link #WINDOW}, equivalent to 16 KiB/s. */
+    /** The minimum number of bytes that a client must send per {@link #WINDOW}, equivalent to 16 KiB/s. */
     static final int MIN_BYTES = 160 << 10; // bytes
 
     static final Duration WINDOW = Duration.ofSeconds(10);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the content name
  * @param length the size in bytes, or -1 if unknown
  * @param actor the user who is uploading
- * @param begunAt the start time, by this host's clock
+ * @param begunAt the start time, according to this host's clock
  * @param whole whether the file is sent in a single request. The client then does not know the upload id, and resumes
  *     by describing the file again
  * @param digest the expected digest, if the client specified one
@@ -25,7 +25,7 @@ record UploadDescription(
         @Nullable Digest digest) {
     static final long UNKNOWN = -1;
 
-    /** Returns whether the other upload is for the same file, as far as the metadata shows. */
+    /** Returns whether the other upload is for the same file, based on the metadata. */
     boolean isRepeatedBy(UploadDescription next) {
         return whole
                 && next.whole

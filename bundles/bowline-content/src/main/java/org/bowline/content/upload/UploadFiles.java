@@ -41,7 +41,7 @@ final class UploadFiles {
         AtomicFiles.replace(directory.resolve("upload.json"), Json.MAPPER.writeValueAsBytes(description));
     }
 
-    /** Creates the directory without a description, so that the next start deletes it. */
+    /** Creates the directory without a description, so that it is deleted at the next startup. */
     void create() throws IOException {
         Files.createDirectory(directory);
     }

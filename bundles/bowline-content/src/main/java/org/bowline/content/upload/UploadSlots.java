@@ -11,9 +11,10 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 
 /**
- * Limits how many uploads receive data at the same time, because each needs memory. Further uploads wait for a few
- * seconds, and the user with the fewest running uploads goes first. While an upload is waiting, a slow upload is
- * aborted, as is the latest upload of a user who has at least two more running than the waiting user.
+ * Limits how many uploads receive data at the same time, because each one needs memory. Additional uploads wait for a
+ * few seconds, and the user with the fewest running uploads goes first. To free a slot for a waiting upload, a slow
+ * upload is aborted. Failing that, if another user has at least two more uploads running than the waiting user, that
+ * user's latest upload is aborted.
  */
 final class UploadSlots {
     private static final int MAX_WAITING = 4; // per user, because each waiting upload occupies a thread
@@ -32,7 +33,7 @@ final class UploadSlots {
     }
 
     /**
-     * Waits for a slot; the caller closes it.
+     * Waits for a free slot. The caller closes the result to release the slot.
      *
      * @throws RefusedException {@code UPLOADS_TOO_MANY}
      */

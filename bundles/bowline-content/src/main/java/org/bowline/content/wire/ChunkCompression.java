@@ -25,7 +25,7 @@ public final class ChunkCompression {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkCompression.class);
     private static final int LEVEL = 1; // faster than 1 Gbit/s on one core
     private static final int DIFFERENCE_LEVEL = 3;
-    private static final int DIFFERENCE_HASH_LOG = 20; // with less, Zstandard uses only the end of the dictionary
+    private static final int DIFFERENCE_HASH_LOG = 20; // lower values use only the end of the dictionary
     private static final int DIFFERENCE_WINDOW_LOG = 23; // covers all base chunks and the chunk itself
     private static final Object DICTIONARY_LOCK = new Object();
 

@@ -8,9 +8,9 @@ import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.store.DiskContentStore;
 
 /**
- * Chooses the encoding of each chunk on one channel. Most content is already compressed, and most new parts of an
- * update resemble no earlier data. An encoding that fails to help several times in a row is therefore tried only
- * occasionally. Not thread-safe.
+ * Chooses the encoding for each chunk on one channel. Most content is already compressed, and most new parts of an
+ * update do not resemble any earlier data. An encoding that fails to help several times in a row is therefore tried
+ * only occasionally. Not thread-safe.
  */
 final class ChunkEncoder {
     private static final int TRIES = 8; // after this many consecutive failures, try only every nth chunk

@@ -55,8 +55,8 @@ public final class ContentClient implements Closeable {
     }
 
     /**
-     * Aborts a response that, after 30 s, has averaged less than 16 KiB per second. A chunk therefore takes at most 64
-     * s, even if the peer trickles bytes. The channel's own timeout limits each individual read.
+     * Aborts a response whose average rate is below 16 KiB/s after the first 30 seconds. A chunk therefore takes at
+     * most 64 seconds, even if the peer trickles bytes. The channel's own timeout limits each individual read.
      */
     private final class RateCheckedInput extends BulkInputStream {
         private final InputStream source;
@@ -78,7 +78,8 @@ public final class ContentClient implements Closeable {
     /** Receives the payload of a response. */
     public interface Sink {
         /**
-         * Called when the response starts or restarts. Earlier bytes must be discarded. Only chunk responses restart.
+         * Called when the response starts or restarts. Any bytes received earlier must be discarded. Only chunk
+         * responses can restart.
          */
         default void begin(ChunkEncoding encoding) {}
 

@@ -15,7 +15,7 @@ import org.bowline.content.chunk.ChunkEncoding;
  *
  * <ul>
  *   <li>{@link #GET_MANIFEST}: the payload is the manifest's SHA-256.
- *   <li>{@link #GET_CHUNK}: the chunk's SHA-256, followed by that of each base chunk. The flags specify the best
+ *   <li>{@link #GET_CHUNK}: the chunk's SHA-256, followed by each base chunk's hash. The flags specify the best
  *       encoding that the client accepts, and may include {@link #WAIT}.
  *   <li>{@link #GET_UPLOAD}: the number of a running upload (8 bytes), and how many of its chunks the client already
  *       knows (8). The response lists the next chunks.

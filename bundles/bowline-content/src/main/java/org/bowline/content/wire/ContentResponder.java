@@ -27,7 +27,10 @@ import org.slf4j.LoggerFactory;
  */
 final class ContentResponder {
     private static final Logger LOG = LoggerFactory.getLogger(ContentResponder.class);
-    /** In bytes: four TLS records. Each host of a chain adds the latency of one such frame. */
+    /**
+     * The payload size in bytes, which fits into four TLS records. Each host in a chain adds the latency of one such
+     * frame.
+     */
     private static final int PAYLOAD = 60 << 10;
 
     private static final int MAX_REQUEST = (1 + ChunkEncoding.MAX_BASES) * Digests.LENGTH; // bytes

@@ -8,9 +8,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
 
 /**
- * Limits how many channels are served at the same time, in total and per host, because each occupies a thread from the
- * pool that all protocols share. When all slots are taken, a new channel evicts the oldest one if that is more than a
- * minute old, so that a release does not wait behind bulk transfers. Thread-safe.
+ * Limits how many channels are served at the same time, in total and per host, because each one occupies a thread from
+ * the pool that all protocols share. When all slots are taken, a new channel evicts the oldest channel if it has been
+ * open for more than a minute, so that a release does not have to wait behind bulk transfers. Thread-safe.
  */
 final class ServingSlots {
     private static final Duration MIN_TIME = Duration.ofMinutes(1);
@@ -27,8 +27,8 @@ final class ServingSlots {
     }
 
     /**
-     * Takes a slot until {@link #release}, or returns false if none is available. May block while closing an evicted
-     * channel.
+     * Takes a slot, or returns false if none is available. The slot is held until {@link #release} is called. May block
+     * while closing an evicted channel.
      */
     boolean take(Channel channel) {
         Channel oldest = null;

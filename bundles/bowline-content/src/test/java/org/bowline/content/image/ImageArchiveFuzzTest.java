@@ -25,7 +25,7 @@ import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
 
-/** Malformed archives, and small archives that would cost much memory or time without a budget. */
+/** Tests malformed archives, and small archives that would use excessive memory or time if there were no budget. */
 class ImageArchiveFuzzTest {
 
     private static final byte[] LAYER = TestImages.layer(10, 1);
@@ -164,7 +164,7 @@ class ImageArchiveFuzzTest {
         }
         archive.list("app:1", descriptor);
 
-        assertExceeds(archive.tar(), "4 deep");
+        assertExceeds(archive.tar(), "4 levels deep");
     }
 
     @Test

@@ -109,7 +109,7 @@ class FetchQueueTest {
         }
     }
 
-    /** Creates an item whose manifest is stored, but none of its chunks. */
+    /** Creates an item whose manifest is stored but whose chunks are all missing. */
     private Entry<CatalogItem> started(int number, int chunks) throws IOException {
         long size = (long) chunks * MIB;
         try (ManifestFiles.Draft draft = store.manifests().draft()) {

@@ -16,7 +16,9 @@ import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
 
-/** Hostile tar archives. The test is in this module because {@code bowline-base} cannot depend on the testkit. */
+/**
+ * Tests hostile tar archives. This test is in this module because {@code bowline-base} cannot depend on the testkit.
+ */
 class TarReaderFuzzTest {
 
     private static final byte[] NONE = new byte[0];

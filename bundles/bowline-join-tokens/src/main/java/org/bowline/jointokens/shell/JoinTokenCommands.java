@@ -51,7 +51,7 @@ public final class JoinTokenCommands {
     @Command(
             scope = "link",
             name = "join-token-create",
-            description = "Creates a join token for the bowline.yaml of new hosts. This host becomes a leader.")
+            description = "Creates a join token to add to bowline.yaml on new hosts. This host becomes a leader.")
     public static final class CreateJoinToken extends DetailCommand {
         @Option(name = "--hours", description = "How long the token is valid.")
         String hours = "24";
@@ -69,7 +69,7 @@ public final class JoinTokenCommands {
             int hosts = number("--uses", uses, 1, JoinTokens.MAX_USES);
             JoinTokens.Created token = service(JoinTokens.class).create(name, life, hosts, out.actor());
             print(out, token, () -> {
-                out.line("# Add this to bowline.yaml on each new host. The secret is shown only this once.");
+                out.line("# Add this to bowline.yaml on each new host. The secret is shown only once.");
                 out.line("# Uses: %d. Expires at %s.", token.uses(), token.expiresAt());
                 token.yaml().lines().forEach(out::line);
             });
@@ -98,7 +98,7 @@ public final class JoinTokenCommands {
         }
     }
 
-    /** Names of join tokens. */
+    /** Completes the names of join tokens. */
     @Service
     public static final class JoinTokenName extends WordCompleter {
         @Override

@@ -40,8 +40,8 @@ public final class PowerCommands {
     }
 
     /**
-     * {@code host:poweroff}. It is not called {@code shutdown}, because Karaf's command of that name stops only the
-     * JVM.
+     * {@code host:poweroff}. The command is not named {@code shutdown}, because Karaf already has a command with that
+     * name, which stops only the JVM.
      */
     @Service
     @RequiresRole(Role.ADMIN)

@@ -1,4 +1,4 @@
-/** What the registry offers to other modules. Drivers use it to find where engines pull images. */
+/** The registry API for other modules. Drivers use it to find out where container engines should pull images from. */
 @NullMarked
 @Version("1.0.0")
 package org.bowline.registry.api;

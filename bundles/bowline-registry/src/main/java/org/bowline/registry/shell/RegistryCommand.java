@@ -22,7 +22,7 @@ public final class RegistryCommand extends DetailCommand {
 
     @Argument(
             name = "engine",
-            description = "podman, containerd, k3s, rke2 or docker: prints only its file.",
+            description = "Prints only the file for this engine: podman, containerd, k3s, rke2 or docker.",
             multiValued = true)
     @Completion(
             value = StringsCompleter.class,
@@ -47,7 +47,8 @@ public final class RegistryCommand extends DetailCommand {
             ImageRegistry.Mirror mirror = view.mirrors().stream()
                     .filter(one -> one.engine().equals(engine))
                     .findFirst()
-                    .orElseThrow(() -> new UsageException("The engines are podman, containerd, k3s, rke2 and docker."));
+                    .orElseThrow(() ->
+                            new UsageException("The supported engines are podman, containerd, k3s, rke2 and docker."));
             if (write) {
                 print(
                         out,
@@ -61,7 +62,9 @@ public final class RegistryCommand extends DetailCommand {
     }
 
     private static void show(CommandOutput out, ImageRegistry.View view) {
-        out.line("Engines on this host pull from %s. content:registry ENGINE prints the file for one:", view.address());
+        out.line(
+                "Engines on this host pull from %s. To print an engine's file, run content:registry ENGINE.",
+                view.address());
         for (ImageRegistry.Mirror mirror : view.mirrors()) {
             out.line("");
             out.line("%-11s %s", mirror.engine(), mirror.path());
