@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-monitoring</artifactId>
   <name>Bowline :: monitoring</name>
-  <description>Health checks, alerts, logs of all hosts and the support bundle.</description>
+  <description>Health checks, alerts, access to host logs, and support bundles.</description>
 
   <dependencies>
     <dependency>

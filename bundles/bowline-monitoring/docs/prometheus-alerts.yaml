@@ -1,4 +1,4 @@
-# Example rules for Prometheus. They expect the job "bowline" of monitoring.md.
+# Example rules for Prometheus. They assume the "bowline" scrape job described in monitoring.md.
 groups:
   - name: bowline
     rules:
@@ -41,19 +41,19 @@ groups:
         expr: bowline_store_free_bytes < 0.1 * (bowline_store_free_bytes + bowline_store_used_bytes)
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "The store of {{ $labels.instance }} is more than 90 % full."}
+        annotations: {summary: "The content store on {{ $labels.instance }} is more than 90 % full."}
       - alert: BowlineRolloutFailed
         expr: bowline_rollout_state{state=~"stopped|ended"} == 1 and on (instance) bowline_raft_is_leader == 1
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "The newest rollout of {{ $labels.instance }} has {{ $labels.state }}."}
+        annotations: {summary: "The latest rollout reported by {{ $labels.instance }} has {{ $labels.state }}."}
       - alert: BowlineClusterNodeFailed
         expr: bowline_cluster_nodes{state="failed"} > 0 and on (instance) bowline_raft_is_leader == 1
         for: 5m
         labels: {severity: critical}
-        annotations: {summary: "{{ $value }} nodes in the cluster of {{ $labels.instance }} have failed."}
+        annotations: {summary: "{{ $labels.instance }} reports {{ $value }} failed cluster nodes."}
       - alert: BowlineHeapAlmostFull
         expr: min_over_time(jvm_memory_used_bytes{job="bowline", area="heap"}[10m]) > 0.9 * jvm_memory_max_bytes
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "The heap of {{ $labels.instance }} is persistently more than 90 % full."}
+        annotations: {summary: "The heap on {{ $labels.instance }} is persistently more than 90 % full."}

@@ -149,7 +149,7 @@
     <bundle>mvn:org.bowline/bowline-update/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-monitoring" version="${project.version}" description="Health checks, alerts, logs of all hosts and the support bundle">
+  <feature name="bowline-monitoring" version="${project.version}" description="Health checks, alerts, access to host logs, and support bundles">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle dependency="true">mvn:org.apache.felix/org.apache.felix.healthcheck.api/${version.felix.healthcheck}</bundle>
     <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>

@@ -77,7 +77,7 @@ class BadReleaseLongIT {
     @Test
     @Order(4)
     void aComponentThatHangsWhenItIsActivated() throws Exception {
-        assertRolledBack(TRANSPORT, Fault.HANGS, 5, "hangs while starting or stopping");
+        assertRolledBack(TRANSPORT, Fault.HANGS, 5, "stuck while starting or stopping");
     }
 
     /** Hosts that prefer SSH also offer TLS, and fall back to it. */

@@ -46,7 +46,10 @@ final class ClusterProgress {
         this.since = created;
     }
 
-    /** Whether this tracks the given cluster. A cluster gets a new id if its first node is lost during creation. */
+    /**
+     * Whether this object tracks the given cluster. A cluster gets a new id if its first node is lost while the cluster
+     * is being created.
+     */
     boolean isOf(Details cluster) {
         return cluster.id().equals(id)
                 || cluster.since().equals(created) && cluster.name().equals(name);
@@ -55,7 +58,7 @@ final class ClusterProgress {
     /** Records the current state of the cluster, or its deletion, and returns the updated operation. */
     Operation update(ClusterView view) {
         Optional<Details> cluster = view.cluster();
-        boolean before = steps.isEmpty() && isSettled(view); // settled before this agent started
+        boolean before = steps.isEmpty() && isSettled(view); // the change finished before this agent started
         Instant now = before ? created : clock.instant();
         boolean scaled = cluster.filter(this::nodesChanged).isPresent();
         String next = cluster.map(running -> verb(running.state(), scaled)).orElse(DELETE);
@@ -79,7 +82,7 @@ final class ClusterProgress {
                         .noneMatch(reason -> reason.refusal() == Refusal.IN_USE);
     }
 
-    /** Whether a change is in progress. Cleanup after an earlier cluster does not count while this one is running. */
+    /** Whether a change is in progress. Cleanup of an earlier cluster is ignored if the current cluster is running. */
     private boolean isChanging(ClusterView view) {
         return !runs(view) && !isSettled(view);
     }
@@ -101,7 +104,7 @@ final class ClusterProgress {
         return operation(Optional.empty());
     }
 
-    /** Restarts the operation for a new change, with the nodes that remained after the previous one. */
+    /** Restarts the operation for a new change, keeping the nodes that remained after the previous change. */
     private void begin(Instant at) {
         since = at;
         ended = Optional.empty();
@@ -118,7 +121,7 @@ final class ClusterProgress {
         return !known.isEmpty() && !known.equals(nodes);
     }
 
-    /** Returns the verb for the operation's title. An idle cluster keeps the verb of its last change. */
+    /** Returns the verb for the operation's title. If no change is in progress, the last change's verb is kept. */
     private String verb(ClusterView.State state, boolean scaled) {
         return switch (state) {
             case FORMING -> "Create";

@@ -72,7 +72,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
  * Manages the group's cluster and this host's role in it. Owns two threads: {@code bowline-cluster} reconciles this
- * host's role, and {@code bowline-cluster-lead} reconciles the cluster while this host is responsible for that.
+ * host's role, and {@code bowline-cluster-lead} reconciles the cluster while this host is the acting host.
  */
 @Component(
         immediate = true,
@@ -97,7 +97,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private final Group group;
     private final Presence presence;
     private final Catalog catalog;
-    private final AtomicBoolean historyStale = new AtomicBoolean(true); // since the history was last updated
+    private final AtomicBoolean historyStale = new AtomicBoolean(true); // true if the history needs updating
     private final Audit audit;
     private final Supplier<List<HostRow>> hosts;
     private final ClusterSlices slices;

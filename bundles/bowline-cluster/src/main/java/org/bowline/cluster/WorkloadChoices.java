@@ -31,7 +31,8 @@ final class WorkloadChoices {
     private static final Logger LOG = LoggerFactory.getLogger(WorkloadChoices.class);
 
     /**
-     * A refresh starts no more inspections after this time, because the same thread also reconciles this host's role.
+     * The time limit for a refresh. No further inspections are started once it expires, because the same thread also
+     * reconciles this host's role.
      */
     private static final Duration TIME_BUDGET = Duration.ofSeconds(1);
 
@@ -61,7 +62,7 @@ final class WorkloadChoices {
         return known;
     }
 
-    /** Makes the next {@link #refresh} inspect content, and returns whether any content is waiting for that. */
+    /** Asks the next {@link #refresh} to inspect content, and returns whether any content still needs inspecting. */
     boolean request() {
         requested = true;
         return incomplete;

@@ -142,7 +142,8 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     /**
-     * Returns the title of the latest operation and its completed hosts, or an empty string while it is in progress.
+     * Returns the title of the latest operation and the hosts on which it has completed, or an empty string if the
+     * operation is still in progress.
      */
     private static String ended(TestAgent agent) {
         return agent.clusters().operations().stream()

@@ -256,7 +256,7 @@ class ClusterTest extends FiveHosts {
         b.driver.broken = false;
         fleet.skip(Duration.ofSeconds(11));
 
-        fleet.awaitRunning("b", ""); // only a could admit b
+        fleet.awaitRunning("b", ""); // only host a could admit host b
         soon(() -> assertThat(a.driver.calls).endsWith("erased"));
     }
 

@@ -32,7 +32,7 @@ import org.bowline.testkit.Fuzz;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Three control-plane nodes and the worker {@code d} run version 1. */
+/** Tests upgrades of a cluster whose three control-plane nodes and worker {@code d} initially run version 1. */
 class ClusterUpgradeTest extends FiveHosts {
     private static final Digest ONE = new Digest(Digest.PREFIX + "1".repeat(64));
     private static final Digest TWO = new Digest(Digest.PREFIX + "2".repeat(64));
@@ -49,7 +49,7 @@ class ClusterUpgradeTest extends FiveHosts {
         fleet.awaitRunning("a b c", "d");
     }
 
-    /** Returns the versions that a, b, c and d are running, one digit each. */
+    /** Returns the versions that hosts a, b, c and d are running, as one digit per host. */
     private String versions() {
         return Stream.of(a, b, c, d)
                 .map(agent -> agent.driver
@@ -114,7 +114,7 @@ class ClusterUpgradeTest extends FiveHosts {
 
     @Test
     void aRollbackContinuesPastANodeThatStillFails() throws IOException {
-        b.driver.broken = true; // simulates b depending on a's old version
+        b.driver.broken = true; // simulates host b depending on the old version on host a
         a.change(new ClusterChange.Upgrade(TWO, false));
         awaitVersions(ClusterView.State.UPGRADE_STOPPED, "2111");
 

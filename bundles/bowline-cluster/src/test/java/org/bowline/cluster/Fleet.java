@@ -57,7 +57,10 @@ final class Fleet implements Closeable {
         skipped.addAndGet(time.toNanos());
     }
 
-    /** Advances the clock repeatedly until the condition holds, because a timer starts only when a host notices. */
+    /**
+     * Advances the clock repeatedly until the condition holds. One jump is not enough, because a host starts its timer
+     * only when it notices a change.
+     */
     void skipUntil(Duration time, BooleanSupplier condition) {
         await().until(() -> {
             boolean met = condition.getAsBoolean();

@@ -95,7 +95,7 @@ class KilledAtEachStepTest {
          * @param killed the name of the host whose agent is killed
          * @param unreachable the name of another host that may be unreachable throughout
          * @param end asserts the final state
-         * @param endWithout reaches the state that an operator can achieve if the killed agent never restarts
+         * @param endWithout performs an operator's recovery steps for the case where the killed agent never restarts
          */
         Scenario(String killed, String unreachable, Phase before, Phase given, Phase end, Phase endWithout) {
             this.killed = killed;
@@ -222,7 +222,7 @@ class KilledAtEachStepTest {
 
     /**
      * @param end asserts that the change has no steps left
-     * @param after runs after the agent was killed
+     * @param after runs after the agent has been killed
      */
     private void atEachStep(Scenario change, Phase given, Phase end, Phase after) throws IOException {
         boolean more = true;

@@ -17,7 +17,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
 import org.junit.jupiter.api.Test;
 
-/** A change completes even if the host that it depends on is lost. */
+/** Tests that a change completes even if the host that it depends on is lost. */
 class LostHostTest extends FiveHosts {
     private static final Duration LONG = Group.LEADER_LOST_TIMEOUT.plusSeconds(1);
 
@@ -83,7 +83,7 @@ class LostHostTest extends FiveHosts {
 
         soon(() -> assertThat(a.clusters().role())
                 .map(RoleState::fix)
-                .hasValue("Remove it from the cluster, and add it again."));
+                .hasValue("Remove this host from the cluster, then add it again."));
         assertThat(a.driver.running).isEmpty();
         b.change(new ClusterChange.Remove(a.id()));
         fleet.awaitRunning("b c", "");
@@ -93,7 +93,7 @@ class LostHostTest extends FiveHosts {
         assertThat(a.driver.running.orElseThrow().first()).isFalse();
     }
 
-    /** The first node may have data by then, and only an operator may decide to discard it. */
+    /** Once it has started, the first node may hold data, and only an operator may decide to discard that data. */
     @Test
     void aClusterIsNotBootstrappedAgainOnceItsFirstNodeHasStarted() throws IOException {
         b.driver.broken = true;
@@ -102,7 +102,8 @@ class LostHostTest extends FiveHosts {
         String id = b.view().cluster().orElseThrow().id();
         a.stop();
 
-        // b times out its own join after 60 s, by which time a has been unreachable for longer than LOST
+        // host b's join times out after 60 s, by which time host a has been unreachable for longer than the leader-lost
+        // timeout
         fleet.skipUntil(LONG, () -> reason(b).contains("must be running"));
         b.driver.broken = false;
 
@@ -118,7 +119,9 @@ class LostHostTest extends FiveHosts {
                 .orElseThrow();
     }
 
-    /** Otherwise its data would be erased if the other nodes bootstrapped a new cluster in the meantime. */
+    /**
+     * If the node ran its role, its data would be erased if the other nodes bootstrapped a new cluster in the meantime.
+     */
     @Test
     void theFirstNodeRunsNothingWhileItHasNoQuorum() throws IOException {
         a.driver.slow = true;

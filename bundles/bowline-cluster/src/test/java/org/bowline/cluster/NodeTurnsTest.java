@@ -15,7 +15,7 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.cluster.RoleState.State;
 import org.junit.jupiter.api.Test;
 
-/** Nodes join and leave one at a time, and a node that is stuck does not block the others. */
+/** Tests that nodes join and leave one at a time, and that a stuck node does not block the others. */
 class NodeTurnsTest extends FiveHosts {
     @Test
     void aNodeThatCannotBeExpelledDoesNotBlockOthers() throws IOException {
@@ -58,7 +58,7 @@ class NodeTurnsTest extends FiveHosts {
                 .toList();
     }
 
-    /** Otherwise its data would be erased when it reconnects. */
+    /** If the node were removed, its data would be erased when it reconnected. */
     @Test
     void theOnlyJoinedNodeIsNotRemovedWhileItIsUnreachable() throws IOException {
         a.create(fleet.roles("a", ""));

@@ -69,7 +69,7 @@ final class TestAgent implements Closeable {
         start();
     }
 
-    /** Starts the module. After a stop, it reloads its state from disk. */
+    /** Starts the module. If it was stopped earlier, it reloads its state from disk. */
     void start() throws IOException {
         clusters = new GroupClusters(
                 host.data().resolve("cluster"),
@@ -108,7 +108,7 @@ final class TestAgent implements Closeable {
         threads.awaitEnd();
     }
 
-    /** Stops the agent and makes it unreachable for the other hosts. */
+    /** Stops the agent and makes it unreachable from the other hosts. */
     void stop() {
         stopClusters();
         on = false;
@@ -154,7 +154,7 @@ final class TestAgent implements Closeable {
         change(new ClusterChange.Create("edge", FakeDriver.NAME, Optional.empty(), nodes));
     }
 
-    /** Runs the action while this host plans the calling thread's next change. */
+    /** Arranges for the action to run while this host is planning the next change made by the calling thread. */
     void duringNextPlan(Action other) {
         duringNextPlan.set(other);
     }

@@ -31,7 +31,7 @@ final class AgentInstallations {
 
     /**
      * @param running the installation that the launcher started; null if the launcher cannot switch installations
-     * @param trial the ID of the request for which this agent is on trial; null or empty if there is none
+     * @param trial the ID of the request that started this agent's trial; null or empty if there is none
      */
     AgentInstallations(Path folder, @Nullable String running, @Nullable String trial) {
         this.folder = folder;
@@ -39,7 +39,7 @@ final class AgentInstallations {
         this.trial = trial == null ? "" : trial;
     }
 
-    /** Returns whether this JVM runs from the given installation directory. An empty name matches any. */
+    /** Returns whether this JVM is running from the given installation directory. An empty name always matches. */
     boolean runsFrom(String home) {
         return home.isEmpty() || home.equals(running);
     }
@@ -59,7 +59,10 @@ final class AgentInstallations {
         return exists ? Optional.empty() : Optional.of("there is no installation directory for release " + home);
     }
 
-    /** Requests a trial start of the installation when this JVM exits with {@link AgentProcess#RESTART_EXIT_CODE}. */
+    /**
+     * Asks the launcher to start the given installation on trial after this JVM exits with {@link
+     * AgentProcess#RESTART_EXIT_CODE}.
+     */
     void requestTrial(String requestId, String home, Duration limit) {
         write(NEXT, "%s %s %d".formatted(requestId, home, limit.toSeconds()));
     }

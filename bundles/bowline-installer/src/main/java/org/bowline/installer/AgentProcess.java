@@ -5,10 +5,13 @@ interface AgentProcess {
     /** The exit code that makes the launcher restart the agent. */
     int RESTART_EXIT_CODE = 75;
 
-    /** Halts the process immediately, without stopping modules, since one may hang. The launcher restarts it. */
+    /**
+     * Halts the process immediately, so that the launcher restarts it. Modules are not stopped, because one of them may
+     * be stuck.
+     */
     void killForRestart();
 
-    /** Starts an orderly shutdown. The launcher then restarts the agent from the installation that it selects. */
+    /** Starts an orderly shutdown. The launcher then selects an installation and restarts the agent from it. */
     void shutDownForRestart();
 
     /** Halts the process at this step if a test has requested it, to simulate a power failure. */

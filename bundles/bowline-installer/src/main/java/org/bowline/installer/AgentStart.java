@@ -17,7 +17,7 @@ import org.bowline.base.installer.InstallerState;
 final class AgentStart {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
-    /** The startup timeout without Karaf's cache, when all modules must be installed first. */
+    /** The startup timeout when Karaf's cache is empty and all modules must be installed first. */
     static final Duration MAX_TIMEOUT = Duration.ofSeconds(180);
 
     private final InstalledFeatures karaf;
@@ -71,7 +71,10 @@ final class AgentStart {
         return time.elapsed().minus(startedAt).compareTo(limit) > 0;
     }
 
-    /** Returns the state without this start in its attempt count, because resuming the request counts it again. */
+    /**
+     * Returns the state with this start subtracted from the attempt count, because it will be counted again when the
+     * request is resumed.
+     */
     InstallerState uncounted(InstallerState now) {
         return counted ? now.withAttempts(now.attempts() - 1) : now;
     }

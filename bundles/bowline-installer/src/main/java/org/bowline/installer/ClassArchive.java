@@ -21,8 +21,8 @@ record ClassArchive(Path file) {
     private static final String COMMANDS = "com.sun.management:type=DiagnosticCommand";
 
     /**
-     * Writes the archive unless it exists, which pauses the whole JVM for a few seconds. A failure only makes the next
-     * start slower.
+     * Writes the archive if it does not exist yet. Writing pauses the whole JVM for a few seconds. If it fails, the
+     * only consequence is a slower next start.
      */
     void write() {
         if (Files.exists(file)) {

@@ -18,7 +18,7 @@ final class FailedComponentRestarter {
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_DELAY = Duration.ofSeconds(15);
 
-    /** The error of a component that failed only because one of its dependencies failed. */
+    /** The error message of a component that failed only because one of its dependencies failed. */
     private static final String CONSEQUENCE = "Unable to get service for reference";
 
     private final InstalledFeatures karaf;

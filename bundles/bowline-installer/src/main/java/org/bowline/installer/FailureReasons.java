@@ -16,7 +16,10 @@ final class FailureReasons {
 
     private FailureReasons() {}
 
-    /** Summarises the root cause. For a resolver error, uses the innermost message, which names what is missing. */
+    /**
+     * Summarises the root cause. For a resolver error, the innermost message is used, because it names the missing
+     * requirement.
+     */
     static String of(Throwable thrown) {
         Throwable root = thrown;
         while (root.getCause() != null && root.getCause() != root) {

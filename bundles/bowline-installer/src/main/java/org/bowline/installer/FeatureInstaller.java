@@ -14,7 +14,7 @@ import org.bowline.base.installer.InstallerTimeouts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Installs a set of features and waits until it works. Not thread-safe. */
+/** Installs a set of features and waits until they are healthy. Not thread-safe. */
 final class FeatureInstaller {
     private static final Logger LOG = LoggerFactory.getLogger(FeatureInstaller.class);
 
@@ -54,7 +54,7 @@ final class FeatureInstaller {
         return !name.equals(INSTALLER_FEATURE) && (name.startsWith(MODULE_PREFIX) || known.contains(name));
     }
 
-    /** Returns whether the features are installed and their OSGi bundles are active in the expected versions. */
+    /** Returns whether the features are installed and the expected versions of their OSGi bundles are active. */
     private boolean isInstalled(FeatureVersions features, FeatureVersions known, PostInstallCheck verifier) {
         return installed(known).equals(features)
                 && verifier.bundleProblem(snapshot(verifier)).isEmpty();
@@ -121,8 +121,8 @@ final class FeatureInstaller {
                         .formatted(
                                 limit.toSeconds(),
                                 stopping.map(one -> one.name() + " " + one.version())
-                                        .map(one -> one + " hangs while stopping")
-                                        .orElse("a module hangs while starting or stopping")),
+                                        .map(one -> one + " is stuck while stopping")
+                                        .orElse("a module is stuck while starting or stopping")),
                 stopping.isPresent());
     }
 
@@ -152,7 +152,7 @@ final class FeatureInstaller {
         }
     }
 
-    /** Retries the OSGi bundles that did not resolve when the agent started. */
+    /** Tries again to start the OSGi bundles that failed to resolve at startup. */
     void startUnresolved() throws InterruptedException {
         try {
             calls.within(RETRY_TIMEOUT, Executors.callable(karaf::startUnresolved));
@@ -179,7 +179,10 @@ final class FeatureInstaller {
         }
     }
 
-    /** Aborts during shutdown, when component states are meaningless. The next start checks the installation. */
+    /**
+     * Aborts if the agent is shutting down, because component states are then meaningless. The installation is checked
+     * on the next start instead.
+     */
     void abortIfStopping() throws InterruptedException {
         if (karaf.ending()) {
             throw new InterruptedException("the agent is shutting down");

@@ -28,7 +28,7 @@ interface InstalledFeatures {
      */
     ComponentSnapshot snapshot(Set<String> more);
 
-    /** Returns the exceptions that a failed component threw and their locations, or an empty string. */
+    /** Returns the exceptions that a failed component threw and where they were thrown, or an empty string. */
     String causes(String name);
 
     /**

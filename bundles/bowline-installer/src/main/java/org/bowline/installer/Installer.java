@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes the install requests in {@code <data>/update}. Running this service wakes the installer. It also polls once
- * a second, or less often when no service has changed for a minute. Owns two threads: {@code bowline-installer-watch}
- * runs the state machine, and {@code bowline-installer} calls the features service.
+ * Executes the install requests in {@code <data>/update}. Calling {@link #run} wakes the installer. The installer also
+ * polls once a second, or less often when no service has changed for a minute. Owns two threads: {@code
+ * bowline-installer-watch} runs the state machine, and {@code bowline-installer} calls the features service.
  *
  * <p>This OSGi bundle has start level 20, after the features service (15) and before all modules (30), so that it is
  * already running if a module hangs during startup.
@@ -36,7 +36,7 @@ public final class Installer implements Runnable {
     private static final Duration STOP = Duration.ofSeconds(5);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(10);
-    private static final int IDLE_ROUNDS = 12; // rounds between component checks while idle; each takes 5 ms
+    private static final int IDLE_ROUNDS = 12; // rounds between component checks while idle; a check takes 5 ms
 
     private final BundleContext context;
     private final FeaturesService service;
@@ -147,7 +147,10 @@ public final class Installer implements Runnable {
         }
     }
 
-    /** Restarts failed components. Not called during a request, where a failure must cause a rollback instead. */
+    /**
+     * Restarts failed components. This is not called while a request is in progress, because a failure must then
+     * trigger a rollback.
+     */
     private String retryFailed() {
         return karaf.ending() ? "" : failed.retry(karaf.snapshot(Set.of()));
     }
@@ -168,7 +171,10 @@ public final class Installer implements Runnable {
         }
     }
 
-    /** Halts for tests, but only during a request: the same event also occurs when the agent's own features install. */
+    /**
+     * Halts the process if a test has asked for it. This applies only during an install request, because the same event
+     * is also fired when the agent's built-in features are installed.
+     */
     private void haltIfRequested(DeploymentEvent event) {
         if (event == DeploymentEvent.BUNDLES_INSTALLED && changes.calling()) {
             jvm.at("in-call");

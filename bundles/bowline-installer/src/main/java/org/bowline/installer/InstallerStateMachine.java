@@ -67,12 +67,12 @@ final class InstallerStateMachine {
         return state == null || state.phase() == InstallPhase.INSTALLED ? BUSY_INTERVAL : IDLE_INTERVAL;
     }
 
-    /** Returns whether there is no unfinished request that the next start would resume. */
+    /** Returns true unless there is an unfinished request that would be resumed on the next start. */
     boolean isIdle() {
         return state != null && !phase().isUnfinished();
     }
 
-    /** Returns the phase of the last request. A restart for a request counts as installing. Thread-safe. */
+    /** Returns the phase of the last request, or {@code INSTALLING} while restarting for a request. Thread-safe. */
     InstallPhase phase() {
         return shuttingDown ? InstallPhase.INSTALLING : state == null ? InstallPhase.IDLE : state.phase();
     }
@@ -119,7 +119,7 @@ final class InstallerStateMachine {
             if (!settled && !now.features().equals(now.fallback().features())) {
                 restoreCommitted(now);
             } else if (!settled && lost.isPresent() && !found.features().isEmpty()) {
-                // the features service does not detect this; features are empty after a clean start, so it cannot loop
+                // Karaf does not detect this. A clean start has no features, so this cannot cause a restart loop.
                 throw new RestartRequiredException(
                         lost.get() + " is missing, possibly because of a power failure", true);
             }
@@ -177,7 +177,7 @@ final class InstallerStateMachine {
         }
     }
 
-    /** Exits this JVM so that the launcher starts another installation on trial, which completes the request. */
+    /** Exits the JVM so that the launcher starts the other installation on trial. That agent completes the request. */
     private void shutDownForRestart(InstallerState begun, InstallRequest requested)
             throws RestartRequiredException, InterruptedException {
         Optional<String> problem = installations.problem(requested.home());
@@ -201,7 +201,7 @@ final class InstallerStateMachine {
         } else if (!id.equals(now.requestId())) {
             revert(now, "the install request was withdrawn");
         } else if (!start.isSameVersion(now) && !installations.onTrial(id)) {
-            commit(now, InstallRequest.read(file)); // the trial passed, or the launcher would have rolled back
+            commit(now, InstallRequest.read(file)); // the launcher has not rolled back, so the trial passed
         } else if (returned.isPresent() && !installations.onTrial(id)) {
             revert(now, returned.get());
         } else if (now.attempts() >= MAX_ATTEMPTS) {
@@ -382,7 +382,7 @@ final class InstallerStateMachine {
         jvm.killForRestart();
     }
 
-    /** Returns all features that a request has installed, including plug-ins. */
+    /** Returns all features that were installed by any request, including plug-ins. */
     private FeatureVersions known(InstallerState now) {
         FeatureVersions known = now.fallback().features().merge(now.features());
         return request == null ? known : known.merge(request.features());

@@ -39,7 +39,10 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
 
     private static final String RESOLVER = "org.ops4j.pax.url.mvn"; // a PID
 
-    /** The property with the final start level. The level that Karaf reports to bundles is not the one it reaches. */
+    /**
+     * The property that holds the final start level. The level that Karaf reports to OSGi bundles differs from the one
+     * it eventually reaches.
+     */
     private static final String LAST_LEVEL = "bowline.startlevel";
 
     private static final String ROOT = FeaturesService.ROOT_REGION;
@@ -105,7 +108,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
     /**
      * Waits for the asynchronous feature update, which does not report failures, by queuing a simulation behind it.
      * Simulating the removal of all features takes milliseconds, whereas resolving the whole set takes seconds on a
-     * busy host. At INFO level, Karaf then logs all bundles as to be uninstalled, but none is.
+     * busy host. At INFO level, Karaf then logs that all bundles will be uninstalled, but none actually are.
      */
     private void awaitFeaturesThread() {
         try {
@@ -137,7 +140,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
         }
     }
 
-    /** Simulates the change again, to find the reason. */
+    /** Repeats the change as a simulation to find out why it failed. */
     private Exception refusal(Set<String> before, Set<String> after) {
         Set<String> added = new HashSet<>(after);
         added.removeAll(before);

@@ -13,7 +13,7 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
         return bundleProblem(snapshot).or(() -> failure(snapshot)).or(() -> unsatisfied(snapshot));
     }
 
-    /** Checks that each OSGi bundle is active in the expected version, and not installed in any other version. */
+    /** Checks that the expected version of each OSGi bundle is active and that no other version is installed. */
     Optional<String> bundleProblem(ComponentSnapshot snapshot) {
         for (Map.Entry<String, String> expected : bundles.versions().entrySet()) {
             List<ComponentSnapshot.BundleStatus> found = snapshot.named(expected.getKey());
@@ -31,7 +31,7 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
             }
             ComponentSnapshot.BundleStatus one = found.get(0);
             if (!one.version().equals(expected.getValue())) {
-                return Optional.of("%s is installed in version %s instead of %s"
+                return Optional.of("%s is at version %s instead of %s"
                         .formatted(one.name(), one.version(), expected.getValue()));
             }
             if (!one.active()) {

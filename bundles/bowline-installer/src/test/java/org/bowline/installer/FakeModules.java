@@ -34,7 +34,7 @@ final class FakeModules implements InstalledFeatures {
     /** Features (such as {@code bowline-a/2}) and repositories that the features service rejects, with the reason. */
     final Map<String, String> refused = new HashMap<>();
 
-    /** The numbers of the calls that apply the set but start none of its OSGi bundles. */
+    /** The sequence numbers of the calls that install the features but do not start any of their OSGi bundles. */
     final Set<Integer> halfDone = new HashSet<>();
 
     /** A feature that hangs during activation. */
@@ -43,9 +43,9 @@ final class FakeModules implements InstalledFeatures {
     /** A feature that hangs while stopping. */
     String stuck = "";
 
-    private String stopping = ""; // the OSGi bundle that currently hangs while stopping
+    private String stopping = ""; // the OSGi bundle that is currently stuck stopping
 
-    /** The components that each call restarted. */
+    /** The components restarted by each call. */
     final List<String> restarted = new ArrayList<>();
 
     Runnable onApply = () -> {};

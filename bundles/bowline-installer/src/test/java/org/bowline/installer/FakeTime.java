@@ -3,7 +3,7 @@ package org.bowline.installer;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A clock that advances only on a pause or when the test advances it. */
+/** A clock that advances only when {@code pause} is called or the test moves it forward. */
 final class FakeTime implements InstallerClock {
     private Duration passed = Duration.ofDays(1);
 

@@ -105,7 +105,7 @@ class InstallerRestartTest extends InstallerFixture {
 
         assertThat(kills).isEqualTo(2);
         assertThat(state()).containsEntry("phase", "returned");
-        assertThat(state().getProperty("reason")).endsWith("org.bowline.a 1 hangs while stopping");
+        assertThat(state().getProperty("reason")).endsWith("org.bowline.a 1 is stuck while stopping");
     }
 
     @Test

@@ -185,7 +185,10 @@ public final class GroupUpdates implements Updates, HealthCheck {
         verifyRounds = new ReconcileLoop("bowline-update-verify", this::verifyAll);
     }
 
-    /** Wakes the installer. If its service is unavailable, it still finds the request file within ten seconds. */
+    /**
+     * Wakes the installer. If the wake-up service is unavailable, the installer finds the request file by polling
+     * within ten seconds.
+     */
     private void wakeInstaller() {
         Runnable wakeUp = installer;
         if (wakeUp != null) {
@@ -221,7 +224,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
         listeners.notifyListeners();
     }
 
-    /** Verifies newly added release files. Reads only the first 512 bytes of content that is not a release. */
+    /** Verifies newly added release files. For content that is not a release, only the first 512 bytes are read. */
     private Duration verifyAll() {
         String keys = verifier.refresh().fingerprint();
         boolean foundChanges = !keys.equals(lastKeys);

@@ -19,8 +19,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Exposes the rollouts seen since this module started as operations, with one step per host. Thread-safe. */
-@Component(immediate = true) // records rollouts even while nobody uses the service
+/** Exposes each rollout seen since this module started as an operation with one step per host. Thread-safe. */
+@Component(immediate = true) // so that rollouts are recorded even while the service is unused
 public final class RolloutOperations implements Operations {
     private static final int MAX_OPERATIONS = 20;
 
@@ -69,10 +69,10 @@ public final class RolloutOperations implements Operations {
     }
 
     /**
-     * Ends an operation with the outcome from the group's history. This host may have been disconnected when the
-     * rollout ended.
+     * Marks an operation as ended, using the outcome recorded in the group's history, because this host may have been
+     * disconnected when the rollout ended.
      *
-     * @param explanation the reason to use if the history has no outcome
+     * @param explanation the reason to report if the history contains no outcome
      */
     private Operation ended(Operation old, String explanation) {
         Optional<RolloutHistoryEntry> past = updates.views().ended(old.since());

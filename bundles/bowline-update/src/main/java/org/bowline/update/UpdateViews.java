@@ -71,7 +71,8 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     }
 
     /**
-     * Returns the desired features. If this host runs the desired agent, omits those that the agent already includes.
+     * Returns the desired features. If this host is already running the desired agent, the features built into that
+     * agent are omitted.
      */
     private List<ExtraFeature> desiredParts(ReleaseSlice.Snapshot now) {
         List<ExtraFeature> parts = now.desiredReleases().parts();
@@ -124,7 +125,8 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     /**
      * The current or most recent rollout.
      *
-     * @param known whether the group's state has been loaded; until then, a rollout may exist even if it is empty here
+     * @param known whether the group's state has been loaded; if false, an empty {@code rollout} does not mean that
+     *     there is no rollout
      */
     record Newest(boolean known, Optional<RolloutView> rollout) {}
 
@@ -240,7 +242,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
         });
     }
 
-    /** Returns the plan for a rollout without a new release, that is, a rollback or a removal. */
+    /** Returns the plan for a rollout that installs no new release (a rollback or a removal). */
     private UpdatePlan planChange(
             ReleaseSlice.Snapshot now,
             String title,

@@ -77,7 +77,7 @@ class CanaryTest {
         order();
         awaitLane(canary, HostRollout.State.DONE);
 
-        String reason = "a module hangs while starting or stopping";
+        String reason = "a module is stuck while starting or stopping";
         canary.installer.restartClean(reason, "bowline-audit/0.0.9");
 
         awaitLane(canary, HostRollout.State.INSTALLING);
@@ -146,7 +146,10 @@ class CanaryTest {
         leader.updates().start(fleet.share(release), 0, ADMIN);
     }
 
-    /** Keeps advancing the clock, because the leader may see the canary finish later than the test does. */
+    /**
+     * Keeps advancing the clock, because the leader may not notice that the canary has finished until after the test
+     * does.
+     */
     private void awaitCompletion() {
         soon(() -> {
             fleet.skip(CANARY);

@@ -96,7 +96,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         thread.execute(() -> rollBack(reason));
     }
 
-    /** Simulates a restart without Karaf's cache after a hang, before the committed features are restored. */
+    /** Simulates a restart with Karaf's cache cleared after a hang. The committed features are not restored yet. */
     void restartClean(String reason, String installed) {
         thread.execute(() -> {
             phase = "returned";
@@ -137,7 +137,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         state("");
     }
 
-    /** Simulates a manual upgrade in place, after which only the ID of the pending request is known. */
+    /** Simulates a manual in-place upgrade, after which the installer knows only the ID of the pending request. */
     void upgrade(String installed) {
         thread.execute(() -> {
             order = read("order.properties").getProperty("id");

@@ -41,13 +41,13 @@ import org.bowline.update.release.ReleaseBuilder;
 import org.bowline.update.release.ReleaseBuilder.Publisher;
 import org.bowline.update.release.ReleaseInstallations;
 
-/** The hosts of one test. Each runs the update module with a fake installer and in-memory services. */
+/** The hosts in a test. Each runs the update module with a fake installer and in-memory services. */
 final class Fleet implements AutoCloseable {
     static final Actor ADMIN = new Actor("admin", "rest");
     static final String BUILT_IN =
             "bowline-audit/0.1.0 bowline-content/0.1.0 bowline-group/0.1.0 bowline-local-ui/0.1.0";
 
-    /** The built-in features with the next version of the content module. */
+    /** The built-in features, with the content module upgraded to its next version. */
     static final String CONTENT_NEXT = BUILT_IN.replace("bowline-content/0.1.0", "bowline-content/0.1.1");
 
     final Publisher publisher = new Publisher();

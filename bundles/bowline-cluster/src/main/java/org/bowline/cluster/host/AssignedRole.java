@@ -15,7 +15,7 @@ import org.bowline.cluster.state.ClusterSlices;
  * @param driver the name of the driver that runs the role
  * @param group the id of the group that assigned the role
  * @param revision the group's revision at the time of the assignment
- * @param version the last assigned {@link RoleReport#version}
+ * @param version the {@link RoleReport#version} that was last assigned
  * @param nodes a hash of the cluster's nodes at the time of the assignment
  * @param restarts the number of requested restarts that this host has performed
  */

@@ -23,7 +23,8 @@ import org.bowline.cluster.state.ClusterSlices;
 /**
  * Manages the cluster secret. It is generated on the host that creates the cluster and shared only between nodes, over
  * {@code cluster/1}. The replicated log contains only its hash. The client sends the cluster id, and the server
- * responds with the secret or closes the channel. Both use {@link Frames}. Hosts that are not nodes are rejected.
+ * responds with the secret or closes the channel. Both messages are sent as {@link Frames}. Requests from hosts outside
+ * the cluster are rejected.
  *
  * @param folder this module's data directory, which must exist
  */
@@ -48,7 +49,7 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
     /**
      * Returns the cluster's secret, fetching it from another node if it is not stored locally.
      *
-     * @throws IOException if no node that has the secret is reachable
+     * @throws IOException if none of the reachable nodes has the secret
      */
     String get(Cluster cluster) throws IOException {
         Optional<String> local = load(cluster.id());

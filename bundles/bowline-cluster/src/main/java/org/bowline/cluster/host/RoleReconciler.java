@@ -40,7 +40,10 @@ public final class RoleReconciler {
     /** A shorter interval while the role is starting, because a user is waiting for it. */
     private static final Duration STARTING_INTERVAL = Duration.ofMillis(500);
 
-    /** The polling interval without a role. There is no notification when a driver is added or removed. */
+    /**
+     * The polling interval while this host has no role. Polling is needed because adding or removing a driver does not
+     * trigger a notification.
+     */
     private static final Duration IDLE = Duration.ofSeconds(15);
 
     /** How long a driver may be unavailable during an update before the role is reported as failed. */
@@ -52,7 +55,7 @@ public final class RoleReconciler {
     private final RoleDrivers drivers;
     private final ClusterSecrets secrets;
     private final StateFile roleFile;
-    private final StateFile restored; // exists from a restore until this host starts a new role
+    private final StateFile restored; // created by a restore; deleted when this host starts a new role
     private final LongSupplier nanos;
     private @Nullable Long driverMissingSince; // monotonic time
     private String lastProblem = ""; // the last logged error; empty if the last round succeeded
@@ -152,7 +155,7 @@ public final class RoleReconciler {
                 || snapshot.leaving().containsKey(snapshot.view().self());
     }
 
-    /** Returns this host's node if it should be running now. */
+    /** Returns this host's node, or empty if the node should not be running at the moment. */
     private static Optional<Node> activeNode(Snapshot snapshot, Cluster cluster) {
         HostId self = snapshot.view().self();
         long link = snapshot.view().member(self).map(Member::link).orElse(0L);
@@ -181,8 +184,8 @@ public final class RoleReconciler {
             return;
         }
         if (driver.joinsInOrder() && !(driver instanceof RolesOnlyDriver) && hasLostData(snapshot, cluster)) {
-            String reason = "This host was restored without the data of its role";
-            report(now, RoleState.failed(reason, "Remove it from the cluster, and add it again."));
+            String reason = "This host was restored without the data for its cluster role";
+            report(now, RoleState.failed(reason, "Remove this host from the cluster, then add it again."));
             return;
         }
         RoleState next;
@@ -215,8 +218,8 @@ public final class RoleReconciler {
     }
 
     /**
-     * Whether this node has lost data that the other nodes expect it to have. It must then be admitted again, or it
-     * could bootstrap a second cluster, or vote in the existing one without its history.
+     * Whether this node has lost data that the other nodes expect it to have. If so, it must be admitted again.
+     * Otherwise it could bootstrap a second cluster, or vote in the existing cluster without its history.
      */
     private boolean hasLostData(Snapshot snapshot, Cluster cluster) {
         HostId self = snapshot.view().self();
@@ -229,7 +232,10 @@ public final class RoleReconciler {
                                 && !node.host().equals(self));
     }
 
-    /** Reports a missing driver as starting at first, because it may be updating, and later as failed. */
+    /**
+     * Returns the state to report while the driver is missing: starting at first, because the driver may be in the
+     * middle of an update, and failed after the grace period.
+     */
     private RoleState withoutDriver(String driver) {
         long now = nanos.getAsLong();
         long since = driverMissingSince == null ? now : driverMissingSince;

@@ -13,13 +13,14 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role status that a host publishes in presence under {@link #KEY}.
+ * The role status that a host publishes to the presence service under {@link #KEY}.
  *
  * @param cluster the id of the cluster in which the host has a role; empty if it has none
  * @param left the revision of the {@link org.bowline.api.cluster.PendingRoleRemoval} that the host has completed; 0 if
  *     none
  * @param role the state of the role; null if the host has no role
- * @param version a hash of the provider version that the report refers to; 0 from releases without upgrade support
+ * @param version a hash of the provider version that the report refers to; 0 if the host's release does not support
+ *     upgrades
  * @param restarts the number of requested restarts that the host has started
  */
 public record RoleReport(
@@ -46,12 +47,14 @@ public record RoleReport(
                 && (version == 0 || version == version(desired.providerOf(node.host())));
     }
 
-    /** Returns a hash of the provider version that is compact enough for presence and identical on every host. */
+    /**
+     * Returns a hash of the provider version. It is small enough for a presence report and is the same on every host.
+     */
     static int version(Cluster.Provider provider) {
         return (provider.content() + " " + new TreeMap<>(provider.images())).hashCode();
     }
 
-    /** Serialises the report. If it is too large, trailing facts are replaced with a count of those omitted. */
+    /** Serialises the report. If it is too large, the last facts are dropped and replaced with a count. */
     public byte[] bytes() {
         if (role == null) {
             return write(null);

@@ -40,7 +40,9 @@ import org.slf4j.LoggerFactory;
 public final class ClusterReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterReconciler.class);
 
-    /** The polling interval for changes that trigger no notification. Presence updates wake the loop immediately. */
+    /**
+     * The polling interval for changes that do not trigger a notification. Presence updates wake the loop immediately.
+     */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
@@ -281,7 +283,9 @@ public final class ClusterReconciler {
         return begins == null || nanos.getAsLong() - begins >= 0;
     }
 
-    /** Schedules a retry so that other nodes can go first. Returns whether a new failure reason was committed. */
+    /**
+     * Schedules a retry for later so that other nodes can proceed. Returns whether a new failure reason was committed.
+     */
     private boolean scheduleRetry(Snapshot snapshot, Node node, IOException cause) throws IOException {
         notBefore.put(node.host(), nanos.getAsLong() + RETRY_DELAY.toNanos());
         String reason = String.valueOf(cause.getMessage());

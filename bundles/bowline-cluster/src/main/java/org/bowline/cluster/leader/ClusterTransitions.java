@@ -45,9 +45,9 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
     }
 
     /**
-     * Returns the desired voters. An unreachable host is included only if it was already a current or desired voter,
-     * because this host may have just started and not received any heartbeats yet. A leaving node remains a voter until
-     * it has left, because it may be the last one running.
+     * Returns the desired voters. An unreachable host is included only if it is already a current or desired voter. It
+     * is not dropped, because this host may have just started and may not have received any heartbeats yet. A leaving
+     * node remains a voter until it has left, because it may be the last one running.
      */
     Set<HostId> voters(Set<HostId> before) {
         Set<HostId> voters = new TreeSet<>();

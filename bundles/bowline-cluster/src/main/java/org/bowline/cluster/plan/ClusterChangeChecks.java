@@ -17,7 +17,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
-/** Checks against one snapshot whether a cluster change is allowed. Never blocks. */
+/** Checks whether a cluster change is allowed, based on a single snapshot. Never blocks. */
 public final class ClusterChangeChecks {
     private final Snapshot snapshot;
     private final GroupView view;
@@ -65,7 +65,10 @@ public final class ClusterChangeChecks {
                 : toLead(cluster);
     }
 
-    /** Returns the nodes that can admit and remove others: the joined control-plane nodes, or else all leaders. */
+    /**
+     * Returns the nodes that can admit and remove other nodes. These are the control-plane nodes that have joined or,
+     * if there are none, all leaders.
+     */
     private static Set<HostId> needed(Cluster cluster) {
         Set<HostId> up = cluster.nodes().stream()
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)

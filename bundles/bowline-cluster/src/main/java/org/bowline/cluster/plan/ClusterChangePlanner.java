@@ -75,7 +75,8 @@ public final class ClusterChangePlanner {
     /**
      * Creates a planner for a single change.
      *
-     * @param inCatalog returns a precondition that a content item stays in the catalog, or empty if it is not there
+     * @param inCatalog returns a precondition that requires a content item to still be in the catalog, or empty if the
+     *     item is not in the catalog
      * @param ids generates ids for new clusters
      */
     public ClusterChangePlanner(
@@ -181,7 +182,7 @@ public final class ClusterChangePlanner {
         return new Provider(driver, content.orElse(null), title, images);
     }
 
-    /** Makes the change fail if another leader removes an archive with one of these images at the same time. */
+    /** Makes the change fail if another leader concurrently removes an archive that contains one of these images. */
     private void requireArchives(Collection<Digest> images) {
         catalog.items().stream()
                 .filter(item -> item.images().stream().anyMatch(image -> images.contains(image.digest())))
@@ -326,7 +327,10 @@ public final class ClusterChangePlanner {
         return cluster.with(cluster.phase(), nodes);
     }
 
-    /** Removes a node that never started. Any other node is marked as leaving, because it must be expelled first. */
+    /**
+     * Removes the node immediately if it never started. Otherwise marks it as leaving, because it must be expelled
+     * first.
+     */
     private static Cluster without(Cluster cluster, HostId host) {
         List<Node> nodes = new ArrayList<>();
         for (Node node : cluster.nodes()) {

@@ -12,11 +12,14 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 
 /**
- * The preflight results of the hosts in a plan, formatted for display. A finding that all hosts share is about the
- * content, so it is shown once. Other findings are shown with the host name.
+ * The preflight results of the hosts in a plan, formatted for display. A finding reported by every host concerns the
+ * content itself, so it is shown only once. Other findings are shown with the host name.
  */
 record HostFindings(GroupView view, Map<HostId, Preflight> byHost) {
-    /** Describes what the host would run, as a suffix for a sentence. Empty if the host reported nothing. */
+    /**
+     * Returns a description of what the host would run, to be appended to a sentence, or an empty string if the host
+     * reported nothing.
+     */
     String runs(HostId host) {
         String runs = byHost.getOrDefault(host, Preflight.PASSED).runs();
         return runs.isEmpty() ? "" : ". " + runs;

@@ -152,7 +152,10 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
         return warning.isEmpty() ? List.of() : List.of(warning);
     }
 
-    /** Returns a warning if the number of control-plane nodes is even and not zero, or else an empty string. */
+    /**
+     * Returns a warning if the cluster has an even, non-zero number of control-plane nodes; otherwise returns an empty
+     * string.
+     */
     public static String warning(Cluster cluster) {
         long leaders = cluster.nodes().stream().filter(Node::leads).count();
         return leaders % 2 == 1 || leaders == 0

@@ -29,7 +29,10 @@ final class NodeProtocol {
 
     private NodeProtocol() {}
 
-    /** Requests a preflight check or logs from a driver. If both are null, it requests credentials. */
+    /**
+     * A request to a driver for a preflight check or for logs. If {@code check} and {@code logs} are both null, it is a
+     * request for credentials.
+     */
     record Request(
             String driver, @Nullable Check check, @Nullable Logs logs) {}
 

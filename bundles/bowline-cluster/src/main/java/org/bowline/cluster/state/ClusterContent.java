@@ -12,7 +12,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Declares the content and images of every version that a node runs, and of the version that a rollback restores. */
+/**
+ * Reports which content and images the cluster is using: those of every version that a node is running, and those of
+ * the version that a rollback would restore.
+ */
 @Component
 public final class ClusterContent implements ContentUser {
     private final ClusterSlices slices;
@@ -29,7 +32,7 @@ public final class ClusterContent implements ContentUser {
         snapshot.cluster().ifPresent(cluster -> {
             String user = "cluster " + cluster.name();
             add(users, cluster.provider(), user);
-            cluster.upgrade().steps().forEach(step -> add(users, step.version(), user + " until its upgrade ends"));
+            cluster.upgrade().steps().forEach(step -> add(users, step.version(), user + " until its upgrade finishes"));
             add(users, cluster.upgrade().previous(), user + " for a rollback");
         });
         return new Needs(users, List.of(snapshot.unchanged()));

@@ -57,7 +57,7 @@ public final class ClusterSlices {
             return cluster().flatMap(cluster -> cluster.node(host));
         }
 
-        /** Returns a precondition that the cluster has not changed since this snapshot. */
+        /** Returns a precondition that requires the cluster to be unchanged since this snapshot. */
         public Precondition unchanged() {
             return new Precondition(
                     Cluster.SLICE, Cluster.KEY, entry.map(Entry::revision).orElse(Precondition.ABSENT));
@@ -99,7 +99,10 @@ public final class ClusterSlices {
         return leaving;
     }
 
-    /** Returns a precondition that the item's catalog entry is unchanged, or empty if it is not in the catalog. */
+    /**
+     * Returns a precondition that requires the item's catalog entry to be unchanged, or empty if the item is not in the
+     * catalog.
+     */
     public Optional<Precondition> inCatalog(Digest content) {
         return contents.get(content.value()).map(entry -> contents.unchanged(content.value(), entry));
     }

@@ -57,7 +57,7 @@ record NeedsCheck(Optional<Images> images, Path network) {
             LocalPorts.problem(socket, port.endsWith(UDP))
                     .ifPresent(problem -> taken.add(new Reason(
                             Refusal.PORT_TAKEN,
-                            "Port %s cannot be opened at %s: %s".formatted(port, address, problem))));
+                            "Port %s cannot be opened on %s: %s".formatted(port, address, problem))));
         }
         return taken;
     }

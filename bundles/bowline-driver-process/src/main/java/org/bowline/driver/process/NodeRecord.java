@@ -11,14 +11,8 @@ import org.bowline.driver.process.run.PreparedCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of the last assignment that the driver needs for calls that have no assignment parameter. Stored on disk,
- * because such a call may be the first one after an agent restart.
- *
- * @param folder the node's data directory
- * @param secret the cluster secret
- * @param registry the registry address, saved so that it stays the same while the registry module is unavailable
- * @param credentials the paths of credential files relative to the data directory, by credential name
- * @param cleanup the command to run before the data directory is deleted
+ * The parts of the last assignment that the driver needs in methods that do not receive an assignment. They are stored
+ * on disk, because such a method may be the first one called after an agent restart.
  */
 record NodeRecord(
         String folder,

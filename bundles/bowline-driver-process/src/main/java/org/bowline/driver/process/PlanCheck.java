@@ -26,7 +26,7 @@ record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> runn
         Provider next = providers
                 .find(planned.content())
                 .orElseThrow(() ->
-                        new RefusedException(Refusal.CONTENT_NOT_HERE, "The provider has not reached this host yet"));
+                        new RefusedException(Refusal.CONTENT_NOT_HERE, "The provider is not synced to this host yet"));
         Needs needs = next.needs(planned.self().role());
         List<Reason> missing = new ArrayList<>(host.missing(needs));
         missing.addAll(
@@ -43,7 +43,10 @@ record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> runn
         return new Preflight("", missing, warnings);
     }
 
-    /** Returns the ports that the running version does not use. A version that declares no ports may be using any. */
+    /**
+     * Returns the required ports that the running version is not already using. If the running version declares no
+     * ports, it may be using any of them.
+     */
     private List<String> newPorts(Needs needs, Placement planned) throws IOException {
         Optional<Digest> holder = running.or(planned::replaces);
         if (holder.isEmpty()) {

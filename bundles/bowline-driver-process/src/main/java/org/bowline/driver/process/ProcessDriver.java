@@ -229,8 +229,8 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     /**
-     * Runs the provider's cleanup command. A failure does not prevent the host from leaving the cluster. A leftover
-     * mount does, and the cleanup is then retried.
+     * Runs the provider's cleanup command. The host can leave the cluster even if the command fails, unless a mount is
+     * left behind. In that case, the cleanup is retried.
      */
     private void cleanUp() {
         node.filter(last -> Files.isDirectory(Path.of(last.folder()))).ifPresent(last -> {

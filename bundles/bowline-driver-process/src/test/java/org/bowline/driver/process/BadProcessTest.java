@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every kind of process failure is reported and retried. */
+/** Tests that every kind of process failure is reported and retried. */
 class BadProcessTest {
     @TempDir
     Path data;

@@ -8,7 +8,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.registry.api.ImageRegistry;
 import org.bowline.registry.api.ImageRegistry.Mirror;
 
-/** A registry that has only an address. */
+/** A fake registry that provides only an address. */
 record FakeRegistry(String address) implements ImageRegistry {
     @Override
     public View view() {

@@ -22,7 +22,10 @@ final class Machine implements AutoCloseable {
     static final Duration TIMEOUT = AwaitDefaults.LIMIT;
     static final long LOG = 20_000; // bytes
 
-    /** A role that becomes healthy only when the test calls {@link #allow}, and needs that again after each restart. */
+    /**
+     * A role that becomes healthy only when the test calls {@link #allow}. The call must be repeated after each
+     * restart.
+     */
     static final String GATED = """
             prepare: rm -f good
             start: echo $$ >pid; exec sleep 1000
@@ -124,7 +127,7 @@ final class Machine implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Waits until the file contains the PID of a different process that is running. */
+    /** Waits until the file contains the PID of a new, running process. */
     void awaitOther(String file, long before) {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * @param kind the type of problem, such as {@code host-unreachable}
  * @param subject the id of a host, a rollout or a group
  * @param status {@code firing} or {@code resolved}
- * @param summary a human-readable line, repeated when the alert is resolved
+ * @param summary a one-line description, which is repeated when the alert is resolved
  * @param detail the reason, which may come from another host
  */
 record Alert(String kind, String subject, String status, String summary, String detail, String fix) {

@@ -8,9 +8,9 @@ import org.bowline.api.group.GroupView;
 /**
  * The JSON payload that is sent to a receiver.
  *
- * @param text one line per alert; chat servers display a field with this name
+ * @param text one line per alert; chat services display the field named {@code text}
  * @param host the name of the sending host
- * @param time the time by the sender's clock
+ * @param time the time according to the sender's clock
  */
 record AlertMessage(String text, String host, String group, Instant time, List<Alert> alerts) {
     static AlertMessage of(GroupView view, List<Alert> alerts) {

@@ -24,14 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which alerts this host sends for its group. The Raft leader sends all alerts except the one for a lost
- * leader. The other hosts take turns to send that one, until one of them claims it in its presence. Not thread-safe.
+ * Decides which alerts this host sends for its group. The Raft leader sends all alerts except the lost-leader alert.
+ * The other hosts take turns trying to send the lost-leader alert until one of them claims it in its presence report.
+ * Not thread-safe.
  */
 final class AlertSender {
-    /** The presence key that lists the receivers which this host is notifying, or has notified, of a lost leader. */
+    /**
+     * The presence key under which this host lists the receivers that it is notifying, or has already notified, about a
+     * lost leader.
+     */
     private static final String CLAIMS = "alerts";
 
-    /** How much longer each host waits than the one before it. */
+    /** The extra time that each host waits compared with the previous host in line. */
     static final Duration STAGGER = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertSender.class);
@@ -85,7 +89,7 @@ final class AlertSender {
                 ? tracker.due(AlertConditions.leaderLost(view), delay.plus(STAGGER.multipliedBy(rank(view))))
                 : tracker.due(AlertConditions.NONE, delay);
         if (lost && !notified && isClaimedByAnother(view, receiver.name())) {
-            due = List.of(); // keep the delay running, or a host whose deliveries all fail would keep resetting it
+            due = List.of(); // keep the timer running so that a host that cannot deliver does not keep resetting it
         }
         claim(receiver.name(), notified || !due.isEmpty());
         send(receiver, tracker, due);
@@ -108,7 +112,10 @@ final class AlertSender {
                 .anyMatch(claims -> List.of(claims.split(" ")).contains(receiver));
     }
 
-    /** Returns the number of hosts ahead of this one. Voters come first, because only they notice a lost quorum. */
+    /**
+     * Returns the number of hosts ahead of this one in line. Voters come first, because only voters can detect a lost
+     * quorum.
+     */
     private long rank(GroupView view) {
         Comparator<HostId> order = Comparator.comparing(
                         (HostId host) -> !view.voters().contains(host))

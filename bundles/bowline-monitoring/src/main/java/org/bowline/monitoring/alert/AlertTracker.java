@@ -26,7 +26,7 @@ final class AlertTracker {
     private final SentAlerts stored;
     private final LongSupplier nanos;
     private final Backoff retries;
-    private final Map<String, Long> differsSince = new HashMap<>(); // by key; nano time
+    private final Map<String, Long> differsSince = new HashMap<>(); // System.nanoTime values, by alert key
     private @Nullable List<Alert> unsaved; // prevents a disk-full alert from repeating
 
     AlertTracker(SentAlerts stored, LongSupplier nanos) {
@@ -35,12 +35,15 @@ final class AlertTracker {
         this.retries = new Backoff(nanos, Duration.ofSeconds(2), Duration.ofMinutes(5));
     }
 
-    /** Returns the resolutions that are outstanding for alerts already sent. */
+    /** Returns the resolution notices that have yet to be sent for earlier alerts. */
     List<Alert> pendingAllClears() {
         return unsaved == null ? stored.read() : unsaved;
     }
 
-    /** Returns the alerts and resolutions that have persisted for the delay; none while a retry is pending. */
+    /**
+     * Returns the alerts and resolutions that have lasted for at least the given delay. Returns an empty list while a
+     * retry is pending.
+     */
     List<Alert> due(AlertConditions now, Duration delay) {
         save();
         Map<String, Alert> differences = new LinkedHashMap<>();
@@ -73,7 +76,7 @@ final class AlertTracker {
         save();
     }
 
-    /** Records a failed delivery, and returns whether it is the first of a series. */
+    /** Records a failed delivery, and returns whether it is the first failure since the last success. */
     boolean failed() {
         retries.recordFailure();
         return retries.failures() == 1;

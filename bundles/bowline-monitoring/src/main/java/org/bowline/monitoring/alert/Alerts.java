@@ -37,9 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends alerts to the receivers configured in {@code bowline.alerts}. Thread-safe. Owns the thread
- * {@code bowline-alerts}, which checks once a second if a receiver is configured, and otherwise only when the group
- * changes.
+ * Sends alerts to the receivers configured in {@code bowline.alerts}. Thread-safe. Owns the {@code bowline-alerts}
+ * thread, which checks for problems once a second while a receiver is configured. Otherwise, the thread wakes only when
+ * the group changes.
  */
 @Component(
         service = {Alerts.class, Routes.class},
@@ -58,7 +58,7 @@ public final class Alerts implements Routes {
 
     /** The configuration from {@code bowline.yaml}. */
     public @interface Config {
-        /** {@code system.apply}. */
+        /** The value of {@code system.apply}. */
         boolean apply() default false;
     }
 
@@ -92,7 +92,7 @@ public final class Alerts implements Routes {
     private @Nullable Subscription watch;
     private @Nullable WebhookReceiver webhook; // guarded by this
 
-    @Activate // wiring only
+    @Activate // the constructor only wires up dependencies
     public Alerts(
             Config config,
             @Reference Host host,
@@ -180,7 +180,7 @@ public final class Alerts implements Routes {
                     NO_ALERT_RECEIVER, "The setting " + PID + " has neither a webhook nor a command");
         }
         Alert test = Alert.firing(
-                "test", view.self().value(), "Test alert sent by " + actor.name(), "", "Nothing is wrong.");
+                "test", view.self().value(), "Test alert sent by " + actor.name(), "", "No action is needed.");
         AlertMessage message = AlertMessage.of(view, List.of(test));
         return receivers.stream()
                 .map(receiver -> test(receiver, message, actor))
@@ -205,7 +205,7 @@ public final class Alerts implements Routes {
                         "/alerts/test",
                         Role.ADMIN,
                         exchange -> exchange.respond(new ItemList<>(test(exchange.actor()))))
-                .describedAs("Sends a test alert from this host to all receivers, and waits for them.")
+                .describedAs("Sends a test alert from this host to all receivers and returns the results.")
                 .returnsList(Delivery.class));
     }
 }

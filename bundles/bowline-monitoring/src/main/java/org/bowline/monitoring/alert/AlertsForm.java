@@ -9,7 +9,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.AttributeType;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/** The form of the setting that {@link Alerts} applies. */
+/** The settings form for {@link Alerts}. */
 @Component
 public final class AlertsForm implements SettingsForm {
     static final String PID = "bowline.alerts";
@@ -18,8 +18,8 @@ public final class AlertsForm implements SettingsForm {
             id = PID,
             name = "Alerts",
             description =
-                    "Sends alerts when a host is unreachable or unhealthy, content or a rollout fails, or the leader"
-                            + " is lost. Send a test from the Diagnostics page.")
+                    "Sends alerts when a host is unreachable or unhealthy, a sync or rollout fails, or the leader"
+                            + " is lost. Send a test alert from the Diagnostics page.")
     @interface Config {
         @AttributeDefinition(
                 name = "Webhook",
@@ -36,7 +36,7 @@ public final class AlertsForm implements SettingsForm {
 
         @AttributeDefinition(
                 name = "Command",
-                description = "The path of a program that reads the JSON. It runs only on hosts that Bowline"
+                description = "The path of a program that receives the JSON. It runs only on hosts that Bowline"
                         + " manages (bowline manage-host or system.apply).",
                 max = "200")
         String command() default "";
@@ -56,14 +56,17 @@ public final class AlertsForm implements SettingsForm {
 
     @Override
     public Check check() {
-        return Check.each("webhook", AlertsForm::isWebhook, "an http or https URL without a user")
+        return Check.each("webhook", AlertsForm::isWebhook, "an http or https URL without credentials")
                 .and(Check.each(
                         "command",
                         path -> path.matches("(/(?!\\.\\.?(/|$))[^/]+)+"),
                         "the absolute path of a program"));
     }
 
-    /** A URL without a password; its path and its query may contain <code>{token}</code>. */
+    /**
+     * Whether the text is an HTTP or HTTPS URL without credentials. Its path and query may contain
+     * <code>{token}</code>.
+     */
     private static boolean isWebhook(String text) {
         try {
             URI uri =

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a program for each message, without a shell and without arguments.
  *
- * @param allowed whether this host's own file lets the group's settings run programs here
+ * @param allowed whether this host's local configuration allows the group's settings to run programs on it
  */
 record CommandReceiver(String program, boolean allowed, Duration limit, ConnectionDeadlines deadlines)
         implements AlertReceiver {

@@ -14,7 +14,9 @@ import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores the unresolved alerts sent to one receiver, so that a restart neither repeats nor forgets any. */
+/**
+ * Stores the unresolved alerts that were sent to one receiver, so that none is repeated or forgotten after a restart.
+ */
 interface SentAlerts {
     /** The stored value. */
     record Stored(List<Alert> alerts) {
@@ -46,8 +48,8 @@ interface SentAlerts {
     }
 
     /**
-     * Stores the lost-leader alert in a local file, because the log is not writable then. A damaged file counts as
-     * empty.
+     * Stores the lost-leader alert in a local file, because the replicated log cannot be written without a leader. A
+     * damaged file is treated as empty.
      */
     record InFile(Path file) implements SentAlerts {
         private static final Logger LOG = LoggerFactory.getLogger(InFile.class);

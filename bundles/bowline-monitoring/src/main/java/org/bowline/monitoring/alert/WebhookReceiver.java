@@ -37,11 +37,12 @@ final class WebhookReceiver implements AlertReceiver {
     private @Nullable HttpClient client; // guarded by this
 
     /**
-     * Keep the instance while its settings are the same: in Java 17 the thread of a client ends only when the client is
-     * garbage collected.
+     * Creates a receiver. Reuse the instance for as long as its settings are unchanged, because in Java 17 an HTTP
+     * client's thread exits only when the client is garbage collected.
      *
-     * @param authorities PEM text of the certificates that the group trusts, beside those of Java; may be empty
-     * @param limit from connecting until the status has arrived
+     * @param authorities the PEM-encoded certificates that the group trusts in addition to Java's defaults; may be
+     *     empty
+     * @param limit the time allowed for connecting and receiving the response status
      */
     WebhookReceiver(String url, String token, String authorities, Duration limit) {
         this.url = url;
@@ -66,8 +67,8 @@ final class WebhookReceiver implements AlertReceiver {
         HttpResponse<InputStream> response;
         try {
             response = client().send(request, BodyHandlers.ofInputStream());
-            response.body().close(); // discard the body, so that it costs no memory or time
-        } catch (IOException | IllegalArgumentException e) { // the latter for some malformed headers
+            response.body().close(); // discard the body, to save memory and time
+        } catch (IOException | IllegalArgumentException e) { // some malformed headers cause the latter
             throw new IOException(
                     host + " did not respond: " + (e instanceof HttpTimeoutException ? "timed out" : e), e);
         } catch (InterruptedException e) {
@@ -93,7 +94,7 @@ final class WebhookReceiver implements AlertReceiver {
             }
             return request.build();
         } catch (IllegalArgumentException e) { // omit the cause, whose message contains the token
-            throw new IOException("The URL or the token of the webhook has characters that HTTP does not allow");
+            throw new IOException("The webhook URL or token contains characters that are not allowed in HTTP");
         }
     }
 

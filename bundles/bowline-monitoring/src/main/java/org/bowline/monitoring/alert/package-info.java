@@ -1,4 +1,4 @@
-/** Sends alerts to a webhook or a command, once per group. */
+/** Sends alerts to a webhook or a command. Each alert is sent by only one host in the group. */
 @NullMarked
 package org.bowline.monitoring.alert;
 

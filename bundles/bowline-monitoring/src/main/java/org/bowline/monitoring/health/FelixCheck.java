@@ -39,7 +39,7 @@ final class FelixCheck implements HealthCheck {
 
     // Guarded by this.
     private @Nullable CompletableFuture<Optional<Problem>> newest;
-    private long started; // nano time
+    private long started; // a System.nanoTime value
     private Optional<Problem> last = Optional.empty();
 
     /** @param properties the check's service properties */
@@ -57,7 +57,7 @@ final class FelixCheck implements HealthCheck {
                 number(properties.get("hc.resultCacheTtlInMs"))));
     }
 
-    /** A property of a service may be one value, an array or a collection. */
+    /** Returns the values of a service property, which may be a single value, an array or a collection. */
     private static Stream<String> strings(@Nullable Object property) {
         Stream<?> values = property instanceof Object[] array
                 ? Stream.of(array)

@@ -16,11 +16,12 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Registers each of Bowline's own health checks as a Felix health check, for the tools and plug-ins that read those.
+ * Registers each of Bowline's own health checks as a Felix health check, so that tools and plug-ins that use the Felix
+ * API can see them.
  */
 @Component(service = {})
 public final class FelixCheckExporter {
-    /** The property of the services that it registers. */
+    /** The service property that marks the services registered by this class. */
     static final String MARK = "bowline.check";
 
     private final BundleContext context;

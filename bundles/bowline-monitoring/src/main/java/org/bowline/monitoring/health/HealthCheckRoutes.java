@@ -45,7 +45,7 @@ public final class HealthCheckRoutes implements Routes, MetricSource {
     public List<Route> routes() {
         return List.of(Route.of("GET", "/health/checks", Role.VIEWER, this::run)
                 .describedAs("Runs health checks on this host.")
-                .withQuery("tags", "Names or tags, separated by commas; a minus excludes one. All checks by default.")
+                .withQuery("tags", "Comma-separated names or tags. Prefix one with - to exclude it. Default: all.")
                 .returns(Report.class)
                 .returns(503, Report.class));
     }
@@ -53,7 +53,7 @@ public final class HealthCheckRoutes implements Routes, MetricSource {
     private void run(Exchange exchange) throws IOException {
         List<HealthChecks.CheckResult> results =
                 checks.run(exchange.query("tags").orElse("*"));
-        boolean ready = pairing != null && catalog != null; // otherwise their checks would be missing
+        boolean ready = pairing != null && catalog != null; // without these services, some checks are missing
         boolean healthy = ready && results.stream().allMatch(HealthChecks.CheckResult::healthy);
         exchange.respond(healthy ? 200 : 503, new Report(ready, healthy, results));
     }

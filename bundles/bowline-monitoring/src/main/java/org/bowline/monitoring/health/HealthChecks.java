@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the same checks that decide whether this host is Healthy in the table of hosts. Thread-safe; waits for the
- * checks, never for other hosts.
+ * Runs the health checks that determine whether this host is shown as Healthy in the table of linked hosts.
+ * Thread-safe. Calls block until the checks finish, but never wait for other hosts.
  */
 @Component(service = HealthChecks.class)
 public final class HealthChecks {
@@ -49,10 +49,10 @@ public final class HealthChecks {
     /**
      * Runs the selected checks and returns their results, sorted by name.
      *
-     * @param tags comma-separated names or tags, of which a check must match one; {@code *} or empty for all checks. A
-     *     leading minus excludes the matching checks
-     * @throws RefusedException {@code HEALTH_TAG_UNKNOWN}, so that the check of an unavailable module is not taken as
-     *     healthy
+     * @param tags a comma-separated list of names or tags. A check is selected if it matches any of them, and {@code *}
+     *     or an empty string selects all checks. A leading minus sign excludes the matching checks
+     * @throws RefusedException {@code HEALTH_TAG_UNKNOWN} if a name or tag is unknown, so that a check from an
+     *     unavailable module is not assumed to be healthy
      */
     public List<CheckResult> run(String tags) throws RefusedException {
         List<HealthCheck> all = checks;

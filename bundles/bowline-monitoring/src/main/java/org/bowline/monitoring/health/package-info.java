@@ -1,4 +1,4 @@
-/** Health checks by tag, and their exchange with Apache Felix Health Checks. */
+/** Runs health checks by tag, and integrates them with Apache Felix Health Checks. */
 @NullMarked
 package org.bowline.monitoring.health;
 

@@ -28,7 +28,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** The metrics of the core modules. Dashboards rely on their names, which the documentation lists. */
+/** The metrics of the core modules. The metric names are documented, and dashboards depend on them. */
 public final class CoreMetrics {
     private CoreMetrics() {}
 
@@ -56,17 +56,17 @@ public final class CoreMetrics {
                     view.id(),
                     "version",
                     view.member(view.self()).map(self -> self.facts().version()).orElse(""));
-            out.gauge("bowline_group_generation", "Increases with each takeover.", view.generation());
+            out.gauge("bowline_group_generation", "Group generation; increases with each takeover.", view.generation());
             out.gauge("bowline_raft_applied_revision", "The latest revision applied by this host.", view.revision());
-            flag(out, "bowline_raft_is_voter", "Whether this host takes part in Raft.", view.voter());
+            flag(out, "bowline_raft_is_voter", "Whether this host is a Raft voter.", view.voter());
             flag(out, "bowline_raft_is_leader", "Whether this host is the Raft leader.", view.leads());
             out.gauge(
                     "bowline_raft_voters",
-                    "Hosts that take part in Raft.",
+                    "Number of Raft voters.",
                     view.voters().size());
             out.gauge(
                     "bowline_raft_silent_voters",
-                    "Voters that this voter cannot reach.",
+                    "Number of voters that this voter cannot reach.",
                     view.silent().size());
             out.gauge(
                     "bowline_raft_leader_lost_seconds",
@@ -90,22 +90,23 @@ public final class CoreMetrics {
             states(
                     out,
                     "bowline_hosts",
-                    "Linked hosts by health.",
+                    "Number of linked hosts in each health state.",
                     List.of("healthy", "unhealthy", "unreachable"),
                     rows.stream().map(row -> row.health().state()));
             states(
                     out,
                     "bowline_content_hosts",
-                    "Linked hosts by the state of their content.",
+                    "Number of linked hosts in each sync state.",
                     List.of("synced", "syncing", "not-synced"),
                     rows.stream().map(row -> row.content().state()));
-            // Only leaders export this; otherwise the number of series would grow quadratically with the hosts.
+            // Only leaders export this metric; otherwise the number of series would grow quadratically with the number
+            // of hosts.
             if (rows.stream().anyMatch(row -> row.self() && row.leader())) {
                 for (HostRow row : rows) {
                     int reachable = row.health().state().equals("unreachable") ? 0 : 1;
                     out.gauge(
                             "bowline_host_reachable",
-                            "Whether this leader can reach that host.",
+                            "Whether the host is reachable from this leader.",
                             reachable,
                             "host",
                             row.name(),
@@ -169,19 +170,19 @@ public final class CoreMetrics {
             states(
                     out,
                     "bowline_rollout_state",
-                    "1 for the state of the newest rollout.",
+                    "1 if the latest rollout is in this state, otherwise 0.",
                     RolloutView.State.values(),
                     view.rollout().stream().map(RolloutView::state));
             states(
                     out,
                     "bowline_rollout_hosts",
-                    "Hosts by their state in the newest rollout.",
+                    "Number of hosts in each state in the latest rollout.",
                     HostRollout.State.values(),
                     view.rollout().stream()
                             .flatMap(rollout -> rollout.lanes().stream().map(HostRollout::state)));
             out.gauge(
                     "bowline_update_outdated_hosts",
-                    "Hosts that do not run the desired release.",
+                    "Number of hosts that are not running the desired release.",
                     view.hosts().stream()
                             .filter(host -> !host.upToDate().orElse(true))
                             .count());
@@ -207,7 +208,7 @@ public final class CoreMetrics {
             states(
                     out,
                     "bowline_cluster_nodes",
-                    "Nodes of the cluster by state.",
+                    "Number of cluster nodes in each state.",
                     ClusterView.NodeState.values(),
                     clusters.view().cluster().stream()
                             .flatMap(cluster -> cluster.nodes().stream().map(ClusterView.Node::state)));
@@ -218,7 +219,7 @@ public final class CoreMetrics {
         out.gauge(name, help, value ? 1 : 0);
     }
 
-    /** Counts things by state. An unused state is reported as 0, so that no series appears or disappears. */
+    /** Writes a count for each state. An unused state is reported as 0, so that no series appears or disappears. */
     private static void states(Metrics out, String name, String help, List<String> possible, Stream<String> found) {
         Map<String, Integer> counts = new TreeMap<>();
         possible.forEach(state -> counts.put(state, 0));
@@ -226,7 +227,7 @@ public final class CoreMetrics {
         counts.forEach((state, count) -> out.gauge(name, help, count, "state", state));
     }
 
-    /** Counts things by the constants of an enum, which are written as in REST. */
+    /** Writes a count for each enum constant, using the same state names as the REST API. */
     private static <E extends Enum<E>> void states(
             Metrics out, String name, String help, E[] possible, Stream<E> found) {
         states(out, name, help, Stream.of(possible).map(CoreMetrics::label).toList(), found.map(CoreMetrics::label));

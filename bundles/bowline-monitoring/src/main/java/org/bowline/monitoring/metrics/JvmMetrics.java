@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The metrics of the JVM and its process, under the names that Prometheus' own Java client gives them. */
+/** The metrics of the JVM and its process. They use the same names as the official Prometheus Java client. */
 final class JvmMetrics {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
@@ -49,7 +49,7 @@ final class JvmMetrics {
     private static void process(MetricsText out) throws IOException {
         out.gauge(
                 "process_start_time_seconds",
-                "When the JVM started, since the Unix epoch.",
+                "Start time of the JVM, in seconds since the Unix epoch.",
                 ManagementFactory.getRuntimeMXBean().getStartTime() / 1000);
         ProcessHandle.current()
                 .info()

@@ -26,7 +26,7 @@ import org.osgi.service.component.runtime.ServiceComponentRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code /api/v1/metrics}: reads every {@link MetricSource} at each scrape. */
+/** Serves {@code /api/v1/metrics}. Every {@link MetricSource} is read on each scrape. */
 @Component
 @RoutePaths("/metrics")
 public final class MetricsRoutes implements Routes {
@@ -34,7 +34,7 @@ public final class MetricsRoutes implements Routes {
 
     private final Supplier<Stream<String>> declared;
 
-    /** The module of each source. */
+    /** The name of the module that provides each source. */
     final Map<MetricSource, String> sources = new ConcurrentHashMap<>();
 
     @Activate
@@ -45,7 +45,10 @@ public final class MetricsRoutes implements Routes {
                         module(component.properties.get(MetricSource.MODULE), component.bundle.symbolicName)));
     }
 
-    /** @param declared the module of each component that provides a source, whether or not it is satisfied */
+    /**
+     * @param declared supplies the module names of all components that provide a metric source, including unsatisfied
+     *     components
+     */
     MetricsRoutes(Supplier<Stream<String>> declared) {
         this.declared = declared;
     }
@@ -70,7 +73,7 @@ public final class MetricsRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(Route.of("GET", "/metrics", Role.METRICS, this::respond)
-                .describedAs("Shows metrics in Prometheus' text format.")
+                .describedAs("Shows metrics in the Prometheus text format.")
                 .returns(200, "text/plain"));
     }
 
@@ -97,7 +100,7 @@ public final class MetricsRoutes implements Routes {
             all.add(part);
             return true;
         } catch (IOException | RuntimeException e) {
-            LOG.debug("{} failed; bowline_module_up reports it", source.getClass(), e);
+            LOG.debug("Metric source {} failed; reporting its module as down", source.getClass(), e);
             return false;
         }
     }

@@ -24,7 +24,7 @@ final class MetricsText implements Metrics {
         sample(name, "counter", help, "", value, labels);
     }
 
-    /** @param suffix follows the name in the sample, such as {@code _sum} of a summary */
+    /** @param suffix appended to the metric name in the sample, such as {@code _sum} for a summary */
     void sample(String name, String type, String help, String suffix, Number value, String... labels) {
         StringJoiner all = new StringJoiner(",", "{", "}").setEmptyValue("");
         for (int i = 0; i < labels.length; i += 2) {
@@ -38,7 +38,7 @@ final class MetricsText implements Metrics {
 
     private static String valid(String name) {
         if (!name.matches("[a-zA-Z_]\\w*")) {
-            throw new IllegalArgumentException("invalid name of a metric or label: " + name);
+            throw new IllegalArgumentException("invalid metric or label name: " + name);
         }
         return name;
     }

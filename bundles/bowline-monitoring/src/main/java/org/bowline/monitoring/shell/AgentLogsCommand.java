@@ -14,10 +14,10 @@ import org.bowline.spi.shell.LogCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.WordCompleter;
 
-/** {@code diag:logs}: the log of a host's agent. */
+/** {@code diag:logs}: prints the agent log of a host. */
 @Service
 @RequiresRole(Role.OPERATOR)
-@Command(scope = "diag", name = "logs", description = "Prints the log of a host's agent, with secrets hidden.")
+@Command(scope = "diag", name = "logs", description = "Prints a host's agent log, with secrets hidden.")
 public final class AgentLogsCommand extends LogCommand {
     @Argument(name = "host", description = "A host name, address or id. Default: this host.", multiValued = true)
     @Completion(WordCompleter.HostName.class)

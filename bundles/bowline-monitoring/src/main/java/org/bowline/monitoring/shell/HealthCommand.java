@@ -13,13 +13,13 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
-/** {@code diag:health}: the health checks of this host, one by one. */
+/** {@code diag:health}: runs this host's health checks and prints the result of each one. */
 @Service
 @RequiresRole(Role.VIEWER)
 @Command(
         scope = "diag",
         name = "health",
-        description = "Runs the health checks of this host; exits with 9 if one fails.")
+        description = "Runs this host's health checks. Exits with code 9 if any check fails.")
 public final class HealthCommand extends ListingCommand {
     private static final Table<CheckResult> RESULTS = new Table<CheckResult>()
             .column("check", CheckResult::name)
@@ -27,7 +27,7 @@ public final class HealthCommand extends ListingCommand {
             .column("healthy", result -> ColouredText.state(result.healthy(), result.healthy(), false))
             .column("problem", result -> result.healthy() ? "" : CommandOutput.sentence(result.reason(), result.fix()));
 
-    @Option(name = "--tags", description = "Names or tags of checks, comma-separated; *,-clock excludes one.")
+    @Option(name = "--tags", description = "Comma-separated names or tags. Prefix one with - to exclude it.")
     String tags = "*";
 
     @Override

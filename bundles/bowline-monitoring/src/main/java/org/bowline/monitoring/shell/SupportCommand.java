@@ -23,13 +23,13 @@ import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
 
-/** {@code diag:support}: lists the contents of a support bundle, and writes it. */
+/** {@code diag:support}: lists what a support bundle will contain, and then writes the archive. */
 @Service
 @RequiresRole(Role.ADMIN)
 @Command(
         scope = "diag",
         name = "support",
-        description = "Writes a support bundle: logs and state of one host or all, without secrets, as a zip archive.")
+        description = "Writes a zip archive with the logs and state of one host or all hosts. Secrets are removed.")
 public final class SupportCommand extends BowlineCommand {
     @Argument(name = "host", description = "A host name, address or id. Default: this host.", multiValued = true)
     @Completion(WordCompleter.HostName.class)
@@ -60,7 +60,7 @@ public final class SupportCommand extends BowlineCommand {
         if (!dry && output == null) {
             out.binary(); // refuse to write to a terminal before prompting
         }
-        show(plan, dry ? out::line : out::warn); // standard output may be the archive
+        show(plan, dry ? out::line : out::warn); // the archive may be written to standard output
         if (dry) {
             return OK;
         }
@@ -87,7 +87,7 @@ public final class SupportCommand extends BowlineCommand {
 
     private static void show(SupportPlan plan, Consumer<String> line) {
         line.accept("Hosts: " + String.join(", ", plan.hosts()));
-        plan.missing().forEach(missing -> line.accept("Left out: " + missing));
+        plan.missing().forEach(missing -> line.accept("Not included: " + missing));
         plan.parts().forEach(part -> line.accept("  %-15s %s".formatted(part.file(), part.content())));
         line.accept(plan.privacy());
     }

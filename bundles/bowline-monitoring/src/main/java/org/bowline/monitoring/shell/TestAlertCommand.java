@@ -24,7 +24,7 @@ public final class TestAlertCommand extends ListingCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         List<Alerts.Delivery> deliveries = service(Alerts.class).test(out.actor());
-        print(out, DELIVERIES, deliveries, "There is no receiver.");
+        print(out, DELIVERIES, deliveries, "No alert receiver is configured.");
         return deliveries.stream().allMatch(Alerts.Delivery::delivered) ? OK : PARTIAL_FAILURE;
     }
 }

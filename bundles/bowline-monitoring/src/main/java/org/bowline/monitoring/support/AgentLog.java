@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 import org.bowline.api.cluster.LogPage;
 
 /**
- * Reads this agent's log, with secrets masked. Returns only complete lines for any cursor, because a partial secret
- * would not match the masking patterns. Thread-safe; blocks on disk I/O.
+ * Reads this agent's log, with secrets masked. Only complete lines are returned, regardless of the cursor, because a
+ * partial secret would not match the masking patterns. Thread-safe; blocks on disk I/O.
  *
- * @param file {@code log/bowline.log}; rotated files have a numeric suffix
+ * @param file the path of {@code log/bowline.log}; rotated files have a numeric suffix
  */
 record AgentLog(Path file) {
     private static final int PAGE = 512 << 10; // bytes that are read for one page
@@ -59,7 +59,7 @@ record AgentLog(Path file) {
         String numbered = Pattern.quote(file.getFileName().toString()) + "\\.[0-9]+";
         try (Stream<Path> all = Files.list(file.getParent())) {
             return all.filter(path -> path.getFileName().toString().matches(numbered))
-                    .max(Comparator.naturalOrder()); // Log4j gives the newest the highest number, 7 at most
+                    .max(Comparator.naturalOrder()); // the newest rotated file has the highest number (at most 7)
         }
     }
 

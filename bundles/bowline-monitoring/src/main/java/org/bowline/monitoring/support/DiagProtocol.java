@@ -22,7 +22,7 @@ final class DiagProtocol {
 
     private DiagProtocol() {}
 
-    /** @param file the name of a {@link SupportFile}; empty for a page of the log */
+    /** @param file the name of a {@link SupportFile}, or an empty string to request a page of the log */
     record Request(String file, int lines, String after) {
         Request {
             file = UntrustedText.wellFormed(file);
@@ -31,7 +31,7 @@ final class DiagProtocol {
     }
 
     /**
-     * A response. Control characters are removed, because it is shown in terminals.
+     * A response. Control characters are removed, because the text is displayed in terminals.
      *
      * @param problem a one-line error message; empty on success
      */

@@ -33,8 +33,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Reads the logs and state of hosts. Each host masks its secrets before responding. A leader may read any host, a
- * follower only itself.
+ * Reads the logs and state of hosts. Each host masks its secrets before responding. A leader can query any host, but a
+ * follower can query only itself.
  *
  * <p>Thread-safe. Any call may be refused with {@code HOST_UNKNOWN} or {@code USE_THE_LEADER}. Owns the
  * {@code bowline-support} threads while writing a support bundle.
@@ -44,8 +44,8 @@ public final class Diagnostics {
     private static final int MAX_CONCURRENT = 4; // hosts, each with one file in memory
     private static final int MAX_CURSOR = 64; // characters
     private static final String PRIVACY =
-            "Private keys, passwords and their hashes, tokens, the setup code and the secrets of"
-                    + " settings are removed, and no content is included. Names of hosts, users and content,"
+            "Private keys, passwords and their hashes, tokens, the setup code and secret"
+                    + " settings are removed, and no content is included. Host names, user names, content names"
                     + " and IP addresses are included.";
 
     private final Group group;
@@ -73,10 +73,10 @@ public final class Diagnostics {
     }
 
     /**
-     * The last lines of the log of an agent. Waits for the host, at most 10 s once it is connected.
+     * Returns the last lines of a host's agent log. Blocks for at most 10 s after connecting to the host.
      *
-     * @param lines 0 to {@link LogPage#MAX_LINES}
-     * @param after the cursor of an earlier page, for the lines that follow it; empty for the last lines
+     * @param lines the number of lines, from 0 to {@link LogPage#MAX_LINES}
+     * @param after the cursor from an earlier page to continue from, or an empty string to get the last lines
      * @throws RefusedException {@code PEER_UNREACHABLE}
      */
     public LogPage logs(HostId host, int lines, String after) throws IOException {
@@ -114,12 +114,12 @@ public final class Diagnostics {
         if (!view.voter()) {
             throw new RefusedException(
                     Refusal.USE_THE_LEADER,
-                    "A follower may read only itself. Use the leader "
+                    "A follower can read only its own diagnostics. Use the leader "
                             + view.leaderAddress().orElse("of the group"));
         }
     }
 
-    /** Returns the hosts of a support bundle, sorted by name and partitioned by reachability. */
+    /** Returns the hosts to include in a support bundle, sorted by name and partitioned by reachability. */
     private Map<Boolean, List<HostId>> hosts(GroupView view, Optional<HostId> host) throws RefusedException {
         List<HostId> selected = host.map(List::of)
                 .orElseGet(() -> view.members().stream()
@@ -138,7 +138,7 @@ public final class Diagnostics {
     /**
      * Returns what a support bundle would contain. Does not block.
      *
-     * @param host empty for all hosts
+     * @param host the host to include, or empty for all hosts
      */
     public SupportPlan plan(Optional<HostId> host) throws RefusedException {
         GroupView view = group.view();
@@ -158,9 +158,9 @@ public final class Diagnostics {
     }
 
     /**
-     * Streams a support bundle as a zip archive as the hosts respond. Waits up to 10 s for each file.
+     * Streams a support bundle in zip format, adding files as the hosts respond. Waits up to 10 s for each file.
      *
-     * @param host empty for all hosts
+     * @param host the host to include, or empty for all hosts
      * @param zip the destination, which the caller must close
      * @return the name of each host that is fully or partly missing, with the reason
      */
@@ -196,7 +196,10 @@ public final class Diagnostics {
         }
     }
 
-    /** @throws UncheckedIOException if writing the archive fails; a failure of the host is only noted in the archive */
+    /**
+     * @throws UncheckedIOException if the archive cannot be written. If the host fails to respond, that is only noted
+     *     in the archive
+     */
     private void collect(GroupView view, HostId host, SupportArchive archive) {
         try {
             if (host.equals(view.self())) {
@@ -215,7 +218,7 @@ public final class Diagnostics {
         for (SupportFile file : SupportFile.values()) {
             DiagProtocol.Response response = source.query(new DiagProtocol.Request(file.name(), 0, ""));
             if (!response.problem().isEmpty()) {
-                archive.recordMissing(name + " has no " + file.file + ": " + response.problem());
+                archive.recordMissing(name + " could not provide " + file.file + ": " + response.problem());
                 continue;
             }
             try {

@@ -37,14 +37,17 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves requests for this host's log and state, with secrets masked. Keeps running when the modules it reads stop. */
+/**
+ * Serves requests for this host's log and state, with secrets masked. This component stays available even if the
+ * modules that it reads from are stopped.
+ */
 @Component(service = {LocalDiagnostics.class, ProtocolHandler.class})
 public final class LocalDiagnostics implements ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LocalDiagnostics.class);
     private static final int MAX_FILE_LENGTH = 1 << 20; // characters per file, so that its JSON fits into a response
     private static final int AUDIT_LINES = 500;
 
-    /** Between two requests, the client may be blocked by a slow download. */
+    /** The idle timeout. It is long because the client may be held up by a slow download between two requests. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -68,7 +71,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
     private final Group group;
     private final Audit audit;
 
-    /** Initialised for the first support bundle rather than at startup. */
+    /** Initialised lazily, when the first support bundle is created, rather than at startup. */
     private static final class PrettyJson {
         static final ObjectWriter WRITER =
                 Json.MAPPER.copy().registerModule(new Jdk8Module()).writerWithDefaultPrettyPrinter();
@@ -175,7 +178,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
         return DiagProtocol.NAME;
     }
 
-    /** Serves only the group's leaders. */
+    /** Serves requests only from the group's leaders. */
     @Override
     public void handle(Channel channel) throws IOException {
         while (group.view().voters().contains(channel.peer())) {

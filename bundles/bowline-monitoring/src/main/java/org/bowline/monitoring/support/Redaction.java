@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Masks anything that looks like a secret. The setup code is logged on purpose; the other patterns guard against
- * mistakes and plug-ins. No pattern consumes a quote, so JSON stays valid.
+ * Masks anything that looks like a secret. The setup code is logged on purpose; the other patterns catch secrets that
+ * are logged by mistake or by plug-ins. No pattern matches a quotation mark, so JSON stays valid.
  */
 final class Redaction {
     static final String HIDDEN = "(hidden)";
@@ -23,7 +23,7 @@ final class Redaction {
                     "(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[^\"\\n]*[^\"\\n\\\\]",
                     "(\\bBearer )" + VALUE,
                     "(://)[^\\s\"/@]{1,300}(?=@)",
-                    "(https?://[^\\s\"/]{1,300}/)" + VALUE, // the path of a webhook often is its key
+                    "(https?://[^\\s\"/]{1,300}/)" + VALUE, // a webhook's path often contains its secret
                     "(" + KEY + "=)" + VALUE,
                     "(" + KEY + "\" ?: ?\")[^\"\\\\]+")
             .map(Pattern::compile)

@@ -36,7 +36,7 @@ final class SupportArchive implements Closeable {
         zip = new Zip(new BufferedOutputStream(out));
     }
 
-    /** Adds a file to a host's directory. Host names need not be unique and may contain any character. */
+    /** Adds a file to a host's directory. The host name may contain any character and does not have to be unique. */
     void add(String name, HostId host, SupportFile file, String text) throws IOException {
         String plain = name.replaceAll("[^A-Za-z0-9_-]", "_");
         String folder = plain.substring(0, Math.min(plain.length(), 64)) + "-" + host.value();
@@ -53,13 +53,13 @@ final class SupportArchive implements Closeable {
         missing.add(what);
     }
 
-    /** Finishes the archive with its table of contents, and returns what is missing from it. */
+    /** Finishes the archive by adding its table of contents, and returns a list of what is missing. */
     synchronized List<String> finish(SupportPlan plan, String madeOn) throws IOException {
         List<String> all = Stream.concat(plan.missing().stream(), missing.stream())
                 .sorted()
                 .toList();
         StringBuilder text =
-                new StringBuilder("Bowline support bundle, made on %s at %s\n\n%s\n\nEach host has a folder:\n"
+                new StringBuilder("Bowline support bundle, created on %s at %s\n\n%s\n\nFiles for each host:\n"
                         .formatted(madeOn, Instant.now().truncatedTo(ChronoUnit.SECONDS), plan.privacy()));
         plan.parts().forEach(part -> text.append("  %-15s %s\n".formatted(part.file(), part.content())));
         text.append(all.isEmpty() ? "\nNothing is missing.\n" : "\nMissing:\n");

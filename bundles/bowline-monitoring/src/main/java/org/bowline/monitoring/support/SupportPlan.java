@@ -12,9 +12,9 @@ import java.util.List;
  */
 public record SupportPlan(List<String> hosts, List<String> missing, List<Part> parts, String privacy) {
     /**
-     * One file.
+     * A file in the support bundle.
      *
-     * @param file its name in the host's directory
+     * @param file the file name within the host's directory
      * @param content a human-readable description
      */
     public record Part(String file, String content) {}

@@ -34,17 +34,18 @@ public final class SupportRoutes implements Routes {
         return List.of(
                 Route.of("GET", "/logs/{id}", Role.OPERATOR, this::logs)
                         .describedAs(
-                                "Shows the log of an agent, or of self, with secrets masked. A follower shows only its own.")
-                        .withQuery("lines", "How many lines, at most 1000; 100 by default.")
-                        .withQuery("after", "The cursor of an earlier response, to follow the log.")
+                                "Shows a host's agent log, with secrets masked. Use self for this host."
+                                        + " A follower can show only its own log.")
+                        .withQuery("lines", "The number of lines, up to 1000. Default: 100.")
+                        .withQuery("after", "The cursor from an earlier response, to get only newer lines.")
                         .returns(LogPage.class),
                 Route.of("GET", "/support-bundle", Role.ADMIN, this::bundle)
                         .describedAs("Downloads logs and state, with secrets masked.")
-                        .withQuery("host", "self (the default), all, or the id of a host.")
+                        .withQuery("host", "The host to include: self (the default), all, or a host id.")
                         .returns(200, "application/zip"),
                 Route.of("GET", "/support-bundle/plan", Role.ADMIN, this::plan)
                         .describedAs("Lists what a support bundle would contain.")
-                        .withQuery("host", "self (the default), all, or the id of a host.")
+                        .withQuery("host", "The host to include: self (the default), all, or a host id.")
                         .returns(SupportPlan.class));
     }
 

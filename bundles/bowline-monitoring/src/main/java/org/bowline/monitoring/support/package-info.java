@@ -1,4 +1,4 @@
-/** The logs of the agents, and the support bundle. */
+/** Provides access to agent logs and creates support bundles. */
 @NullMarked
 package org.bowline.monitoring.support;
 

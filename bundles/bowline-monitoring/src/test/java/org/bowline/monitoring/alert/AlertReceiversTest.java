@@ -114,7 +114,9 @@ class AlertReceiversTest {
         }
     }
 
-    /** Sends each byte within the timeout, but takes far longer than that in total. */
+    /**
+     * Sends a response so slowly that each byte arrives within the timeout, but the whole response takes far longer.
+     */
     private static void trickle(ServerSocket server) {
         try (Socket client = server.accept()) {
             for (byte next : "HTTP/1.1 200 OK".getBytes(StandardCharsets.US_ASCII)) {

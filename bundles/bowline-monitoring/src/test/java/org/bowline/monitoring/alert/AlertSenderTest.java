@@ -97,7 +97,7 @@ class AlertSenderTest {
         second = new Machine("c");
     }
 
-    /** Advances the clock, and returns the messages sent in that time with their senders. */
+    /** Advances the clock, and returns the messages sent during that time, along with their senders. */
     private List<String> after(int seconds) {
         received.clear();
         UpdatesView updates = new UpdatesView(

@@ -169,7 +169,7 @@ class DiagnosticsTest {
                 .contains(
                         "away is unreachable",
                         "dead did not respond",
-                        "beta has no cluster.json: its module is not running");
+                        "beta could not provide cluster.json: its module is not running");
         assertThat(leader.audit.events()).extracting(AuditEvent::action).containsExactly("support.bundle");
     }
 
@@ -221,7 +221,7 @@ class DiagnosticsTest {
         board.reachable(beta.id, false);
 
         assertThat(shell.run("diag:support", "--all", "--dry-run").out())
-                .contains("Hosts: alpha", "Left out: beta is unreachable", "bowline.log", "Private keys");
+                .contains("Hosts: alpha", "Not included: beta is unreachable", "bowline.log", "Private keys");
         assertThat(shell.run("diag:support", "-o", file.toString()).error()).contains("bowline.log", "-y");
         assertThat(file).doesNotExist();
     }

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks which installation directory ("home") this host runs from, and which it should run from. A home is either
- * {@link #OWN} or a release, named by its version. If they differ, the newer version is used. Used only by the
- * {@code bowline-update} thread.
+ * Tracks which installation directory ("home") the agent is running from, and which one it should run from. A home is
+ * either {@link #OWN} or an unpacked release, identified by its version. If the two versions differ, the newer one is
+ * used. Used only by the {@code bowline-update} thread.
  */
 public final class ActiveInstallation {
     /** The name of the installation directory that the operator unpacked. */
@@ -38,7 +38,7 @@ public final class ActiveInstallation {
         this.ownVersion = running.equals(OWN) ? agent.version() : versionOf(own);
     }
 
-    /** Returns the agent version in the directory. An unreadable directory is treated as the oldest version. */
+    /** Returns the version of the agent in the given directory, or the lowest possible version if it cannot be read. */
     private static String versionOf(Path own) {
         try {
             return InstalledAgent.read(own).version();
@@ -80,7 +80,10 @@ public final class ActiveInstallation {
         return InstalledAgent.read(home.equals(OWN) ? own : releases.directory(home));
     }
 
-    /** Returns a name that includes the version, because the operator may unpack a different version at any time. */
+    /**
+     * Returns the display name of an installation directory. The name includes the version, because the operator may
+     * unpack a different version at any time.
+     */
     String title(String home) {
         return home.equals(OWN) ? OWN + " " + ownVersion : home;
     }

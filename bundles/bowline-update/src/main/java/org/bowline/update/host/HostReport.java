@@ -13,7 +13,7 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The update status that a host publishes in presence under {@link #KEY}.
+ * The update status that a host publishes to the presence service under {@link #KEY}.
  *
  * @param rollout the ID of the rollout that the host is executing; empty if it follows the group's desired state
  * @param set the identifier of the host's target set of releases
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the host is not making progress; empty if there is no problem
  * @param product the agent version
  * @param beyond the installed features that are not part of the agent; truncated to fit
- * @param keys the ID prefixes of the host's publisher keys
+ * @param keys the prefixes of the host's publisher key IDs
  * @param free the free disk space in megabytes (see {@link org.bowline.update.release.StagingFolder#freeMegabytes});
  *     null if unknown
  */
@@ -37,7 +37,7 @@ public record HostReport(
         @Nullable Integer free) {
     public static final String KEY = "update";
 
-    /** The number of leading characters of a key ID that are reported. */
+    /** The length of the key ID prefix that is included in a report. */
     public static final int KEY_PREFIX_LENGTH = 8;
 
     private static final int MAX_REASON_LENGTH = 240;
@@ -60,7 +60,8 @@ public record HostReport(
     }
 
     /**
-     * Returns a message if the host lacks disk space for that many bytes; empty if they fit or the space is unknown.
+     * Returns an error message if the host does not have enough disk space for the given number of bytes. Returns empty
+     * if there is enough space or the free space is unknown.
      */
     public Optional<String> lacks(long bytes) {
         long needed = (bytes >> 20) + 1;

@@ -11,7 +11,7 @@ import org.bowline.update.state.Rollout;
  * The desired state of one host.
  *
  * @param set the identifier of the desired set of releases
- * @param rollout the ID of the rollout that requests this state; empty if it is the desired state of all hosts
+ * @param rollout the ID of the rollout that requests this state; empty if this is the group-wide desired state
  * @param release whether the rollout installs a new release, as opposed to a rollback or a removal
  */
 public record HostTarget(String set, DesiredReleases desired, String rollout, int attempt, boolean release) {

@@ -41,7 +41,7 @@ public final class InstallMonitor {
         this.storage = storage;
     }
 
-    /** Checks the request's progress and returns the installer's state, or empty if the installer never wrote one. */
+    /** Checks the request's progress and returns the installer's state, or empty if it has not saved any state yet. */
     Optional<InstallerState> poll() throws IOException {
         Optional<InstallerState> state = installer.state();
         if (state.isPresent()) {

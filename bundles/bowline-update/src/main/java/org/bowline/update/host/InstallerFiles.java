@@ -15,7 +15,7 @@ import org.bowline.base.installer.TrialVerdict;
 /**
  * The {@code data/update} directory, through which this module sends requests to the installer and reads the results.
  *
- * @param wake notifies the installer, if it is available, that a file has changed
+ * @param wake notifies the installer that a file has changed; does nothing if the installer is unavailable
  */
 public record InstallerFiles(Path folder, Runnable wake) {
 

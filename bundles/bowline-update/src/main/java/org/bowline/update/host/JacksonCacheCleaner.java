@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.util.Map;
 
 /**
- * Evicts the classes of replaced modules from Jackson's type cache. Jackson caches the last 200 types that any module
- * has read, and each of them retains its module's class loader.
+ * Evicts the classes of replaced modules from Jackson's type cache. Jackson caches the last 200 types read by any
+ * module, and each cached type keeps its module's class loader alive.
  */
 final class JacksonCacheCleaner {
     private Map<String, String> lastFeatures = Map.of();

@@ -11,9 +11,9 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 
 /**
- * Checks connectivity after an installation. At least one previously reachable peer must have reported since the
- * installation. After an agent restart, this host's REST API must also respond. The Local UI must respond if it did
- * before. Used only by the {@code bowline-update} thread.
+ * Checks connectivity after an installation. At least one previously reachable peer must have sent a report since the
+ * installation. After an agent restart, this host's REST API must also respond. If the Local UI was responding before
+ * the installation, it must still respond. Used only by the {@code bowline-update} thread.
  */
 public final class PeerProbe {
     /** How long to wait for a report from a peer. */
@@ -22,7 +22,7 @@ public final class PeerProbe {
     /** How long to wait for the Local UI, whose web server may restart. The installer waits 30 s for a verdict. */
     static final Duration UI_TIMEOUT = Duration.ofSeconds(22);
 
-    /** How long to wait after an agent restart, when peers reconnect with increasing backoff. */
+    /** How long to wait after an agent restart. This is longer because peers reconnect with increasing backoff. */
     static final Duration RESTART_TIMEOUT = Duration.ofSeconds(40);
 
     private final Presence presence;
@@ -58,7 +58,10 @@ public final class PeerProbe {
         return ui.getAsBoolean();
     }
 
-    /** Returns the problem found after the attempt, an empty string if there is none, or empty if undecided. */
+    /**
+     * Returns the problem found after the attempt. The result is an empty string if all checks passed, or an empty
+     * {@code Optional} if the outcome is not known yet.
+     */
     Optional<String> problem(UpdateAttempt last) {
         if (!last.order().equals(requestId)) {
             requestId = last.order();

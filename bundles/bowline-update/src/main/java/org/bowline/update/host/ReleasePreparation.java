@@ -23,7 +23,7 @@ import org.bowline.update.release.ReleaseStore;
 import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.ReleaseSlice;
 
-/** Stages the releases of a target for installation and deletes unneeded ones. Blocks on disk I/O. */
+/** Stages a target's releases for installation and deletes those that are no longer needed. Blocks on disk I/O. */
 public record ReleasePreparation(ContentStore content, ReleaseStore releases, ActiveInstallation installations) {
 
     /**
@@ -32,7 +32,7 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
      * @param byDigest the release manifests, by digest
      * @param missing the content that has not been synced to this host yet
      * @param product the agent that should run; empty while its content is missing
-     * @param parts the target's features that this agent does not supersede
+     * @param parts the target's features, excluding those superseded by that agent
      */
     record Prepared(
             Map<Digest, ReleaseManifest> byDigest,
@@ -41,7 +41,7 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
             List<ExtraFeature> parts) {}
 
     /**
-     * Stages the releases that are available locally. Only what a publisher has signed is trusted.
+     * Stages the releases that are available locally. Only data signed by a publisher is trusted.
      *
      * @param home the installation directory that the agent should run from
      * @param settled the previously accepted releases, which are exempt from the downgrade check
@@ -103,7 +103,8 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
     }
 
     /**
-     * Refuses an unsafe agent downgrade, which can be requested when a host is linked to a group with an older agent.
+     * Refuses an unsafe agent downgrade. A downgrade can be requested when this host is linked to a group that runs an
+     * older agent.
      */
     private void requireRollbackAllowed(String home, UpdateStateFile saved) throws IOException {
         Optional<Digest> installed = saved.installedOrInstalling().flatMap(DesiredReleases::agentRelease);
@@ -161,7 +162,10 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         }
     }
 
-    /** Names the installed release that is no longer trusted, so that users do not suspect the new release. */
+    /**
+     * Rewords the refusal to name the installed release that is no longer trusted, so that users do not blame the new
+     * release.
+     */
     private RefusedException forInstalledRelease(ExtraFeature part, RefusedException refusal) throws IOException {
         Optional<ReleaseManifest> old = releases.known(part.release());
         return refusal.refusal() == Refusal.PUBLISHER_UNKNOWN && old.isPresent()

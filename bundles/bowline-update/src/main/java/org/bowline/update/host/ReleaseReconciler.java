@@ -38,7 +38,7 @@ public final class ReleaseReconciler {
 
     private static final Duration INSTALLING_INTERVAL = Duration.ofMillis(200);
     private static final Duration WAITING_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(15); // only free space changes without a wake-up
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(15); // only free disk space needs polling
 
     private final ReleaseSlice slice;
     private final ReleaseVerifier verifier;
@@ -121,7 +121,10 @@ public final class ReleaseReconciler {
                 .isPresent();
     }
 
-    /** Adopts the installed releases as the desired state if this host is the only member and none is set yet. */
+    /**
+     * Adopts the installed releases as the group's desired state if this host is the only member and no desired state
+     * has been set yet.
+     */
     private boolean adopt(ReleaseSlice.Snapshot now) throws IOException {
         boolean wantsNothing = now.desired().isEmpty() && now.rollout().isEmpty();
         boolean alone = now.view().voter() && now.view().hasSingleMember();
@@ -164,7 +167,7 @@ public final class ReleaseReconciler {
         } catch (RefusedException e) {
             reporter.recordOnce(target, e); // audit first, so that the entry exists when the refusal is reported
             report(round, HostRollout.State.REFUSED, e.detail());
-            if (round.installer().phase() == InstallPhase.INSTALLED) { // the last install may still roll back
+            if (round.installer().phase() == InstallPhase.INSTALLED) { // the last install may still be rolled back
                 return RolloutTiming.IDLE_INTERVAL;
             }
             state.save(
@@ -219,7 +222,7 @@ public final class ReleaseReconciler {
                 + round.installer().features().without(new FeatureVersions(desired));
     }
 
-    /** Returns whether the last request for this target succeeded, although the installed features still differ. */
+    /** Returns whether the last request for this target succeeded but left the wrong features installed. */
     private boolean hasFeatureMismatch(HostTarget target, InstallerState installer) {
         boolean installed = installer.phase() == InstallPhase.INSTALLED || installer.phase() == InstallPhase.WATCHED;
         return installed

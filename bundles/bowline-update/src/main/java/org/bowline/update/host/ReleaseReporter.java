@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes this host's update progress in presence and records refusals in the audit log. Only the
- * {@code bowline-update} thread writes; any thread may call {@link #last}.
+ * Publishes this host's update progress to the presence service and records refusals in the audit log. Updated only by
+ * the {@code bowline-update} thread, but any thread may call {@link #last}.
  */
 public final class ReleaseReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseReporter.class);

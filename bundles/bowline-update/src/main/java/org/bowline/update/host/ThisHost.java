@@ -22,7 +22,7 @@ import org.osgi.framework.BundleContext;
  * @param ui whether this host's Local UI responds
  * @param folder this module's directory, {@code data/update}
  * @param publishers the directory that contains the publisher keys
- * @param allowed the keys that the group's settings currently allow; empty allows all
+ * @param allowed the keys that the group's settings currently allow; an empty list allows all keys
  * @param running the OSGi bundles of this agent
  */
 public record ThisHost(

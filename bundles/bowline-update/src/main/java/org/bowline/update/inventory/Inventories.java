@@ -21,9 +21,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
 /**
- * Queries and serves the inventory of an agent over {@code update/1}. The request is one byte; the response is a
- * four-byte length followed by JSON. Responses are cached and shared for one second, so a peer that sends many requests
- * and reads slowly cannot exhaust memory.
+ * Serves this agent's inventory and queries the inventories of other agents over {@code update/1}. The request is a
+ * single byte; the response is a four-byte length followed by JSON. Responses are cached and shared for one second, so
+ * a peer that sends many requests and reads slowly cannot exhaust memory.
  */
 @Component(service = {Inventories.class, ProtocolHandler.class})
 public final class Inventories implements ProtocolHandler {

@@ -23,7 +23,7 @@ final class CanaryTimer {
         this.hosts = hosts;
     }
 
-    /** Returns whether the canary period had ended at the last update. Once true, the result stays true. */
+    /** Returns whether the canary period had elapsed as of the last update. Once true, the result stays true. */
     boolean hasElapsed(Rollout run) {
         return run.isRollback() || hasElapsed && name(run).equals(attemptId);
     }

@@ -47,13 +47,13 @@ public record RolloutChecks(
         Supplier<List<BundleIdentity>> running,
         LongSupplier millis) {
 
-    /** A check that throws a refusal if it fails. */
+    /** A check that throws {@link RefusedException} if it fails. */
     @FunctionalInterface
     public interface Check {
         void run() throws RefusedException;
     }
 
-    /** Runs the check and returns the reason for its refusal, or empty if it passes. */
+    /** Runs the check and returns the reason it failed, or empty if it passed. */
     public static Optional<Reason> reason(Check check) {
         try {
             check.run();
@@ -92,7 +92,7 @@ public record RolloutChecks(
     private static Reason inProgress(Rollout run) {
         return new Reason(
                 Refusal.ROLLOUT_UNDER_WAY,
-                "The rollout of " + run.title() + " is in progress, started by "
+                "The rollout of " + run.title() + " is in progress; it was started by "
                         + run.orderedBy().name());
     }
 
@@ -102,7 +102,7 @@ public record RolloutChecks(
         requireCanStart(now);
         requireCompatible(now, manifest);
         requireTrusted(now, release);
-        if (!manifest.containsAgent()) { // a new agent has its own packages, which are checked by its trial start
+        if (!manifest.containsAgent()) { // a new agent's packages are checked during its trial start instead
             List<ExtraFeature> parts = now.desiredReleases().parts();
             wiring(parts, FeatureSets.with(parts, manifest, release.digest()))
                     .requireResolvable(release.bundles().values(), running.get());
@@ -130,7 +130,7 @@ public record RolloutChecks(
                 .map(host -> new Reason(Refusal.HOST_UNKNOWN, "Host " + host + " is not a member of this group")));
     }
 
-    /** Returns the desired releases without the named feature, or without the features of the named release. */
+    /** Returns the desired releases after removing the named feature, or all features of the named release. */
     public DesiredReleases without(ReleaseSlice.Snapshot now, String name) throws RefusedException {
         List<ExtraFeature> parts = new ArrayList<>(now.desiredReleases().parts());
         boolean found = parts.removeIf(part -> part.feature().equals(name)
@@ -237,9 +237,9 @@ public record RolloutChecks(
     }
 
     /**
-     * Returns the target of a future rollback, which is normally the current desired state. For the first agent
-     * release, the target is the version that the operator unpacked. A rollout that is repeated for failed hosts keeps
-     * its original target.
+     * Returns the state that a later rollback would restore, which is normally the current desired state. For the first
+     * agent release, it is the version that the operator unpacked. A rollout that is repeated for failed hosts keeps
+     * its original rollback target.
      */
     DesiredReleases before(ReleaseSlice.Snapshot now, ReleaseManifest manifest, DesiredReleases set) {
         DesiredReleases desired = now.desiredReleases();
@@ -292,7 +292,7 @@ public record RolloutChecks(
                 && !(run.canGoBack() && missingFromCatalog(run.before()).equals(DesiredReleases.NOTHING));
     }
 
-    /** Returns the part of the set whose releases are no longer in the catalog and so cannot be fetched. */
+    /** Returns the subset of releases that are no longer in the catalog and therefore cannot be fetched. */
     private DesiredReleases missingFromCatalog(DesiredReleases set) {
         Predicate<Digest> retired = release -> catalog.item(release).isEmpty();
         return new DesiredReleases(

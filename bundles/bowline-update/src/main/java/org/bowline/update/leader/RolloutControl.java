@@ -111,7 +111,7 @@ public record RolloutControl(
                 now -> rollBack(now, actor));
     }
 
-    /** Returns whether a rollback would no longer undo this rollout. */
+    /** Returns whether it is too late to undo this rollout with a rollback. */
     private static boolean isTooLateToRollBack(Rollout run) {
         return run.state() == State.ENDED || run.finished() && run.isRollback();
     }
@@ -226,7 +226,7 @@ public record RolloutControl(
         });
     }
 
-    /** Resumes the rollout and retries the failed hosts. A rollout that is stopped concurrently stays stopped. */
+    /** Resumes the rollout and retries the failed hosts. If the rollout is stopped concurrently, it stays stopped. */
     public Rollout resume(Actor actor) throws IOException {
         return retrying(run -> run.id() + run.state(), now -> {
             Rollout run = inProgress(now);

@@ -27,15 +27,18 @@ final class RolloutHosts {
     static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(30);
 
     /**
-     * How long to wait for an unreachable canary. If a release hangs, the host needs the installation timeout plus an
-     * agent restart to recover.
+     * How long to wait for an unreachable canary. If a release causes the agent to hang, recovery takes as long as the
+     * installation timeout plus an agent restart.
      */
     static final Duration LOST_AFTER = Duration.ofMinutes(4);
 
-    /** How long a rollout waits for a host whose turn has come but that neither fetches nor installs the release. */
+    /**
+     * How long a rollout waits for a host that has been cleared to update but is neither fetching nor installing the
+     * release.
+     */
     static final Duration IDLE_AFTER = Duration.ofMinutes(5);
 
-    /** The maximum age of a recent report. Hosts report once a second. */
+    /** The maximum age at which a report still counts as recent. Hosts report once a second. */
     private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(2);
 
     private final Presence presence;
@@ -48,7 +51,10 @@ final class RolloutHosts {
     private Map<HostId, PresenceReport> reports = Map.of();
     private long now; // the monotonic time of the last refresh
 
-    /** @param catalogRevision returns the revision at which a release entered the catalog, or 0 if absent */
+    /**
+     * @param catalogRevision returns the revision at which a release was added to the catalog, or 0 if it is not in the
+     *     catalog
+     */
     RolloutHosts(Presence presence, HostId self, ToLongFunction<Digest> catalogRevision, LongSupplier nanos) {
         this.presence = presence;
         this.self = self;
@@ -94,7 +100,10 @@ final class RolloutHosts {
                 .isPresent();
     }
 
-    /** Returns whether the release is syncing. Uses the overall state if the report omits the release for space. */
+    /**
+     * Returns whether the release is syncing. Falls back to the host's overall sync state if the release was omitted
+     * from the report to save space.
+     */
     private boolean fetches(ContentReport status, Digest release) {
         HostContentStatus named = status.missing().get(release.value());
         return named != null
@@ -109,8 +118,8 @@ final class RolloutHosts {
     }
 
     /**
-     * Returns whether the host is installing, for any rollout, and so may restart soon. A host that has been installing
-     * for too long is considered stuck and counts towards the quorum again.
+     * Returns whether the host is installing a release from any rollout and may therefore restart soon. A host that has
+     * been installing for too long is considered stuck and counts towards the quorum again.
      */
     boolean installs(HostId host) {
         return reportsInstalling(host) && !isPast(installsSince, host, LOST_AFTER);

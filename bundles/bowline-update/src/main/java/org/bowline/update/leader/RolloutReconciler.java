@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Advances the rollout on the current leader, with one compare-and-set per round, based on the hosts' reports. A new
- * leader continues where the previous one stopped; only the canary timer restarts. Called only by the
+ * Advances the rollout based on the hosts' reports. Runs on the current leader and performs one compare-and-set per
+ * round. A new leader continues where the previous one left off; only the canary timer restarts. Called only by the
  * {@code bowline-update-lead} thread.
  */
 public final class RolloutReconciler {
@@ -101,8 +101,9 @@ public final class RolloutReconciler {
     }
 
     /**
-     * Removes unlinked hosts from the rollout. Newly linked hosts normally update together when the rollout completes.
-     * An agent update restarts the host, so new voters are added to the rollout to update one at a time.
+     * Removes unlinked hosts from the rollout. Newly linked hosts normally all update at once when the rollout
+     * completes. However, an agent update requires a restart, so in that case new voters are added to the rollout and
+     * updated one at a time.
      */
     private Rollout withCurrentMembers(Rollout run, GroupView view) {
         List<HostRolloutValue> lanes = new ArrayList<>(run.lanes());

@@ -15,7 +15,7 @@ import org.bowline.update.state.Rollout;
 /** Computes the state transitions of a rollout without committing them. */
 record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming timing) {
     private static final String TOO_FEW_LEADERS =
-            "Waiting for the other leaders, because updating this host now would lose the quorum";
+            "Waiting for the other leaders, because the group would lose its quorum if this host updated now";
 
     /** Returns the next state of the rollout. */
     Rollout advance(Rollout run, GroupView view, boolean frozen, long now) {
@@ -34,7 +34,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
         return frozen ? next : next.with(released(next, open, view, canaryOver, now));
     }
 
-    /** Returns the lane updated with its host's current state. */
+    /** Returns a copy of the lane that reflects the host's current state. */
     private HostRolloutValue observed(Rollout run, HostRolloutValue lane, long now) {
         Optional<HostReport> report = hosts.report(lane.host(), run);
         boolean unreachable = unreachable(lane);
@@ -120,9 +120,9 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
     }
 
     /**
-     * Returns whether the rollout can stop waiting for the host because it is done, unreachable, idle or a tolerated
-     * failure. An unreachable host is still awaited if the release is unproven and may be the cause, or if the host is
-     * restarting for an agent update.
+     * Returns whether the rollout can stop waiting for the host because the host is done, unreachable or idle, or its
+     * failure is tolerated. The rollout keeps waiting for an unreachable host if the release is unproven and may have
+     * caused the outage, or if the host is restarting for an agent update.
      */
     private boolean settled(Rollout run, HostRolloutValue lane) {
         boolean awaited = lane.lost() && (!isProven(run) || run.replacesAgent() && !hosts.lost(lane.host()));
@@ -131,7 +131,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
         return unreachable || idle || lane.state() == HostRollout.State.DONE || lane.failed();
     }
 
-    /** Starts as many hosts of the current wave as the concurrency limit allows. */
+    /** Starts as many hosts in the current wave as the concurrency limit allows. */
     private List<HostRolloutValue> released(
             Rollout run, List<HostRolloutValue> open, GroupView view, boolean canaryOver, long now) {
         int wave = open.stream().mapToInt(HostRolloutValue::wave).min().orElseThrow();

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.bowline.api.content.Digest;
 
 /**
- * A desired feature in addition to those that ship with the agent.
+ * A feature that should be installed in addition to those that ship with the agent.
  *
  * @param feature the feature name
  * @param version the feature version

@@ -43,8 +43,8 @@ public final class FeatureSets {
     }
 
     /**
-     * Returns the extra features that are still needed, omitting those that the agent includes in the same or a later
-     * version.
+     * Returns the extra features that are still needed. A feature is omitted if the agent already includes the same or
+     * a later version of it.
      */
     public static List<ExtraFeature> stillNeeded(InstalledAgent agent, List<ExtraFeature> parts) {
         return parts.stream()
@@ -149,7 +149,10 @@ public final class FeatureSets {
         }
     }
 
-    /** Refuses changed jars with an unchanged version. Hosts compare only names and versions, and would skip them. */
+    /**
+     * Refuses a release whose jars have changed although their version has not. Hosts compare only names and versions,
+     * so they would skip those jars.
+     */
     private static void requireOtherVersions(
             List<ExtraFeature> parts, ReleaseManifest release, Function<Digest, Optional<ReleaseManifest>> known)
             throws RefusedException {
@@ -177,7 +180,7 @@ public final class FeatureSets {
                 .collect(Collectors.toSet());
     }
 
-    /** Refuses a feature that is older than the agent's own, which would immediately supersede it. */
+    /** Refuses a feature that is older than the agent's built-in version, which would immediately supersede it. */
     private static void requireNotSuperseded(InstalledAgent agent, ReleaseManifest release) throws RefusedException {
         for (ReleaseManifest.Feature feature : release.features()) {
             String own = agent.features().get(feature.name());

@@ -37,7 +37,10 @@ final class ImpactRules {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    /** Returns the platform OSGi bundle that makes the feature a cold update, unless its name already does. */
+    /**
+     * Returns the platform OSGi bundle that forces a cold update of the feature. Returns empty if there is none, or if
+     * the feature's name already forces a cold update.
+     */
     static Optional<String> foreign(ReleaseManifest.Feature feature) {
         return feature.bundles().stream()
                 .map(ReleaseManifest.BundleFile::symbolicName)

@@ -45,7 +45,7 @@ public record InstalledAgent(String version, Map<String, String> features, Map<S
         return read(home, home.resolve("etc"));
     }
 
-    /** Returns whether the agent includes the feature in the given version or a later one. */
+    /** Returns whether the agent includes the given version of the feature or a later one. */
     public boolean supersedes(String feature, String at) {
         String own = features.get(feature);
         return own != null && !newer(at, own);

@@ -26,7 +26,10 @@ import org.bowline.update.release.VerifiedRelease;
  * @param after the OSGi bundles after the change, by feature
  */
 public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String, List<BundleIdentity>> after) {
-    /** @param known returns the releases that this host has verified; features of other releases count as empty */
+    /**
+     * @param known looks up a release that this host has verified; features from unverified releases are treated as
+     *     having no OSGi bundles
+     */
     public static PackageWiring of(
             InstalledAgent agent,
             List<ExtraFeature> before,
@@ -49,7 +52,10 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
         return bundles;
     }
 
-    /** Returns the unchanged features that restart because they import from a changed or restarted one, sorted. */
+    /**
+     * Returns the sorted names of the unchanged features that will restart because they import packages from a feature
+     * that is changed or restarted.
+     */
     public List<String> restarts() {
         Set<BundleIdentity> old = all(before.values());
         Set<BundleIdentity> next = all(after.values());
@@ -75,7 +81,8 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
      * Refuses a change that removes a package that is still imported, or adds an OSGi bundle with unresolvable imports.
      *
      * @param added the OSGi bundles of the requested release
-     * @param running the OSGi bundles of this agent; those outside any feature belong to the platform and remain
+     * @param running the OSGi bundles of this agent; those outside any feature belong to the platform and stay
+     *     installed
      * @throws RefusedException {@code RELEASE_UNFIT}
      */
     public void requireResolvable(Collection<BundleIdentity> added, List<BundleIdentity> running)
@@ -108,7 +115,7 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
                 .findFirst()
                 .map(exporter ->
                         "%s would no longer export. Update or remove %s first".formatted(exporter.getKey(), feature))
-                .orElse("no module exports in that version. Install the module that exports it first, or include it in"
+                .orElse("no module exports in a matching version. Install the exporting module first, or include it in"
                         + " the same release");
         return new RefusedException(
                 Refusal.RELEASE_UNFIT,

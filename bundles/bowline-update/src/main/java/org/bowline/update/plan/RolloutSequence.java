@@ -10,8 +10,9 @@ import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 
 /**
- * Determines the order in which hosts are updated. The chosen hosts go first, or else one canary, preferably a healthy
- * follower. The remaining followers form one wave. The leaders follow one at a time, with the Raft leader last.
+ * Determines the order in which hosts are updated. The hosts chosen by the user go first. If none were chosen, a single
+ * canary goes first, preferably a healthy follower. The remaining followers form one wave. The leaders are then updated
+ * one at a time, with the Raft leader last.
  */
 public final class RolloutSequence {
     private RolloutSequence() {}

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param steady how long modules must keep running to be considered healthy
  * @param install the installation timeout
  * @param verdict the time within which a host must pass its health check
- * @param watch how long after an installation a module failure causes a rollback
+ * @param watch the period after an installation during which a module failure triggers a rollback
  * @param trial the time within which a new agent must become healthy
  * @param atOnce the maximum number of followers that install concurrently
  */

@@ -35,7 +35,7 @@ public record BundleIdentity(
     }
 
     /**
-     * @param headers returns null for a missing header
+     * @param headers looks up a header by name; returns null if it is missing
      * @throws IllegalArgumentException if a version is malformed
      */
     public static BundleIdentity of(Function<String, @Nullable String> headers) {
@@ -55,7 +55,7 @@ public record BundleIdentity(
                 imports);
     }
 
-    /** Returns whether this OSGi bundle exports the package in a version that satisfies the import. */
+    /** Returns whether this OSGi bundle exports a version of the package that satisfies the import. */
     public boolean satisfies(PackageClause required) {
         return exports.stream()
                 .anyMatch(export -> export.name().equals(required.name())

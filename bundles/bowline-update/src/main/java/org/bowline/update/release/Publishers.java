@@ -69,7 +69,7 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
     }
 
     /**
-     * Returns a copy without the publishers that the group excludes. The group can never add a publisher.
+     * Returns a copy without the publishers that the group excludes. The group's settings cannot add a publisher.
      *
      * @param allowed the ID prefixes of the allowed keys; an empty list allows all
      */

@@ -43,7 +43,7 @@ public final class ReleaseInstallations {
         return folder.resolve(version).resolve(HOME);
     }
 
-    /** Returns the first word of one of the launcher's files, or an empty string if the file does not exist. */
+    /** Returns the first word in the named launcher file, or an empty string if the file does not exist. */
     public String launcherValue(String name) throws IOException {
         try {
             return Files.readString(folder.resolve(name)).strip().replaceFirst("(?s)\\s.*", "");
@@ -133,7 +133,7 @@ public final class ReleaseInstallations {
     }
 
     /**
-     * Deletes all unpacked agents except the running, previous and next ones, and those on trial.
+     * Deletes all unpacked agents except the running one, the previous one, the next one and any on trial.
      *
      * @param running the name of the running installation
      * @param next the name of the installation that should run next

@@ -52,7 +52,7 @@ public final class ReleaseStore {
      * Returns the manifest of a release if it is staged, signed by a trusted publisher and unmodified.
      *
      * @param withHome whether the agent in the release must be staged too
-     * @throws RefusedException as {@link Publishers#signers} does, if the envelope is stored on this host
+     * @throws RefusedException if the envelope is stored on this host but {@link Publishers#signers} rejects it
      */
     public Optional<ReleaseManifest> ready(Digest digest, Publishers publishers, boolean withHome) throws IOException {
         Path file = envelope(digest);

@@ -75,7 +75,7 @@ public final class ReleaseVerifier {
         }
     }
 
-    /** Returns whether the content starts like a release; false if it is not stored on this host yet. */
+    /** Returns whether the content begins with a release header. Returns false if it is not stored on this host yet. */
     public boolean looksLikeRelease(Digest digest) throws IOException {
         Boolean known = isRelease.get(digest);
         if (known == null && store.size(digest).isPresent()) {
@@ -181,7 +181,7 @@ public final class ReleaseVerifier {
         try {
             return Optional.of(envelope.manifest().summary());
         } catch (ReleaseFormatException e) {
-            return Optional.empty(); // the signature problem is the more useful refusal
+            return Optional.empty(); // the signature error is more useful to report
         }
     }
 

@@ -38,7 +38,7 @@ public final class StagingFolder {
      * Checks for free disk space before writing.
      *
      * @param bytes the number of bytes that are about to be written
-     * @throws IOException if there is not enough space for them plus a small reserve
+     * @throws IOException if there is not enough space for that many bytes plus a small reserve
      */
     void requireSpace(long bytes) throws IOException {
         long free = free();

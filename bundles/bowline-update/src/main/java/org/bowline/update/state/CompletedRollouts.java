@@ -6,8 +6,9 @@ import java.util.stream.Stream;
 import org.bowline.api.update.RolloutView;
 
 /**
- * The completed rollouts that have not been rolled back, newest first and without their lanes. Each rollback undoes one
- * of them. The value stored under {@link #KEY} is the list as of the start of the newest rollout.
+ * The completed rollouts that have not been rolled back, newest first. Per-host progress is omitted. Each rollback
+ * undoes one of these rollouts. The value stored under {@link #KEY} is the list as it was when the latest rollout
+ * started.
  */
 public record CompletedRollouts(List<Rollout> rollouts) {
     public static final String KEY = "kept";
@@ -21,7 +22,7 @@ public record CompletedRollouts(List<Rollout> rollouts) {
         rollouts = List.copyOf(rollouts);
     }
 
-    /** Returns the list after the given rollout. Only a completed rollout changes it. */
+    /** Returns the list updated for the given rollout. The list is unchanged unless that rollout has completed. */
     CompletedRollouts after(Rollout run) {
         if (run.state() != RolloutView.State.DONE) {
             return this;
@@ -32,7 +33,10 @@ public record CompletedRollouts(List<Rollout> rollouts) {
         return new CompletedRollouts(next.limit(MAX_ROLLOUTS).toList());
     }
 
-    /** Returns the newest rollout that produced the set. The agent version is ignored unless it came from a release. */
+    /**
+     * Returns the latest rollout that produced the given set of releases. The agent version is ignored unless it came
+     * from a release.
+     */
     Optional<Rollout> leadingTo(DesiredReleases set) {
         return rollouts.stream()
                 .filter(run -> run.set().parts().equals(set.parts())

@@ -9,7 +9,7 @@ import org.bowline.api.update.HostRollout;
  * @param released whether the host has been cleared to install the rollout's target
  * @param state the last state that the leader observed; {@code STAGING} covers all work in progress on the host
  * @param reason why the host is not making progress; empty if there is no problem
- * @param since when the state was entered, in milliseconds since the epoch on the leader's clock
+ * @param since when the state was entered, in epoch milliseconds according to the leader's clock
  */
 public record HostRolloutValue(
         HostId host, String name, int wave, boolean released, HostRollout.State state, String reason, long since) {
@@ -29,7 +29,7 @@ public record HostRolloutValue(
         return new HostRolloutValue(host, name, wave, true, HostRollout.State.STAGING, "", now);
     }
 
-    /** Returns this lane reset to the waiting state. */
+    /** Returns a copy of this lane in the waiting state. */
     public HostRolloutValue reset(long now) {
         return waiting(host, name, wave, now);
     }

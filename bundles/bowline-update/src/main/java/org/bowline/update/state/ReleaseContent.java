@@ -11,7 +11,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Protects releases from removal while the group runs them or a rollout uses them. New hosts need them too. */
+/**
+ * Prevents a release from being removed while the group is running it or a rollout is using it. Newly linked hosts also
+ * need these releases.
+ */
 @Component
 public final class ReleaseContent implements ContentUser {
     private final ReleaseSlice slice;

@@ -42,7 +42,7 @@ public final class ReleaseSlice {
     /**
      * A consistent snapshot of the slice.
      *
-     * @param known whether the group's state has been loaded; until then, missing values may still exist
+     * @param known whether the group's state has been loaded; if false, an empty value may simply not be loaded yet
      * @param completed the rollouts that can be rolled back, including the newest one
      */
     public record Snapshot(
@@ -137,7 +137,7 @@ public final class ReleaseSlice {
         return slice.remove(key);
     }
 
-    /** Returns a precondition that the entry at the key is unchanged, or still absent. */
+    /** Returns a precondition that requires the entry with the given key to be unchanged, or still absent. */
     public static Precondition unchanged(String key, Optional<? extends Entry<?>> entry) {
         return new Precondition(SLICE, key, entry.map(Entry::revision).orElse(Precondition.ABSENT));
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param before the desired releases before the rollout
  * @param reason why the rollout is not running; empty if it is
  * @param attempt incremented on each resume, so that failed hosts retry
- * @param orderedAt the time of the request, in milliseconds since the epoch on the leader's clock
+ * @param orderedAt the time of the request, in epoch milliseconds according to the leader's clock
  * @param lanes the progress of each host, in update order
  */
 public record Rollout(
@@ -62,7 +62,7 @@ public record Rollout(
         return undoes > 0;
     }
 
-    /** Returns whether this rollout has ended, so that another one can start. */
+    /** Returns whether this rollout has ended, in which case another one can start. */
     public boolean finished() {
         return state == State.DONE || state == State.ENDED;
     }

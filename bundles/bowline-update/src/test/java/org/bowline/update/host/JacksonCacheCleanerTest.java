@@ -17,7 +17,7 @@ class JacksonCacheCleanerTest {
         public String text = "";
     }
 
-    /** Defines the class itself, like the class loader of an OSGi bundle. */
+    /** Defines the class instead of delegating to its parent, as an OSGi bundle's class loader would. */
     private static final class ModuleLoader extends ClassLoader {
         Class<?> word() throws IOException {
             String path = Word.class.getName().replace('.', '/') + ".class";

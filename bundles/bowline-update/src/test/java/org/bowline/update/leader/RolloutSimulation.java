@@ -210,7 +210,7 @@ final class RolloutSimulation {
         }
     }
 
-    /** Sets whether the host is fetching the release. Other content is always syncing. */
+    /** Sets whether the host is fetching the release. The report always shows another content item as syncing. */
     RolloutSimulation fetches(String name, boolean now) {
         String state = now ? "syncing" : "not-synced";
         String report = "{\"state\":\"syncing\",\"missing\":{\"%s\":{\"state\":\"%s\"},\"%s\":{\"state\":\"syncing\"}}}"
@@ -219,7 +219,7 @@ final class RolloutSimulation {
         return step();
     }
 
-    /** Reports that the host is fetching so much content that its report has no space to name the release. */
+    /** Reports that the host is fetching so many items that the release does not fit in its report. */
     RolloutSimulation fetchesMuch(String name, String others) {
         String report = "{\"revision\":4,\"state\":\"syncing\",\"missing\":{}%s}".formatted(others);
         presence.get(name).publish(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));

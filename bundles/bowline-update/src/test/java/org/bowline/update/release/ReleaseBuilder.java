@@ -107,7 +107,7 @@ public final class ReleaseBuilder {
         return this;
     }
 
-    /** Adds a feature with one OSGi bundle, both named after the module, such as {@code bowline-content}. */
+    /** Adds a feature with a single OSGi bundle. Both are named after the module, such as {@code bowline-content}. */
     public ReleaseBuilder module(String feature, String partVersion) {
         return feature(feature, partVersion, "");
     }

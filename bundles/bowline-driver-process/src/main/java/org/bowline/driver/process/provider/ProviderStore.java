@@ -74,7 +74,7 @@ public final class ProviderStore {
         }
     }
 
-    /** Reads a provider's archive to its end; the caller closes the stream. */
+    /** Reads a provider's entire archive. The caller must close the stream. */
     static Provider read(InputStream in) throws IOException {
         TarReader archive = archive(in);
         Provider provider = ProviderYaml.parse(manifest(archive));
@@ -88,7 +88,7 @@ public final class ProviderStore {
         return store.parse(content, () -> ProviderYaml.parse(yaml));
     }
 
-    /** Reads only the provider.yaml; empty if the provider is neither unpacked nor in the store. */
+    /** Reads only the provider.yaml file. Returns empty if the provider is neither unpacked nor in the store. */
     public Optional<Provider> find(Digest content) throws IOException {
         if (store.size(content).isEmpty()) {
             Path unpacked = folder.resolve(content.hex()).resolve(MANIFEST);

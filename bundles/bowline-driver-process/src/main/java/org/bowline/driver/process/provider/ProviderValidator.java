@@ -6,7 +6,7 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.content.UploadValidator;
 import org.osgi.service.component.annotations.Component;
 
-/** Rejects the upload of an invalid provider before it is added to the catalog. */
+/** Rejects an uploaded provider that is invalid, before it is added to the catalog. */
 @Component
 public final class ProviderValidator implements UploadValidator {
     @Override

@@ -21,7 +21,7 @@ final class ProviderYaml {
     /** The maximum file size in bytes. */
     static final int MAX_BYTES = 256 << 10;
 
-    private static final int MAX_LIST_TEXT = 1024; // characters; a list repeats them for each node
+    private static final int MAX_LIST_TEXT = 1024; // characters; the text is repeated for each node in a list
 
     static final Pattern VERSION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.+_-]{0,31}");
 
@@ -51,8 +51,8 @@ final class ProviderYaml {
     }
 
     private static Provider provider(YamlSection top) {
-        String name = top.text("name", NAME, "lower-case letters, digits, -");
-        String version = top.text("version", VERSION, "such as 1.0.2");
+        String name = top.text("name", NAME, "lower-case letters, digits and hyphens");
+        String version = top.text("version", VERSION, "a version such as 1.0.2");
         top.text("description"); // allowed as documentation, but not used
         Map<String, NodeList> lists = new HashMap<>();
         top.section("lists")
@@ -85,7 +85,7 @@ final class ProviderYaml {
         ScalarNode text = YamlSection.scalar("each", section.require("each"));
         String between = section.text("between").orElse(",");
         if (text.getValue().length() + between.length() > MAX_LIST_TEXT) {
-            throw section.error("the combined length of each and between exceeds " + MAX_LIST_TEXT + " characters");
+            throw section.error("'each' and 'between' together exceed " + MAX_LIST_TEXT + " characters");
         }
         Template each = Template.of(text, variables);
         String of = section.text("of", ROLE, "one of " + ROLE);

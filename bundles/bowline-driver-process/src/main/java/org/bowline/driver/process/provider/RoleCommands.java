@@ -12,7 +12,7 @@ import org.bowline.driver.process.run.ProcessSpec.Stop;
  * The commands and settings of one role.
  *
  * @param files the templates of the files to write to the node's data directory, by file name
- * @param snapshot runs before the process of another version is stopped for a switch to this version
+ * @param snapshot runs when switching to this version, before the old version's process is stopped
  * @param prepare runs before each start
  * @param start the main process, which runs as long as the node has this role
  * @param health checks whether the main process is working
@@ -47,7 +47,7 @@ record RoleCommands(
      * The health check of the main process.
      *
      * @param every the interval between checks
-     * @param patience how long the check may fail before the process is restarted; zero for no limit
+     * @param patience how long the check may keep failing before the process is restarted; zero for no limit
      */
     record Health(CommandTemplate command, Duration every, Duration patience) {
         private HealthProbe fill(TemplateVariables values) {

@@ -90,7 +90,7 @@ final class RoleYaml {
                         && section.text("children", CHILDREN, "end or stay").equals("stay")));
     }
 
-    /** Facts must not contain the secret, because everyone who can view the cluster can see them. */
+    /** Facts must not contain the secret, because they are visible to everyone who can view the cluster. */
     private Map<String, Template> facts() {
         Set<String> publicVariables = new TreeSet<>(variables);
         publicVariables.remove(TemplateVariables.SECRET);
@@ -105,7 +105,7 @@ final class RoleYaml {
         Map<String, String> files = new HashMap<>();
         role.section("credentials").ifPresent(section -> {
             for (String name : section.all(FACT).keySet()) {
-                files.put(name, section.text(name, TarReader.PATH, "a file below ${data}, such as etc/admin.conf"));
+                files.put(name, section.text(name, TarReader.PATH, "a file under ${data}, such as etc/admin.conf"));
             }
         });
         return files;

@@ -83,7 +83,10 @@ public final class Template {
         return text.toString();
     }
 
-    /** Returns a shell command line that reads the values from environment variables, so they are never parsed. */
+    /**
+     * Returns a shell command line that reads the values from environment variables, so that the shell never parses
+     * them as code.
+     */
     String shellLine() {
         return fill(name -> "${" + environmentName(name) + "}");
     }

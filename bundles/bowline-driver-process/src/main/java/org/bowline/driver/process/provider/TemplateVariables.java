@@ -63,7 +63,7 @@ record TemplateVariables(
         String value = lookUp(variable);
         if (expanded.addAndGet(value.length()) > MAX_EXPANDED) {
             throw new UncheckedIOException(
-                    ProviderStore.invalid("The variables of provider.yaml expand to more than 2 MiB"));
+                    ProviderStore.invalid("The variables in provider.yaml expand to more than 2 MiB"));
         }
         return value;
     }

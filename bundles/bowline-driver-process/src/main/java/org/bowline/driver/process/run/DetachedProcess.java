@@ -73,7 +73,7 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
         return own.map(Process::isAlive).orElseGet(fingerprint::alive);
     }
 
-    /** Returns the exit code of a process that has exited, or empty if another agent started it. */
+    /** Returns the exit code of the finished process, or empty if the process was started by a previous agent. */
     OptionalInt exitCode() {
         return own.stream().mapToInt(Process::exitValue).findFirst();
     }

@@ -18,7 +18,7 @@ final class LivenessProbe implements Closeable {
     static final String NAME = "health";
 
     private static final Logger LOG = LoggerFactory.getLogger(LivenessProbe.class);
-    private static final int THRESHOLD = 2; // consecutive failures; one alone may be caused by high load
+    private static final int THRESHOLD = 2; // consecutive failures; a single failure may be caused by high load
 
     private final ProcessRecords records;
     private final Duration settled;
@@ -33,7 +33,8 @@ final class LivenessProbe implements Closeable {
     private boolean cannotStart; // ensures that a failure to start the command is logged only once
 
     /**
-     * @param settled how long a process without a health command must run to count as healthy; longer after failures
+     * @param settled how long a process without a health command must run before it counts as healthy; this time
+     *     increases after failures
      */
     LivenessProbe(ProcessRecords records, Duration settled, boolean healthy) {
         this.records = records;

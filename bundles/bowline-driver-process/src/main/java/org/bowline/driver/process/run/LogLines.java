@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 
 /** Splits part of a log into readable lines and masks the cluster secret. */
 final class LogLines {
-    /** Fragments of the secret of this length are masked too, because the log may be truncated or wrapped inside it. */
+    /**
+     * The minimum length of a fragment of the secret that is masked. Fragments are masked because the log may be
+     * truncated or wrapped in the middle of the secret.
+     */
     private static final int FRAGMENT = 8;
 
     private static final byte[] HIDDEN = "***".getBytes(StandardCharsets.US_ASCII);
@@ -22,7 +25,7 @@ final class LogLines {
     /**
      * Returns the last lines between two offsets.
      *
-     * @param log also includes the bytes before {@code from}, because the secret may start there
+     * @param log the log contents, including the bytes before {@code from}, because the secret may start there
      */
     static List<String> last(int lines, byte[] log, int from, int to, String secret) {
         BitSet hidden = occurrences(log, secret);

@@ -12,7 +12,7 @@ import org.bowline.base.process.ProcessTable.Row;
  * Identifies a process across agent restarts. The PID alone is not enough, because PIDs are reused.
  *
  * @param pid the process id
- * @param boot the boot id of the machine when the process started
+ * @param boot the machine's boot id at the time the process started
  * @param started the start time, in clock ticks since boot
  * @param mark a unique value in the environment of all descendants, including those that left the session
  */

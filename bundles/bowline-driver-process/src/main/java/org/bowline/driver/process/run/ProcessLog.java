@@ -14,11 +14,11 @@ import org.bowline.api.cluster.LogPage;
 /**
  * The size-limited log of the process. {@link #read} is thread-safe.
  *
- * <p>A cursor counts all bytes ever written, so it stays valid when the file is rotated. It includes a counter id,
- * because counting starts over when the agent restarts.
+ * <p>A cursor holds the total number of bytes written, so it stays valid when the file is rotated. It includes a
+ * counter id, because counting starts over when the agent restarts.
  */
 final class ProcessLog {
-    private static final int WINDOW = 1 << 20; // a page is read from at most this many trailing bytes
+    private static final int WINDOW = 1 << 20; // the maximum number of trailing bytes read for one page
     private static final int MAX_COMMAND_OUTPUT = 16 << 10; // bytes copied from a failed command
     private static final Pattern CURSOR = Pattern.compile("([0-9a-f]{8})\\.(-?\\d{1,18})");
 
@@ -43,7 +43,7 @@ final class ProcessLog {
         return UUID.randomUUID().toString().substring(0, 8);
     }
 
-    /** Invalidates all cursors after the log files were deleted. */
+    /** Invalidates all cursors. Called after the log files have been deleted. */
     synchronized void erased() {
         counter = newCounter();
     }
@@ -87,7 +87,7 @@ final class ProcessLog {
                 : Optional.empty();
     }
 
-    /** Whether nothing was written for two polling intervals. */
+    /** Whether nothing has been written for two polling intervals. */
     private boolean isQuiet() {
         long idleMillis =
                 Math.abs(System.currentTimeMillis() - output.file().toFile().lastModified());

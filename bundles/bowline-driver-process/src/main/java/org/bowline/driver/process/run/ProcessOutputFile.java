@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * The file that a process writes its output to. The process holds the file open and appends to it directly, so that
- * logging works without an agent. The file is therefore rotated by copying and truncating it.
+ * logging continues while the agent is down. The file is therefore rotated by copying and truncating it.
  */
 final class ProcessOutputFile {
     private static final int WINDOW = 4096; // trailing bytes that are searched for the last line

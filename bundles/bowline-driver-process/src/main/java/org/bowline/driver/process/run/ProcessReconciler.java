@@ -42,7 +42,7 @@ final class ProcessReconciler {
     private Optional<ProcessSpec> current = Optional.empty();
     private boolean written; // whether the spec's files are up to date
     private Optional<Failure> failure = Optional.empty(); // cleared once the process is healthy again
-    private boolean stepFailed; // logged once, until a step succeeds again
+    private boolean stepFailed; // suppresses repeated logging until a step succeeds again
     private volatile ProcessStatus status = ProcessStatus.NOTHING;
 
     /** Adopts the process that a previous agent left running, without restarting it. */
@@ -159,7 +159,10 @@ final class ProcessReconciler {
         }
     }
 
-    /** A failed snapshot blocks the upgrade only if the old process is healthy, so a broken version can be replaced. */
+    /**
+     * A failed snapshot blocks the upgrade only if the old process is healthy, so that a broken version can still be
+     * replaced.
+     */
     private void upgrade(RunningProcess old, ProcessSpec next) throws IOException {
         if (!old.process().alive() || snapshot.step(next)) {
             end(old);

@@ -78,7 +78,7 @@ final class ProcessRecords {
         return read(processFile(), SavedProcess.class);
     }
 
-    /** Reads a record. A corrupt one is deleted: the power cut that damaged it also ended its process. */
+    /** Reads a record. A corrupt record is deleted, because the power cut that damaged it also killed the process. */
     private static <T> Optional<T> read(Path record, Class<T> type) throws IOException {
         try {
             return Optional.of(Json.MAPPER.readValue(Files.readAllBytes(record), type));

@@ -16,7 +16,7 @@ import org.bowline.base.hash.Sha256;
  * @param content the digest of its provider
  * @param folder the working and data directory
  * @param texts the contents of files to write to that directory, by name; kept up to date while the process runs
- * @param snapshot the command to run before the process of another provider version is stopped
+ * @param snapshot the command to run before the previous version's process is stopped
  * @param prepare the command that must succeed before each start
  * @param start the command that starts the process
  * @param health the health check
@@ -45,7 +45,7 @@ public record ProcessSpec(
      * The health check of a process.
      *
      * @param every the interval between checks
-     * @param patience how long the check may fail before the process is restarted; zero for no limit
+     * @param patience how long the check may keep failing before the process is restarted; zero for no limit
      */
     public record HealthProbe(PreparedCommand command, Duration every, Duration patience) {}
 
@@ -61,7 +61,7 @@ public record ProcessSpec(
         public static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
     }
 
-    /** Returns a hash of the fields whose change requires a restart of the process. */
+    /** Returns a hash of the fields that require a process restart when they change. */
     String mark() {
         String all = content.hex() + "\n" + folder + "\n" + start.words() + "\n" + new TreeMap<>(start.environment());
         return Sha256.hex(all.getBytes(StandardCharsets.UTF_8));

@@ -37,7 +37,7 @@ record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Probl
         return new ProcessStatus(Optional.of(spec), RoleState.running(spec.facts()), complaint);
     }
 
-    /** Whether this status refers to the given spec, or to one that needs the same process. */
+    /** Whether this status refers to the given spec, or to another spec that runs an identical process. */
     boolean isOf(ProcessSpec desired) {
         return spec.filter(seen -> seen.mark().equals(desired.mark())).isPresent();
     }

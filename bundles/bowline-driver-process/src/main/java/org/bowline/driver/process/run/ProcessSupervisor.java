@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProcessSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessSupervisor.class);
-    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10); // for killed processes to exit
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10); // time allowed for killed processes to exit
 
     private final ProcessRecords records;
     private final ProcessLog log;

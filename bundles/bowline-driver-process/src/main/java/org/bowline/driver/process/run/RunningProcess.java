@@ -56,7 +56,10 @@ final class RunningProcess {
         return Optional.ofNullable(saved.health());
     }
 
-    /** Persists that the process has become healthy. Until then, a restarted agent must not report it as running. */
+    /**
+     * Records on disk that the process has become healthy. Until then, a restarted agent must not report the process as
+     * running.
+     */
     void markReady(ProcessSpec spec, ProcessRecords records) throws IOException {
         if (!saved.ready()) {
             SavedProcess ready = SavedProcess.of(process.fingerprint(), spec, true);
@@ -70,8 +73,9 @@ final class RunningProcess {
     }
 
     /**
-     * Stops the process without blocking; call this repeatedly. The first call sends the stop signal to the process
-     * and, unless they should stay, to its children. Later calls kill whatever remains after the grace period.
+     * Stops the process without blocking; call this repeatedly. The first call sends the stop signal to the process and
+     * to its children, unless they are configured to keep running. Later calls kill any of these processes that remain
+     * after the grace period.
      *
      * @return whether all of these processes have exited
      */

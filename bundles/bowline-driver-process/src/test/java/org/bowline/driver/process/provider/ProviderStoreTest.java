@@ -167,7 +167,7 @@ class ProviderStoreTest {
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.CONTENT_NOT_HERE));
     }
 
-    /** A store whose content is removed right after it was opened. */
+    /** A store whose content is removed immediately after it is opened. */
     private record Swept() implements ContentStore {
         @Override
         public Set<Digest> digests() {

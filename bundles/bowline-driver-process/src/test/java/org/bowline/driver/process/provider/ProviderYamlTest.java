@@ -157,7 +157,7 @@ class ProviderYamlTest {
                 .allSatisfy(name -> assertThat(values.value(name)).isNotBlank());
     }
 
-    /** Each case is preceded by two lines, {@code name} and {@code version}. */
+    /** A {@code name} line and a {@code version} line are prepended to each case. */
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
                     every-node: {strat: x} ~ line 3: every-node: start is missing
@@ -178,7 +178,7 @@ class ProviderYamlTest {
                     every-node: {start: x, health: {run: x, within: 2m}} ~ line 3: within: expected a duration such as 10s or 2m, up to 60s
                     every-node: {start: x, stop: {signal: KILL}} ~ line 3: signal: expected one of TERM|INT
                     every-node: {start: x, files: {../a: b}} ~ line 3: files: invalid name: ../a
-                    every-node: {start: x, credentials: {key: ../host.key}} ~ line 3: key: expected a file below
+                    every-node: {start: x, credentials: {key: ../host.key}} ~ line 3: key: expected a file under
                     every-node: {start: x, env: {A-B: b}} ~ line 3: env: invalid name: A-B
                     every-node: {start: x, env: {BOWLINE_PROCESS: b}} ~ line 3: env: invalid name: BOWLINE_PROCESS
                     every-node: {start: x, facts: [a]} ~ line 3: facts: expected lines of the form key: value
