@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-cli</artifactId>
   <name>Bowline :: command line</name>
-  <description>The scripts in bin, and the small client behind bin/bowline. Only the commands that make releases load Jackson.</description>
+  <description>The scripts in bin, and the client behind bin/bowline. Only release commands load Jackson.</description>
 
   <dependencies>
     <dependency>
@@ -51,7 +51,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <properties>
-            <!-- Only classes with @Execution(CONCURRENT) run in parallel: the tests of the launcher, which mostly wait. -->
+            <!-- Only classes with @Execution(CONCURRENT) run in parallel. These are the launcher tests, which mostly
+              wait. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.config.strategy = fixed
@@ -64,13 +65,13 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- The dynamic way of joining strings costs 20 ms at its first use. -->
+            <!-- String concatenation through invokedynamic takes 20 ms on first use. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
       </plugin>
-      <!-- Copies the packages of bowline-base that it uses, as for the modules. -->
-      <!-- bnd copies the classes of bowline-base to these; the compiler would see the copies of the last build. -->
+      <!-- Embeds the bowline-base packages that the client uses, in the same way as for the modules. -->
+      <!-- bnd copies the bowline-base classes here. Delete them so that the compiler does not see stale copies. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

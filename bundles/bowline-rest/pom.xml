@@ -51,7 +51,7 @@
       <artifactId>osgi.core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Only the classes that tune Jetty use it directly. See bnd.bnd for the supported versions. -->
+    <!-- Jetty is used directly only by the classes that tune it. See bnd.bnd for the supported versions. -->
     <dependency>
       <groupId>org.apache.felix</groupId>
       <artifactId>org.apache.felix.http.jetty12</artifactId>

@@ -17,7 +17,7 @@
       <groupId>org.bowline</groupId>
       <artifactId>bowline-spi</artifactId>
     </dependency>
-    <!-- Brings JLine and Karaf's principals along, which the product's shell feature provides too. -->
+    <!-- Also pulls in JLine and Karaf's principal classes. At run time, the agent's shell feature provides them. -->
     <dependency>
       <groupId>org.apache.karaf.shell</groupId>
       <artifactId>org.apache.karaf.shell.core</artifactId>

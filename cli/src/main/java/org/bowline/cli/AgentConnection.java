@@ -16,14 +16,14 @@ final class AgentConnection {
         this.channel = channel;
     }
 
-    /** Sends the first {@code length} bytes as a frame; blocks while the agent does not read. */
+    /** Sends the first {@code length} bytes as a frame. Blocks if the agent is not reading. */
     synchronized void send(char type, byte[] bytes, int length) throws IOException {
         new ShellFrame(type, Arrays.copyOf(bytes, length)).write(channel);
     }
 
     /**
-     * Sends the first frame. A failure is deferred, because an agent that rejects the connection has already sent the
-     * reason.
+     * Sends the first frame. A write failure is not thrown immediately, because an agent that rejects the connection
+     * has already sent its reason, which should be read first.
      */
     void hello(byte[] json) {
         try {

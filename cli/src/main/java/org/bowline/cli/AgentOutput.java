@@ -73,8 +73,8 @@ final class AgentOutput {
     }
 
     /**
-     * Whether standard output is a pipe. Writing to a pipe fails only when the reader has exited, as {@code head} does,
-     * which is not worth reporting. The exception message cannot be used to detect this, because it is localised.
+     * Whether standard output is a pipe. Writing to a pipe fails only if the reader (such as {@code head}) has exited,
+     * which is not worth reporting. The exception message cannot be used to detect this case, because it is localised.
      */
     private static boolean isPipe() {
         try {

@@ -57,7 +57,7 @@ final class HttpChannel implements ByteChannel {
                 + token + "\r\nContent-Type: application/octet-stream\r\n"
                 + "Transfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.US_ASCII));
-        write(ByteBuffer.wrap(new byte[] {ShellFrame.KEEP_ALIVE, 0, 0, 0, 0})); // a server may wait for a body
+        write(ByteBuffer.wrap(new byte[] {ShellFrame.KEEP_ALIVE, 0, 0, 0, 0})); // the server may wait for body data
         String status = line();
         int length = 0;
         for (String header = line(); !header.isEmpty(); header = line()) {

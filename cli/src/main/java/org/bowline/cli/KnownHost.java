@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Properties;
 
 /**
- * A remote agent. Its details are stored in a file named after it in {@code ~/.config/bowline/hosts}, which only the
- * user can read.
+ * A remote agent. Its details are stored in {@code ~/.config/bowline/hosts}, in a file that is named after the host and
+ * readable only by the user.
  *
  * @param url the scheme, host and port
  * @param pin the SHA-256 fingerprint of the agent's certificate, in hex; empty before the first connection
@@ -39,7 +39,8 @@ record KnownHost(Path file, URI url, String pin, String token) {
     }
 
     /**
-     * Returns this host with a new address. Keeps the host's pin, or else uses a pin that was saved for that address.
+     * Returns a copy of this host with a new address. If the host has no pin yet, uses any pin that was saved for that
+     * address.
      */
     KnownHost at(String address) throws IOException {
         URI target = url(address);

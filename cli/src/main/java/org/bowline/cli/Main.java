@@ -67,7 +67,7 @@ public final class Main {
                 : RemoteClient.run(arguments.host(), command, out);
     }
 
-    /** Release commands run in the client, because that is where the publisher's key is. */
+    /** Release commands run in the client, because the publisher's key is stored on the client's machine. */
     private static boolean runsInClient(List<String> command) {
         return switch (command.isEmpty() ? "" : command.get(0)) {
             case "keygen", "release", "sign", "deploy", "show", "inspect" -> true;

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files that the user wants to upload: each argument of the form {@code @FILE}, and the arguments of
- * {@code content:add}. An agent that cannot read such a file requests it from the client. The client sends no other
- * file, because it often runs as root and the agent may be hostile.
+ * The files that the user wants to upload: each argument of the form {@code @FILE}, and the arguments of {@code
+ * content:add}. If the agent cannot read one of these files, it requests the file from the client. The client never
+ * sends any other file, because it often runs as root and the agent may be hostile.
  */
 final class NamedFiles {
     private NamedFiles() {}
 
-    /** Returns the readable files, keyed by the argument that names each. */
+    /** Returns the readable files, keyed by their command-line arguments. */
     static Map<String, File> of(List<String> command) {
         Map<String, File> files = new LinkedHashMap<>();
         for (int at = 1; at < command.size(); at++) {

@@ -124,8 +124,8 @@ final class RemoteClient {
     }
 
     /**
-     * Accepts a changed certificate if a certificate authority that this machine trusts has issued it for the host's
-     * name.
+     * Accepts a changed certificate if it was issued for the host's name by a certificate authority that this machine
+     * trusts.
      */
     private static SSLSocket connectByAuthority(KnownHost host, String actual) throws IOException {
         try {
@@ -161,7 +161,10 @@ final class RemoteClient {
         }
     }
 
-    /** The caller compares the certificate with the pin before it sends anything. */
+    /**
+     * Returns a socket factory that accepts any certificate. The caller must compare the certificate with the pin
+     * before sending anything.
+     */
     private static SSLSocketFactory anyCertificate() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");

@@ -21,7 +21,9 @@ final class Terminal {
         this.output = output;
     }
 
-    /** Uses the terminal flags from the start script, and falls back to {@code System.console()} without them. */
+    /**
+     * Uses the terminal flags passed by the start script, or falls back to {@code System.console()} if there are none.
+     */
     static Terminal ofProcess() {
         String tty = System.getProperty("bowline.tty");
         if (tty == null) {

@@ -35,8 +35,8 @@ record AuditExport(Audit audit, AuditQuery query) {
     /**
      * The last line of an export.
      *
-     * @param missing the hosts whose records are incomplete, each with the reason from the newest affected page
-     * @param next the value of {@code before} that continues the export, or empty if there are no more records
+     * @param missing the hosts whose records are incomplete, each with the most recent reason
+     * @param next the {@code before} value to pass to continue the export, or empty if there are no more records
      */
     private record End(Map<HostId, String> missing, Optional<Instant> next) {}
 

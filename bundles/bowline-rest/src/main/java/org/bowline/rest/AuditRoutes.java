@@ -39,7 +39,7 @@ public final class AuditRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/audit", Role.OPERATOR, this::show)
-                        .describedAs("Lists audit records, newest first. An empty page may still have a next page.")
+                        .describedAs("Lists audit records, newest first. More pages may follow an empty page.")
                         .withQuery("host", "The host to query: self (the default), all, or a host id.")
                         .withQuery("most", "The maximum number of records, up to 1000. Default: 50, or all for jsonl.")
                         .withQuery("before", "Returns only older records. Pass the next field of the previous page.")

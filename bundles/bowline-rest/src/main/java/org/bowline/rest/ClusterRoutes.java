@@ -29,10 +29,10 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Serves {@code /api/v1/cluster}: the group's cluster and its nodes. Every change supports a dry run. Real changes
- * continue in the background after the response.
+ * Serves {@code /api/v1/cluster}: the group's cluster and its nodes. Every change supports a dry run. Otherwise, the
+ * change continues in the background after the response has been sent.
  *
- * <p>Some changes require a higher role than their route, even for a dry run; see {@link ClusterRoles}.
+ * <p>Some changes require a higher role than the route itself does, even for a dry run; see {@link ClusterRoles}.
  */
 @Component
 @RoutePaths("/cluster")

@@ -31,8 +31,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Serves {@code /api/v1/config}: the settings of the group and of this host, and the journal of changes. A change must
- * pass the revision that it is based on in {@code If-Match}.
+ * Serves {@code /api/v1/config}: the group's settings, this host's settings, and the change journal. A request that
+ * changes a setting must send the expected revision in {@code If-Match}.
  */
 @Component
 @RoutePaths("/config")
@@ -47,11 +47,14 @@ public final class ConfigRoutes implements Routes, EventSource {
     /**
      * A journal entry.
      *
-     * @param hosts the status of the change on each host, or empty if the setting has changed again since
+     * @param hosts the status of the change on each host, or empty if a later change has superseded it
      */
     private record JournalEntry(@JsonUnwrapped SettingChange change, List<Setting.HostStatus> hosts) {}
 
-    /** The response to a conflicting edit: a problem with both versions as RFC 9457 extension members. */
+    /**
+     * The response to a conflicting edit. The problem includes the current and the requested values as RFC 9457
+     * extension members.
+     */
     private record StaleSetting(@JsonUnwrapped Problem problem, Setting current, Map<String, List<String>> wanted) {}
 
     private final Settings settings;

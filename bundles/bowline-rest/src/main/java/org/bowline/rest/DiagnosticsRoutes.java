@@ -26,8 +26,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Serves {@code /api/v1/diagnostics/state}: this host's copy of the replicated state. The response changes only when
- * that state does, because it excludes presence and the current pairing token.
+ * Serves {@code /api/v1/diagnostics/state}: this host's copy of the replicated state. Presence and the current pairing
+ * token are excluded, so the response changes only when the replicated state changes.
  */
 @Component
 @RoutePaths("/diagnostics/state")
@@ -43,7 +43,7 @@ public final class DiagnosticsRoutes implements Routes {
 
     private record State(HostId identity, GroupState group, Map<String, Map<String, Entry<JsonText>>> slices) {}
 
-    /** A value from any slice, held as JSON text, which needs much less memory than a tree. */
+    /** A value from any slice. It is stored as JSON text, which needs much less memory than a parsed tree. */
     public record JsonText(@JsonValue @JsonRawValue String json) {
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         public static JsonText of(JsonNode value) {

@@ -51,7 +51,7 @@ public final class EventHub {
     private static final Logger LOG = LoggerFactory.getLogger(EventHub.class);
     static final Duration PACE = Duration.ofMillis(500);
 
-    /** The number of events that a topic may send without delay after it has been idle for two seconds. */
+    /** The number of events that can be sent without delay for a topic that has been idle for two seconds. */
     private static final int BURST = 4;
 
     private static final long PING_INTERVAL = TimeUnit.SECONDS.toNanos(15);
@@ -67,7 +67,10 @@ public final class EventHub {
     /** The minimum interval between events in which only volatile fields changed. */
     private static final long VOLATILE_INTERVAL = TimeUnit.SECONDS.toNanos(5);
 
-    /** The last event that was sent for a topic: its fingerprints, its number, and its {@code nanoTime}. */
+    /**
+     * The last event sent for a topic, with its fingerprints, its event number and the {@code nanoTime} when it was
+     * sent.
+     */
     private record Sent(String fingerprint, String fullFingerprint, long event, long at) {
         boolean covers(Topic topic, long now) {
             return fingerprint.equals(topic.fingerprint())
@@ -84,8 +87,8 @@ public final class EventHub {
     private final Semaphore changes = new Semaphore(0); // wakes the sender thread
     private volatile boolean stopped;
 
-    // Rate limit: for each topic, the nanoTime at which all its events would have been sent if spaced evenly. Guarded
-    // by this.
+    // Used for rate limiting. Maps each topic to the nanoTime at which its latest event would have been sent if all
+    // events were evenly spaced. Guarded by this.
     private final Map<String, Long> paced = new HashMap<>();
 
     private @Nullable Thread thread; // guarded by this
@@ -114,7 +117,8 @@ public final class EventHub {
     }
 
     /**
-     * Subscribes a stream. It receives a snapshot, or the changes since its last event, and then all future changes.
+     * Subscribes a stream. The stream first receives a snapshot, or the changes since its last event, and then all
+     * future changes.
      *
      * @param lastEventId the id of the last event that the client received
      * @return false if there are too many streams or the hub has stopped
@@ -274,7 +278,7 @@ public final class EventHub {
                 }
             }
         } catch (RuntimeException e) {
-            LOG.warn("Cannot send an event; retrying at the next change", e);
+            LOG.warn("Cannot send an event; will retry on the next change", e);
         }
         module.throttle().done(began, System.nanoTime(), delay);
     }
@@ -292,7 +296,9 @@ public final class EventHub {
         return new Sent(topic.fingerprint(), topic.fullFingerprint(), ++events, nanos.getAsLong());
     }
 
-    /** Sends a topic if it has changed. Returns the nanoseconds to wait if it is rate-limited, otherwise 0. */
+    /**
+     * Sends a topic if it has changed. Returns the delay in nanoseconds if the topic is rate-limited, or 0 otherwise.
+     */
     private long send(Topic topic) {
         Sent before = sent.get(topic.name());
         if (before != null && before.covers(topic, nanos.getAsLong())) {
@@ -321,7 +327,10 @@ public final class EventHub {
         return 0;
     }
 
-    /** Closes the streams that have been stalled the longest, until the others fit into memory. Browsers reconnect. */
+    /**
+     * Closes the longest-stalled streams until the remaining unsent events fit within the memory limit. Browsers
+     * reconnect automatically.
+     */
     private void closeSlowStreams() {
         List<EventStream> waiting = new ArrayList<>(
                 streams.stream().filter(stream -> !stream.unsent().isEmpty()).toList());

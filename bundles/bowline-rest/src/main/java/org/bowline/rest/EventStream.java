@@ -30,7 +30,7 @@ final class EventStream implements WriteListener, AsyncListener {
     private final Audience audience;
     private final Map<String, byte[]> pending = new LinkedHashMap<>(); // guarded by this
 
-    private byte @Nullable [] writing; // the container may still reference it; guarded by this
+    private byte @Nullable [] writing; // may still be in use by the container; guarded by this
     private volatile long progressAt = System.nanoTime();
     private boolean open; // guarded by this
     private boolean unflushed; // guarded by this

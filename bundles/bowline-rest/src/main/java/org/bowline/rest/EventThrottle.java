@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Decides when to read an event source. A change is normally read immediately, but reading a source that changes
- * constantly is limited to about a tenth of the time. Not thread-safe, except for {@link #changed}.
+ * Decides when to read an event source. A source is normally read as soon as it changes. If it changes constantly,
+ * reads are throttled so that they take up about 10 % of the time. Not thread-safe, except for {@link #changed}.
  */
 final class EventThrottle {
     private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
@@ -47,7 +47,8 @@ final class EventThrottle {
     /**
      * Records that the source was read.
      *
-     * @param delay the nanoseconds after which to read it again because an event was rate-limited, or 0
+     * @param delay if an event was rate-limited, the time in nanoseconds until the source must be read again; otherwise
+     *     0
      */
     void done(long began, long now, long delay) {
         pauseEnds = now + Math.min(MAX_PAUSE, Math.max(MIN_PAUSE, 9 * (now - began)));

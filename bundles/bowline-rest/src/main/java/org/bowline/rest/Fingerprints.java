@@ -53,7 +53,7 @@ final class Fingerprints {
         }
     }
 
-    /** Replaces the values of the named fields with a flag that shows whether they are present. */
+    /** Replaces the value of each named field with a flag that indicates whether the field is present. */
     private static final class PresenceFilter extends SimpleBeanPropertyFilter {
         static final String ID = "presence";
 

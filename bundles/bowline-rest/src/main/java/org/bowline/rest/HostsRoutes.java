@@ -47,7 +47,7 @@ public final class HostsRoutes implements Routes, EventSource {
                         .describedAs("Shows a linked host.")
                         .returns(HostRow.class),
                 Route.of("PATCH", "/hosts/{id}", Role.OPERATOR, this::change)
-                        .describedAs("Refuses to change a host's addresses, and explains why.")
+                        .describedAs("Always refused, because each host determines its own addresses.")
                         .withBody(AddressChange.class),
                 Route.of("DELETE", "/hosts/{id}", Role.OPERATOR, this::remove)
                         .describedAs("Unlinks a follower. Send the request to a leader or to the follower itself.")
@@ -85,7 +85,7 @@ public final class HostsRoutes implements Routes, EventSource {
         exchange.respond(row(exchange.host("id")));
     }
 
-    /** A host determines its own addresses, so the pairing module refuses every change with an explanation. */
+    /** Each host determines its own addresses, so the pairing module always refuses this request and explains why. */
     private void change(Exchange exchange) throws IOException {
         pairing.changeAddresses(
                 exchange.host("id"), exchange.body(AddressChange.class).addresses(), exchange.actor());

@@ -78,7 +78,7 @@ public final class LeaderRoutes implements Routes, EventSource {
     @Override
     public List<EventTopic> topics() {
         LeaderView now = pairing.leader();
-        // The UI counts down the token's remaining time itself, so only a new token causes an event.
+        // The UI runs the token's countdown itself, so an event is sent only when the token changes.
         Object state = List.of(RestViews.leader(now, Role.VIEWER), now.token().map(TokenView::text));
         return List.of(EventTopic.of("leader", Role.VIEWER, state)
                 .withView(to -> RestViews.leader(pairing.leader(to.reachedAt()), to.role())));

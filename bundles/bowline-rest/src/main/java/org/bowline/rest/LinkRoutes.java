@@ -21,8 +21,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Serves {@code /api/v1/link}: links this host to another host, and unlinks it. Linking requires the admin role,
- * because the admins of the group become admins of this host.
+ * Serves {@code /api/v1/link}, which links this host to another host or unlinks it. Linking requires the admin role,
+ * because the group's admins become admins of this host.
  */
 @Component
 @RoutePaths("/link")

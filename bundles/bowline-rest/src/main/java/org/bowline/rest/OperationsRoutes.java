@@ -23,8 +23,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * Serves {@code /api/v1/operations}: the long-running actions of all modules. These routes stay available while those
- * modules are replaced, so a client can follow a rollout that updates one of them.
+ * Serves {@code /api/v1/operations}: the long-running actions of all modules. These routes remain available while a
+ * module is being replaced, so a client can keep following the rollout that replaces it.
  */
 @Component
 @RoutePaths("/operations")
@@ -47,7 +47,7 @@ public final class OperationsRoutes implements Routes {
                         .describedAs("Lists background operations, newest first.")
                         .returnsList(Operation.class),
                 Route.of("GET", "/operations/{id}", Role.VIEWER, this::show)
-                        .describedAs("Shows an operation. With wait, also returns when the operation is paused.")
+                        .describedAs("Shows an operation. Waiting also ends if the operation is paused.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(Operation.class),
                 Route.of("DELETE", "/operations/{id}", Role.DEPLOYER, this::cancel)
@@ -75,7 +75,7 @@ public final class OperationsRoutes implements Routes {
 
     private void cancel(Exchange exchange) throws IOException {
         Found found = find(exchange.pathParameter("id"));
-        if (found.provider() instanceof Clusters clusters) { // cancelling the creation deletes the cluster
+        if (found.provider() instanceof Clusters clusters) { // cancelling cluster creation deletes the cluster
             ClusterRoles.require(exchange.role(), new ClusterChange.Delete(), clusters.view());
         }
         found.provider().cancel(found.operation().id(), exchange.actor());

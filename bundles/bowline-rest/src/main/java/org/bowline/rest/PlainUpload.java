@@ -20,7 +20,7 @@ import org.bowline.rest.http.ServletExchange;
 import org.bowline.spi.rest.Exchange;
 
 /**
- * Handles uploads in a single request. The body is a whole file, the rest of an interrupted file, or a tar archive of
+ * Handles single-request uploads. The body is a whole file, the remainder of an interrupted upload, or a tar archive of
  * files.
  */
 final class PlainUpload {
@@ -30,7 +30,10 @@ final class PlainUpload {
     /** Matches the first byte, last byte and total size. For an empty file, curl sends {@code bytes 0--1/0}. */
     private static final Pattern RANGE = Pattern.compile("(?i)bytes ([0-9]{1,18})-(-1|[0-9]{1,18})/([0-9]{1,18})");
 
-    /** The media types of curl -F and -d. Both corrupt a file: -F wraps it in a form, and -d strips line breaks. */
+    /**
+     * The media types that curl sends with -F and -d. Both options corrupt a file: -F wraps it in a form, and -d strips
+     * line breaks.
+     */
     private static final List<String> FORMS = List.of("multipart/", "application/x-www-form-urlencoded");
 
     private final Uploads uploads;
@@ -128,7 +131,7 @@ final class PlainUpload {
         Optional<String> header = exchange.header("Repr-Digest").or(() -> exchange.header("Digest"));
         Matcher sha256 = SHA256.matcher(header.orElse(""));
         if (!sha256.find()) {
-            return Optional.empty(); // no digest, or one with an unsupported algorithm
+            return Optional.empty(); // no digest was given, or its algorithm is not supported
         }
         byte[] hash = Base64.getDecoder().decode(sha256.group(1));
         return Optional.of(new Digest(Digest.PREFIX + HexFormat.of().formatHex(hash)));

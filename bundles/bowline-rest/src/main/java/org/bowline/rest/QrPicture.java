@@ -14,7 +14,7 @@ final class QrPicture {
             EncodeHintType.ERROR_CORRECTION,
             ErrorCorrectionLevel.M,
             EncodeHintType.MARGIN,
-            4); // the quiet zone that the standard requires, in squares
+            4); // the width of the quiet zone required by the standard, in squares
 
     private QrPicture() {}
 

@@ -48,7 +48,7 @@ final class RestViews {
     record SyncRow(
             HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {}
 
-    /** Removes the pairing token, which is a secret, from the view unless the role is allowed to use it. */
+    /** Removes the secret pairing token from the view, unless the given role is allowed to use the token. */
     static LeaderView leader(LeaderView view, Role role) {
         return role.covers(Role.OPERATOR)
                 ? view
@@ -84,15 +84,16 @@ final class RestViews {
                 group.setAsideChanges().stream().map(SetAsideRow::of).toList());
     }
 
-    /** Returns the status of every item on every host. In a large group, that is thousands of rows. */
+    /** Returns the status of every item on every host. In a large group, the result has thousands of rows. */
     static ItemList<SyncRow> sync(Catalog catalog) {
         return new ItemList<>(rows(catalog.statusByHost(), held -> true));
     }
 
     /**
-     * The sync status without the rows that are Synced.
+     * The sync status, omitting the rows that are Synced.
      *
-     * @param hosts the hosts, each of which has all of {@code digests} except those listed in {@code items}
+     * @param hosts the hosts; each has every item in {@code digests}, unless {@code items} has a row for that host and
+     *     item
      */
     record Unsynced(List<HostId> hosts, List<Digest> digests, List<SyncRow> items) {}
 

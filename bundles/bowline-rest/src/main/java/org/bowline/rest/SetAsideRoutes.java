@@ -72,7 +72,7 @@ public final class SetAsideRoutes implements Routes, EventSource {
         }
     }
 
-    /** The plan for a deletion. It has the same fields as an {@code ActionPlan}. */
+    /** The plan for deleting set-aside changes. It has the same fields as an {@code ActionPlan}. */
     private record Drop(String action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
         private record Change(String host, String what) {}
     }

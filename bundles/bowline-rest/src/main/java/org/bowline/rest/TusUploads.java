@@ -23,8 +23,8 @@ import org.bowline.spi.rest.Exchange;
 
 /**
  * Implements resumable uploads with tus 1.0.0 (tus.io/protocols/resumable-upload): the core protocol and the creation,
- * termination and checksum extensions. The request with the last part returns once the item is in the catalog.
- * Thread-safe.
+ * termination and checksum extensions. The request that carries the last part does not complete until the item is in
+ * the catalog. Thread-safe.
  */
 final class TusUploads {
     private static final String VERSION = "1.0.0";
@@ -32,14 +32,17 @@ final class TusUploads {
     private static final int CHECKSUM_MISMATCH = 460;
     private static final int MAX_COMPLETED = 100;
 
-    /** The response to the creation of an upload. */
+    /** The response to a request that creates an upload. */
     record Created(List<Catalog.Shortage> noSpaceOn) {}
 
     private final Uploads uploads;
     private final Catalog catalog;
     private final SignInAudit records;
 
-    /** Recently completed uploads, so that a client that missed the final response can learn that it succeeded. */
+    /**
+     * Recently completed uploads. They are kept so that a client that missed the final response can find out that its
+     * upload succeeded.
+     */
     private final Map<String, CatalogItem> completed = Collections.synchronizedMap(new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, CatalogItem> oldest) {
@@ -139,7 +142,9 @@ final class TusUploads {
         }
     }
 
-    /** Finds an upload by id. The sender of an interrupted single-request upload can also find it by name. */
+    /**
+     * Finds an upload by id. An interrupted single-request upload can also be found by name, but only by its sender.
+     */
     private Uploads.Upload find(Exchange exchange) throws RefusedException {
         String id = exchange.pathParameter("id");
         return uploads.find(id)

@@ -43,7 +43,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
 
     private record FreezeRequest(String reason) {}
 
-    /** The response when a rollout has started. */
+    /** The response to a request that starts a rollout. */
     private record Started(String id) {}
 
     private final Updates updates;
@@ -165,7 +165,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
         updates.resume(exchange.actor());
     }
 
-    /** Prevents a client from acting on a different rollout than the one it last saw. */
+    /** Prevents a client from acting on a rollout other than the one it last saw. */
     private void requireLatest(Exchange exchange) throws RefusedException {
         String id = exchange.pathParameter("id");
         if (!id.equals(LATEST) && rollout(id).isEmpty()) {

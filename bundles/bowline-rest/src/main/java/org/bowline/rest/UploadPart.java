@@ -16,8 +16,8 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.spi.rest.Exchange;
 
 /**
- * Reads one part of an upload. A part with a checksum is buffered in a temporary file until it is verified, so that no
- * byte of a corrupt part reaches the upload. A part without a checksum is streamed directly.
+ * Reads one part of an upload. If the part has a checksum, it is buffered in a temporary file and verified first, so
+ * that corrupt data is never appended to the upload. Otherwise, it is streamed directly.
  */
 final class UploadPart {
     /** The only supported checksum algorithm. */

@@ -74,7 +74,7 @@ public final class UploadsRoutes implements Routes {
                 upload(
                         "PUT",
                         "/uploads/{id}",
-                        "Uploads a file with the name in the path, as curl -T FILE does.",
+                        "Uploads a file under the name given in the path, as curl -T FILE does.",
                         plain::upload),
                 Route.of("GET", "/uploads/{id}", Role.OPERATOR, tus::offset)
                         .describedAs("Returns the Upload-Offset and Upload-Length headers of an upload. Pass its id, or"

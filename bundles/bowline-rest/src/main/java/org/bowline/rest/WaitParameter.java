@@ -38,8 +38,8 @@ final class WaitParameter {
     }
 
     /**
-     * Waits until the value is final or the time has elapsed, and returns the latest value. Returns immediately if
-     * {@link #MAX_WAITING} other requests are already waiting.
+     * Waits until the value reaches a final state or the timeout expires, and returns the latest value. Returns
+     * immediately if {@link #MAX_WAITING} other requests are already waiting.
      *
      * @param watch subscribes to the module's changes
      * @param current reads the current value; if it returns empty, the previous value is used

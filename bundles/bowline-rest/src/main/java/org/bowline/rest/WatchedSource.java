@@ -49,12 +49,15 @@ final class WatchedSource implements AutoCloseable {
         this.throttle = new EventThrottle(wakeUp, System.nanoTime());
     }
 
-    /** Returns the current topics of a source, or none if it fails, so that it cannot affect other sources. */
+    /**
+     * Returns the current topics of a source. If the source fails, returns an empty list so that other sources are not
+     * affected.
+     */
     static List<Topic> read(EventSource source) {
         try {
             return source.topics().stream().map(Topic::of).toList();
         } catch (RuntimeException e) {
-            LOG.warn("Cannot read the events of {}; retrying at its next change", source.getClass(), e);
+            LOG.warn("Cannot read events from {}; will retry when it next changes", source.getClass(), e);
             return List.of();
         }
     }

@@ -93,7 +93,7 @@ class AuditQueryTest {
                 before);
     }
 
-    /** Returns the numbers of all records that a client sees by following {@code next} to the end. */
+    /** Returns the numbers of all records that a client receives by following {@code next} to the last page. */
     private List<Long> numbers(int limit, String action) throws IOException {
         List<Long> seen = new ArrayList<>();
         Optional<Instant> next = Optional.empty();

@@ -114,7 +114,7 @@ public final class FakePairing implements Pairing {
                 joining);
     }
 
-    /** Puts the address that the client used into the token, so that tests can check it. */
+    /** Puts the address used by the client into the token, so that tests can check it. */
     @Override
     public LeaderView leader(String reachedAt) {
         LeaderView usual = leader();

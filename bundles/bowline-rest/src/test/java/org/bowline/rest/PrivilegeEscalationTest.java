@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the steps by which a role could gain the rights of a higher one. Beta is the attacker's machine. */
+/**
+ * Tests the ways in which a role might gain the privileges of a higher role. The host beta is the attacker's machine.
+ */
 class PrivilegeEscalationTest {
     private static final String BETA_NODE = "/cluster/nodes/" + BETA;
     private static final String BY_GAMMA = "{\"by\":\"" + GAMMA + "\"}";
@@ -126,8 +128,8 @@ class PrivilegeEscalationTest {
     }
 
     /**
-     * Asserts that lower roles are refused, even in a dry run, and change nothing. Then sends the request with the
-     * minimum role.
+     * Asserts that requests with lower roles are refused, even in a dry run, and have no effect. Then sends the request
+     * with the minimum required role.
      */
     private void assertNeeds(String minimumRole, String method, String path, String body) throws Exception {
         List<String> roles = List.of(TestApi.ROLES);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that a client that requests a large response and never reads it does not block other clients. */
+/** Tests that other clients are not blocked when one client requests a large response and never reads it. */
 class SlowReaderTest {
     /** Larger than the socket buffers. */
     private static final byte[] LARGE =

@@ -22,7 +22,7 @@ import org.bowline.api.content.Uploads;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.archive.TarReader;
 
-/** A fake catalog that a test fills, and that accepts uploads. */
+/** A fake catalog that accepts uploads and can be populated by tests. */
 public final class FakeContent implements Catalog, Uploads {
     /** The status of an item that is half synced. */
     public static final HostContentStatus HALF =
@@ -37,7 +37,7 @@ public final class FakeContent implements Catalog, Uploads {
     private Optional<Upload> open = Optional.empty();
     private long count;
 
-    /** Returns a digest that repeats one hex digit. */
+    /** Returns a digest that consists of a single repeated hex digit. */
     public static Digest digest(String letter) {
         return new Digest(Digest.PREFIX + letter.repeat(64));
     }

@@ -44,7 +44,7 @@ public final class FakePairing implements Pairing {
     public volatile Optional<LeaderView.Challenge> challenge = Optional.empty();
     public volatile List<ReachabilityCheck.ConnectionAttempt> tries = List.of();
 
-    /** Returns the row of a healthy host. */
+    /** Returns the table row for a healthy host. */
     public static HostRow row(HostId id, String name, boolean leader, boolean self) {
         return new HostRow(
                 id,
@@ -65,7 +65,7 @@ public final class FakePairing implements Pairing {
                 Optional.empty());
     }
 
-    /** Returns a copy of the row for a host that has not finished leaving a deleted cluster. */
+    /** Returns a copy of the row, modified to show that the host is still leaving a deleted cluster. */
     public static HostRow deleting(HostRow row) {
         return new HostRow(
                 row.id(),
@@ -86,7 +86,7 @@ public final class FakePairing implements Pairing {
                 row.cannotForget());
     }
 
-    /** Returns a copy of the row for a host whose address has changed from the given one. */
+    /** Returns a copy of the row, modified to show that the host has moved from the given address. */
     public static HostRow moved(HostRow row, String from) {
         return new HostRow(
                 row.id(),

@@ -39,7 +39,7 @@ public final class FakeUpdates implements Updates {
     /** Runs each time a rollback is planned. */
     public volatile Runnable planned = () -> {};
 
-    /** Returns a release whose digest repeats one hex digit. */
+    /** Returns a release whose digest consists of a single repeated hex digit. */
     public static ReleaseView release(String letter, String version, Optional<Reason> refused) {
         return new ReleaseView(
                 FakeContent.digest(letter),

@@ -52,7 +52,7 @@ final class BuildRelease implements OfflineCommand {
                                      name, regardless of the publisher.
               --version V            The version of this release
               --sequence N           A number that increases with each release of this name. Hosts
-                                     refuse a lower number than they have already installed.
+                                     refuse a release with a lower number than the installed one.
               --older                Allow installing this release over a newer one
               --irreversible         Declare that the previous version cannot read this version's data
               -o, --output FILE      The file to write
@@ -102,7 +102,7 @@ final class BuildRelease implements OfflineCommand {
         return draft;
     }
 
-    /** Returns the first feature on the command line; empty if no jar was specified. */
+    /** Returns the first feature on the command line, or empty if no jar was specified. */
     Optional<FeatureRepository.Part> firstFeature(CommandLine line) throws IOException {
         if (parts.isEmpty() || parts.get(0).jars.isEmpty()) {
             return Optional.empty();

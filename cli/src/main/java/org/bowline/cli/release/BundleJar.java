@@ -72,8 +72,8 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
     }
 
     /**
-     * Returns the features whose packages are imported, lowest layer first. Without this dependency, they could be
-     * removed while the module is running.
+     * Returns the features whose packages the bundle imports, lowest layer first. Unless they are declared as
+     * dependencies, these features could be removed while the module is running.
      */
     private static List<String> needs(@Nullable String imports) {
         List<PackageClause> required = PackageClause.parse(imports).stream()

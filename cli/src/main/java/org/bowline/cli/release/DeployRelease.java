@@ -92,8 +92,8 @@ final class DeployRelease implements OfflineCommand {
 
     /**
      * Chooses the sequence number. A known version keeps its number, so a retry produces the same release and an old
-     * jar is refused as outdated. Releases without a trusted signature are ignored, because anyone who can upload could
-     * otherwise exhaust the numbers.
+     * jar is refused as outdated. Releases without a trusted signature are ignored, because anyone with permission to
+     * upload could otherwise use up all sequence numbers.
      */
     private long sequence(String name, String version) throws IOException {
         ByteArrayOutputStream rows = new ByteArrayOutputStream();

@@ -10,14 +10,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.bowline.base.release.Names;
 import org.bowline.cli.CliException;
 
-/** {@code bowline keygen}. */
+/** {@code bowline keygen}: generates a publisher's key pair. */
 final class Keygen implements OfflineCommand {
     @Override
     public String help() {
         return """
             Usage: bowline keygen PUBLISHER
             Generates a publisher's Ed25519 key pair. PUBLISHER.key signs releases and should be kept
-            offline. Install PUBLISHER.pem on each host, so that it can verify them.
+            offline. Install PUBLISHER.pem on each host, so that the host can verify the releases.
             Existing files are never overwritten.
             """;
     }

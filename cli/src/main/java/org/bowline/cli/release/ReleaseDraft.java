@@ -46,7 +46,10 @@ public final class ReleaseDraft {
         return this;
     }
 
-    /** Marks the release as irreversible, because the previous version cannot read the data that it writes. */
+    /**
+     * Marks the release as irreversible, meaning that the previous version cannot read the data written by this
+     * version.
+     */
     public ReleaseDraft irreversible() {
         reversible = false;
         return this;
@@ -111,7 +114,7 @@ public final class ReleaseDraft {
         if (existing != null && !existing.entry().equals(member.entry())) {
             throw CliException.preconditionFailed(
                     "Two different files would have the path " + member.entry().path(),
-                    "Give one of them another version");
+                    "Give one of the files a different version");
         }
     }
 

@@ -36,7 +36,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
         });
     }
 
-    /** Verifies the release, and writes it to the target with a signature by the given key. */
+    /** Verifies the release, signs it with the given key, and writes it to the target file. */
     void sign(SigningKey key, Path target) throws IOException {
         verify();
         Envelope signed = key.sign(envelope);

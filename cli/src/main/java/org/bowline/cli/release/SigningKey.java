@@ -51,7 +51,8 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
     }
 
     /**
-     * Returns the envelope with a signature by this key, which replaces any earlier signature by the same key.
+     * Returns the envelope signed with this key. The new signature replaces any earlier signature made with the same
+     * key.
      *
      * @throws IllegalArgumentException if the envelope already has too many signatures
      */
@@ -84,7 +85,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
         }
     }
 
-    /** Feeds an existing private key to the key generator, which is the only way to derive its public key. */
+    /** Feeds an existing private key to the key generator, because there is no other way to derive the public key. */
     private static final class Seed extends SecureRandom {
         private static final long serialVersionUID = 1;
         private final byte[] seed;
@@ -96,7 +97,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
         @Override
         public void nextBytes(byte[] bytes) {
             if (bytes.length != seed.length) {
-                throw new IllegalStateException("an Ed25519 key must have 32 bytes");
+                throw new IllegalStateException("an Ed25519 key must be 32 bytes long");
             }
             System.arraycopy(seed, 0, bytes, 0, bytes.length);
         }

@@ -66,8 +66,8 @@ abstract class LauncherFixture {
             """;
 
     /**
-     * Guards writing scripts and starting processes. A child that is started while another test writes a script
-     * inherits the open file for a moment, and Linux does not run a file that is open for writing.
+     * Guards writing scripts and starting processes. A child process that is started while another test is writing a
+     * script briefly inherits the open file, and Linux refuses to execute a file that is open for writing.
      */
     private static final Object SCRIPT_LOCK = new Object();
 
@@ -115,8 +115,8 @@ abstract class LauncherFixture {
     }
 
     /**
-     * Starts the launcher with default signal handling, as a terminal does. A background build ignores SIGINT and
-     * SIGHUP.
+     * Starts the launcher with default signal handling, as a terminal would. This is needed because a build that runs
+     * in the background ignores SIGINT and SIGHUP.
      */
     final Process launch() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
@@ -127,7 +127,7 @@ abstract class LauncherFixture {
                 folder.resolve("base").toString());
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         builder.environment().put("FAKE", folder.toString());
-        builder.environment().put("LC_ALL", "C"); // as cron and containers have it
+        builder.environment().put("LC_ALL", "C"); // the locale used by cron and containers
         builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("output").toFile()));
@@ -142,7 +142,7 @@ abstract class LauncherFixture {
         }
     }
 
-    /** Sets what the fake JVM does at its next starts, one step for each start. */
+    /** Sets the behaviour of the fake JVM for its next starts, with one step per start. */
     final void scriptJvm(String... steps) throws IOException {
         Files.write(folder.resolve("steps"), List.of(steps));
     }

@@ -1,4 +1,4 @@
-/** The launcher scripts bin/bowline-agent and bin/bowline-jvm, run with a shell script in place of the JVM. */
+/** Tests the launcher scripts bin/bowline-agent and bin/bowline-jvm, using a shell script in place of the JVM. */
 @NullMarked
 package org.bowline.cli.launcher;
 

@@ -68,7 +68,7 @@ class SigningKeyTest {
                 .containsExactly(other.publisher().id(), one.publisher().id());
     }
 
-    /** The first test key of RFC 8032, as openssl would write it. */
+    /** Returns the first test key from RFC 8032, in the format that openssl writes. */
     private SigningKey rfc8032() throws Exception {
         byte[] der = HexFormat.of()
                 .parseHex("302e020100300506032b657004220420"

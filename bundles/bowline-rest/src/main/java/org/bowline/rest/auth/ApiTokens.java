@@ -16,8 +16,9 @@ import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Role;
 
 /**
- * The API tokens of this host, both provisioned in the configuration and created by admins. Only the SHA-256 hash of a
- * token is stored, with its role and expiry. Tokens are not shared with the group. Thread-safe.
+ * The API tokens of this host, including those provisioned in the configuration and those created by admins. Only a
+ * token's SHA-256 hash, role and expiry time are stored, never the secret. Tokens are not shared with the group.
+ * Thread-safe.
  */
 final class ApiTokens {
     /** The prefix of generated tokens, which lets secret scanners detect leaked ones. */
@@ -32,13 +33,13 @@ final class ApiTokens {
      * @param name the name that an admin gave the token
      * @param role the role that the token grants
      * @param sha256 the hash of the secret, in hex
-     * @param expiresAt the expiry time by this host's clock, or empty if the token never expires
+     * @param expiresAt the expiry time according to this host's clock, or empty if the token never expires
      */
     record ApiToken(String name, Role role, String sha256, Optional<Instant> expiresAt) {
         ApiToken {
             if (name.isBlank() || name.length() > User.MAX_NAME) {
                 throw new IllegalArgumentException(
-                        "A token name must have 1 to 64 characters and not be blank, but has " + name.length());
+                        "A token name must be 1 to 64 characters long and not blank; its length is " + name.length());
             }
             if (!sha256.matches("[0-9a-f]{64}")) {
                 throw new IllegalArgumentException("The API token " + name + " has no valid SHA-256 hash");
@@ -84,7 +85,7 @@ final class ApiTokens {
                         new RefusedException(Refusal.SIGN_IN_REQUIRED, "The API token is unknown or has expired"));
     }
 
-    /** Returns the expiry time for a token with the given lifetime, by this host's clock. */
+    /** Returns the expiry time for a token with the given lifetime, according to this host's clock. */
     Instant after(Duration lifetime) {
         return clock.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS);
     }
@@ -117,7 +118,7 @@ final class ApiTokens {
     synchronized String create(String name, Role role, Optional<Instant> expiresAt) throws IOException {
         DisplayName.require(name, User.MAX_NAME);
         List<ApiToken> next = new ArrayList<>(created);
-        if (next.size() >= MAX) { // keep expired tokens until now, in case the clock is ahead
+        if (next.size() >= MAX) { // expired tokens are purged only at the limit, in case the clock is wrong
             next.retainAll(all());
         }
         if (next.size() >= MAX) {
@@ -141,7 +142,7 @@ final class ApiTokens {
         }
         List<ApiToken> next = new ArrayList<>(created);
         if (!next.removeIf(token -> token.id().equals(id))) {
-            throw new RefusedException(Refusal.API_TOKEN_UNKNOWN, "No API token of this host has that id");
+            throw new RefusedException(Refusal.API_TOKEN_UNKNOWN, "This host has no API token with that id");
         }
         save(next);
     }

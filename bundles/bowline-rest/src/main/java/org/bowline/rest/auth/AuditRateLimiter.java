@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the audit records per minute for each kind of refusal and source, and counts the suppressed ones. This keeps
- * an attacker from filling the disk with refusals, or from hiding another client's attempts among them. Thread-safe.
+ * Limits the number of audit records per minute for each kind of refusal and each source, and counts the suppressed
+ * records. This prevents an attacker from filling the disk with refusals, or from using them to hide another client's
+ * attempts. Thread-safe.
  */
 final class AuditRateLimiter {
     /** The number of sources that are tracked separately in one minute. Any further sources share one allowance. */
@@ -28,7 +29,7 @@ final class AuditRateLimiter {
     /**
      * Creates a limiter.
      *
-     * @param clock may jump, which admits at most one extra minute's allowance
+     * @param clock the clock; if it jumps, at most one extra minute's worth of records is allowed
      * @param limit the number of records per minute for each kind and source
      */
     AuditRateLimiter(Clock clock, int limit) {

@@ -62,7 +62,7 @@ public final class AuditedAccounts implements Accounts {
     public void resetPassword(String name, char[] password, Actor actor) throws IOException {
         records.audited(actor, "user.reset", access.users.loggableName(name), () -> {
             access.users.resetPassword(name, password, actor);
-            access.byUser.succeeded(name); // clears the failed attempts with the forgotten password
+            access.byUser.succeeded(name); // clears the failed attempts made with the forgotten password
             return "A new password was set";
         });
     }

@@ -46,7 +46,7 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
     private final List<Path> files;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-certificate", this::readFiles);
     private volatile Optional<Reason> problem = Optional.empty();
-    private String installed = ""; // the hash of the last installed files; used only by the polling thread
+    private String installed = ""; // hash of the files installed most recently; polling thread only
 
     @Activate // wiring only
     public AuditedCertificate(@Reference ServerKeys keys, @Reference SignInAudit records, @Reference Host host) {
@@ -154,7 +154,10 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
         }
     }
 
-    /** Returns whether the files may exist. An unreadable directory counts too, so that the problem is reported. */
+    /**
+     * Returns whether the certificate files might exist. Also returns true if the directory is unreadable, so that the
+     * problem is reported.
+     */
     private boolean inFiles() {
         Path directory = files.get(0).getParent();
         return Files.isDirectory(directory)

@@ -40,7 +40,7 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 public final class AuthenticationFilter implements Filter {
     private static final String BEARER = "Bearer ";
 
-    /** Paths that a browser loads in the background but cannot send {@code X-Bowline-Unattended} for. */
+    /** Paths that browsers load in the background without being able to send {@code X-Bowline-Unattended}. */
     private static final Set<String> UNATTENDED =
             Set.of(RestContext.PATH + "/events", RestContext.PATH + "/leader/token.svg");
 

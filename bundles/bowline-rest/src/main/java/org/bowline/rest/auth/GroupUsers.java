@@ -22,14 +22,16 @@ import org.bowline.spi.rest.ApiJson;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users of the group. Sign-in reads a local copy that is stored on disk, so it works without the leader and without
- * the group module. Reads are thread-safe; writes must be serialised by the caller.
+ * The users of the group. Sign-in uses a local copy stored on disk, so it works even if the leader or the group module
+ * is unavailable. Reads are thread-safe; writes must be serialised by the caller.
  */
 final class GroupUsers {
-    /** All users are stored under one key, so that a single precondition can guarantee that an admin remains. */
+    /**
+     * All users are stored under one key, so that a single precondition can guarantee that at least one admin remains.
+     */
     private static final String KEY = "all";
 
-    /** The users as of one revision of one group. */
+    /** A snapshot of a group's users at a specific revision. */
     record Copy(String group, long revision, List<User> users) {
         Copy {
             Objects.requireNonNull(group, "group");
@@ -69,7 +71,10 @@ final class GroupUsers {
         return copy;
     }
 
-    /** Returns the committed users, or empty if they are currently unknown or older than the local copy. */
+    /**
+     * Returns the committed users, or empty if they are currently unknown or their revision is older than the local
+     * copy.
+     */
     Optional<Copy> agreed() {
         Group now = group;
         if (now == null) {
@@ -87,8 +92,8 @@ final class GroupUsers {
     }
 
     /**
-     * Replaces the local copy. The new copy takes effect even if it cannot be written, so that a full disk does not
-     * keep a removed user active.
+     * Replaces the local copy. The new copy takes effect even if it cannot be written to disk, so that a removed user
+     * cannot keep signing in when the disk is full.
      */
     void save(Copy next) throws IOException {
         copy = next;
@@ -98,7 +103,7 @@ final class GroupUsers {
         }
     }
 
-    /** Commits a change. The local copy reflects it after the next {@link #save}. */
+    /** Commits a change. The change appears in the local copy after the next call to {@link #save}. */
     void commit(Edit edit, Actor actor) throws IOException {
         Group now = group;
         if (now == null) {

@@ -14,7 +14,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps this host's copy of the group's users current. Owns one thread, {@code bowline-users}. */
+/** Keeps this host's copy of the group's users up to date. Owns one thread, {@code bowline-users}. */
 @Component(service = {})
 public final class GroupUsersWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(GroupUsersWatcher.class);

@@ -32,7 +32,7 @@ final class HostNames {
         String name = normalise(request.getServerName());
         String local = request.getLocalAddr().replaceFirst("%[^]]*", ""); // URLs cannot contain an IPv6 zone
         if (!isOwnName(name) && !name.equals(normalise(local))) {
-            throw new RefusedException(Refusal.HOST_NAME_UNKNOWN, "The request was for " + printable(name));
+            throw new RefusedException(Refusal.HOST_NAME_UNKNOWN, "The request was addressed to " + printable(name));
         }
     }
 

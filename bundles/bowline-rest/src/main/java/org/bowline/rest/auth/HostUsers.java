@@ -13,7 +13,10 @@ import org.bowline.spi.rest.ApiJson;
  * serialised by the caller.
  */
 final class HostUsers {
-    /** A changed password of the provisioned admin. It applies only while the configuration still has the original. */
+    /**
+     * A new password for the provisioned admin. It applies only as long as the admin's entry in the configuration is
+     * unchanged.
+     */
     record NewPassword(User provisioned, String hash) {}
 
     private final StateFile file;
@@ -63,7 +66,7 @@ final class HostUsers {
         store(Stream.concat(stored.stream(), admins.stream()).toList());
     }
 
-    /** Returns the stored users, excluding admins {@link #retain kept} from a former group and not modified since. */
+    /** Returns the stored users, excluding unmodified admins that were {@link #retain retained} from a former group. */
     List<User> withoutRetained() throws IOException {
         List<User> kept = retainedFile
                 .readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)))

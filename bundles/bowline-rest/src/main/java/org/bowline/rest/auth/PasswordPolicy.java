@@ -18,10 +18,16 @@ final class PasswordPolicy {
     static final int MIN_LENGTH = 12;
     static final int MAX_LENGTH = 1024;
 
-    /** About 10^10 guesses, which zxcvbn recommends if an attacker may obtain the hash. Every linked host stores it. */
+    /**
+     * Corresponds to about 10^10 guesses. zxcvbn recommends this score when an attacker might obtain the hash, which is
+     * stored on every linked host.
+     */
     private static final int MIN_SCORE = 4;
 
-    /** Only this many characters are scored, because scoring 64 crafted characters can take up to 2 s. */
+    /**
+     * Only this many characters are scored, because scoring a specially crafted 64-character password can take up to 2
+     * s.
+     */
     private static final int ESTIMATED_LENGTH = 40;
 
     /** Shorter names are ignored, because they can occur in good passwords by chance. */
@@ -39,12 +45,13 @@ final class PasswordPolicy {
     static void check(char[] password, String user) throws RefusedException {
         if (password.length < MIN_LENGTH || password.length > MAX_LENGTH) {
             throw new RefusedException(
-                    Refusal.PASSWORD_WEAK, "A password must have " + MIN_LENGTH + " to " + MAX_LENGTH + " characters");
+                    Refusal.PASSWORD_WEAK,
+                    "A password must be " + MIN_LENGTH + " to " + MAX_LENGTH + " characters long");
         }
         String text = Normalizer.normalize(CharBuffer.wrap(password), Normalizer.Form.NFKC); // as NIST recommends
         List<String> obvious = new ArrayList<>(List.of("bowline", user));
         obvious.addAll(List.of(user.split("[^\\p{L}]+")));
-        for (String word : obvious) { // zxcvbn would count thousands of guesses for each of them
+        for (String word : obvious) { // zxcvbn would overestimate the strength of these words
             if (word.length() >= MIN_WORD) {
                 text = text.replaceAll("(?iu)" + Pattern.quote(word), "");
             }

@@ -11,7 +11,7 @@ final class RandomSecrets {
     private static final int BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** An alphabet without letters and digits that are easily confused. */
+    /** An alphabet that omits easily confused letters and digits. */
     private static final String READABLE = "abcdefghjkmnpqrstuvwxyz23456789";
 
     private RandomSecrets() {}

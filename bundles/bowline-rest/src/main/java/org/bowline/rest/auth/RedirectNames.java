@@ -7,8 +7,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Supplies the {@link HostNames} to the HTTP-to-HTTPS redirect. The listener cannot depend on them directly, because it
- * starts earlier.
+ * Supplies the {@link HostNames} to the HTTP-to-HTTPS redirect. The listener cannot depend on the names directly,
+ * because it starts before they are available.
  */
 @Component(service = {})
 public final class RedirectNames {

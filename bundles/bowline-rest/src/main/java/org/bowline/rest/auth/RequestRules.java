@@ -49,7 +49,7 @@ final class RequestRules {
     }
 
     /**
-     * Checks the CSRF token of a modifying request.
+     * Checks the CSRF token of a state-changing request.
      *
      * @param csrf the session's CSRF token
      * @throws RefusedException {@code CROSS_SITE} if the token is missing or wrong

@@ -122,11 +122,12 @@ public final class SessionRoutes implements Routes {
             access.bySource.failed(source);
             access.byUser.failed(user);
             RefusedException refused =
-                    new RefusedException(Refusal.SIGN_IN_FAILED, "No user of this host has that name and password");
+                    new RefusedException(Refusal.SIGN_IN_FAILED, "The user name or password is incorrect");
             records.refusedAnonymous("session.refused", access.users.loggableName(user), refused, source);
             throw refused;
         }
-        // Keep the address's failure count. Otherwise a viewer could reset it between guesses at the admin's password.
+        // Keep the failure count for the address. Otherwise a viewer could reset the count by signing in between
+        // attempts to guess the admin's password.
         access.byUser.succeeded(user);
         access.addresses.add(user, source);
         return found.get();
@@ -151,8 +152,8 @@ public final class SessionRoutes implements Routes {
     }
 
     /**
-     * Wraps a handler that checks a secret. Limits the number of concurrent requests, and admits a request only after
-     * its whole body has arrived.
+     * Wraps a handler that verifies a secret. The wrapper limits the number of concurrent requests, and admits a
+     * request only after its whole body has been received.
      */
     static Route.Handler limited(AccessControl access, Route.Handler handler) {
         return exchange -> {
@@ -171,8 +172,8 @@ public final class SessionRoutes implements Routes {
     }
 
     /**
-     * Keeps the connection open during the slow password check. Under load, it would otherwise be evicted as the oldest
-     * anonymous connection.
+     * Keeps the connection open during the slow password check. Under load, the connection could otherwise be evicted
+     * for being the oldest anonymous one.
      */
     private static void handleKeepingConnectionOpen(Exchange exchange, Route.Handler handler) throws IOException {
         Subscription keepOpen = ServletExchange.of(exchange).request().getAttribute(Client.CONNECTION)

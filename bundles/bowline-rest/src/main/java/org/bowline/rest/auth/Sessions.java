@@ -13,8 +13,8 @@ import org.bowline.api.rest.Accounts.SessionRow;
 
 /**
  * The active browser sessions. They are held only in memory, so a restart signs everyone out. A session expires after
- * 15 minutes without a request, and after 8 hours at the latest, measured with the monotonic clock. It also ends when
- * its user is removed or the user's role or password changes. Thread-safe.
+ * 15 minutes of inactivity, or after 8 hours in total, as measured by the monotonic clock. It also ends when its user
+ * is removed or the user's role or password changes. Thread-safe.
  */
 final class Sessions {
     static final Duration IDLE = Duration.ofMinutes(15);

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The code that proves, during initial setup, that the user can read this host's files or log. It does not expire,
- * survives restarts, and is deleted once the host has a user.
+ * The one-time code for initial setup. Entering it proves that the user can read this host's files or log. The code
+ * does not expire, survives restarts, and is deleted once the host has a user.
  */
 final class SetupCode {
     private static final Logger LOG = LoggerFactory.getLogger(SetupCode.class);

@@ -4,8 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The addresses from which users have signed in since the agent started. They are exempt from the limits for anonymous
- * clients; otherwise anyone on the LAN could lock users out. Thread-safe.
+ * The addresses from which users have signed in since the agent started. These addresses are exempt from the limits for
+ * anonymous clients; otherwise anyone on the LAN could lock users out. Thread-safe.
  */
 final class SignInAddresses {
     private static final int MAX = 1000; // the least recently used entry is evicted

@@ -31,8 +31,8 @@ public final class SignInAudit {
     private static final int MAX_QUEUED = 500;
 
     /**
-     * The maximum number of refusals recorded per minute for each action, cause and source. The audit log merges
-     * identical refusals itself; this limit covers those that differ.
+     * The maximum number of refusals recorded per minute for each action, cause and source. The audit log already
+     * merges identical refusals, so this limit matters only for refusals that differ.
      */
     private static final int MAX_REFUSALS = 60;
 
@@ -58,7 +58,7 @@ public final class SignInAudit {
         this.clients = new AuditRateLimiter(clock, MAX_REFUSALS);
     }
 
-    /** Records an action of a user. */
+    /** Records an action performed by a user. */
     public void record(AuditEvent event) {
         catchUp();
         List<Audit> available = audits;
@@ -85,13 +85,13 @@ public final class SignInAudit {
         }
     }
 
-    /** Records a refusal of an anonymous client. Anyone on the LAN can trigger these. */
+    /** Records that an anonymous client was refused. Anyone on the LAN can trigger such a refusal. */
     void refusedAnonymous(String action, String subject, RefusedException refused, String source) {
         int suppressed = anonymous.pass(action, refused.refusal().code(), source);
         refused(suppressed, ANONYMOUS, action, subject, refused, ", from " + source);
     }
 
-    /** Records a refusal of an authenticated client. */
+    /** Records that an authenticated client was refused. */
     void refusedClient(Actor actor, String action, String subject, RefusedException refused) {
         int suppressed = clients.pass(action, refused.refusal().code(), actor.name());
         refused(suppressed, actor, action, subject, refused, "");

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * next attempt, up to a limit. A key is never locked out permanently, and a success resets its count. Thread-safe.
  */
 final class SignInThrottle {
-    private static final int MAX_KEYS = 4096; // the key with the oldest last failure is evicted
+    private static final int MAX_KEYS = 4096; // the key that failed least recently is evicted
     private static final Duration RESET_AFTER = Duration.ofMinutes(15);
 
     private record Failures(int count, long last) {}
@@ -33,7 +33,9 @@ final class SignInThrottle {
         this.limit = limit;
     }
 
-    /** Returns how long to wait before the next attempt, or zero or less if it is allowed now. */
+    /**
+     * Returns how long to wait before the next attempt. The result is zero or negative if an attempt is allowed now.
+     */
     synchronized Duration wait(String key) {
         Failures failures = byKey.get(key);
         if (failures == null || failures.count() < free) {

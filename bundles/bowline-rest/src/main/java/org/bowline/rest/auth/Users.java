@@ -22,7 +22,7 @@ import org.bowline.spi.rest.Role;
  * the same name. The setup code exists only while there are no users. Thread-safe; reads never block.
  */
 final class Users {
-    /** The maximum number of users of a host, and of a group. */
+    /** The maximum number of users per host, and per group. */
     static final int MAX = 200;
 
     /** A dummy hash that is checked for unknown users, so that the response time does not reveal which users exist. */
@@ -116,8 +116,8 @@ final class Users {
     }
 
     /**
-     * Changes the password of a user who has just entered the old one. Refused if an admin changed the user in the
-     * meantime.
+     * Changes the password of a user who has just entered the old one. The change is refused if an admin has modified
+     * the user in the meantime.
      *
      * @return the user with the new password
      */
@@ -171,8 +171,8 @@ final class Users {
     }
 
     /**
-     * Removes the admins kept from a former group. Otherwise they would hide group users with the same names, and could
-     * still sign in after being removed from the group.
+     * Removes the admins that were retained from a former group. Otherwise they would hide group users with the same
+     * names, and could still sign in after being removed from the group.
      */
     private void removeRetained(List<User> ofGroup) throws IOException {
         List<User> rest = local.withoutRetained();
@@ -207,7 +207,7 @@ final class Users {
         setup.needed(!any());
     }
 
-    /** Checks that the two lists together contain an admin, and returns the list for the changed scope. */
+    /** Checks that at least one of the two lists contains an admin, and returns the list for the changed scope. */
     private List<User> requireAdmin(List<User> stored, List<User> ofGroup, UserScope changed) throws RefusedException {
         if (!hasAdmin(stored, ofGroup)) {
             throw new RefusedException(Refusal.ADMIN_NEEDED, "At least one of this host's users must be an admin");
@@ -223,7 +223,7 @@ final class Users {
         return merged(local.stored(), shared.copy().users());
     }
 
-    /** Returns the effective users by name. */
+    /** Returns the effective users, keyed by name. */
     private Map<String, User> merged(List<User> stored, List<User> ofGroup) {
         Map<String, User> all = new TreeMap<>();
         byPrecedence(stored, ofGroup).forEach(user -> all.putIfAbsent(user.name(), user));

@@ -13,7 +13,7 @@ import org.osgi.service.component.annotations.Component;
 
 /**
  * Includes users, API tokens and the site's certificate in a backup. The files are validated before a restore, because
- * corrupt ones would lock the admins out.
+ * corrupt files would lock the admins out.
  */
 @Component
 public final class UsersBackupPart implements BackupPart {

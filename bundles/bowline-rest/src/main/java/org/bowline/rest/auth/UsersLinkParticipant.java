@@ -9,8 +9,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * A joining host contributes no users to the group. The users of its current group are replaced by those of the new
- * group, so the link preview lists them.
+ * Describes how linking affects users. A joining host contributes no users to the group. The users of its current group
+ * are replaced by the new group's users, so they are listed in the link preview.
  */
 @Component
 public final class UsersLinkParticipant implements LinkParticipant {

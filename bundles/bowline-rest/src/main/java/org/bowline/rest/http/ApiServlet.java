@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the routes that modules register. It checks the client's role and sends every refusal as a problem. Without
- * the attribute that {@code AuthenticationFilter} sets, it serves only {@code /health}.
+ * Serves the routes that modules register. Checks the client's role, and sends every refusal as a problem response. If
+ * {@code AuthenticationFilter} has not set the client attribute, only {@code /health} is served.
  */
 @Component(service = Servlet.class)
 @HttpWhiteboardServletPattern("/*")
@@ -145,7 +145,7 @@ public final class ApiServlet extends HttpServlet {
             }
             allowed.add(match.route().method());
         }
-        // During an update, a module may be uninstalled while its successor is not yet installed.
+        // During an update, a module may be uninstalled before its replacement is installed.
         if (table.isUnavailable(path) || allowed.isEmpty() && StartupProblem.isUpdating(installer)) {
             throw StartupProblem.refusal(installer, "The module that serves " + path);
         }
@@ -156,7 +156,7 @@ public final class ApiServlet extends HttpServlet {
         throw new RefusedException(Refusal.METHOD_NOT_ALLOWED, request.getMethod() + " is not allowed for " + path);
     }
 
-    /** Allows only {@code /health} while authentication is unavailable, so that users can find out why. */
+    /** Allows only {@code /health} while authentication is unavailable, so that users can find out what is wrong. */
     private Client withoutFilter(String path) throws RefusedException {
         if (!path.equals("/health")) {
             throw StartupProblem.refusal(installer, "Sign-in");
@@ -166,7 +166,7 @@ public final class ApiServlet extends HttpServlet {
 
     private static void run(Route route, ServletExchange exchange) throws IOException {
         exchange.require(route.role());
-        if (!SAFE.contains(route.method())) { // a misspelt or misplaced dryRun must not cause the real change
+        if (!SAFE.contains(route.method())) { // a misspelt or misplaced dryRun must never apply the change
             exchange.refuseParametersExcept(route.parameters().stream()
                     .filter(parameter -> parameter.in().equals("query"))
                     .map(Route.Parameter::name)
@@ -175,13 +175,13 @@ public final class ApiServlet extends HttpServlet {
                 exchange.refuseFields();
             }
         }
-        exchange.setStatus(HttpServletResponse.SC_NO_CONTENT); // unless the handler responds
+        exchange.setStatus(HttpServletResponse.SC_NO_CONTENT); // the default status, which the handler may override
         route.handler().handle(exchange);
     }
 
     private static String path(HttpServletRequest request) {
         String below = request.getPathInfo() == null ? "" : request.getPathInfo();
         String path = request.getServletPath() + below;
-        return path.isEmpty() ? "/" : path; // of the context itself
+        return path.isEmpty() ? "/" : path; // an empty path refers to the context root
     }
 }

@@ -5,8 +5,9 @@ import org.bowline.base.connection.HalfOpenConnections;
 import org.bowline.spi.rest.Role;
 
 /**
- * Limits the number of threads that are blocked reading request bodies. Each user gets a share. Anonymous clients have
- * a separate limit; when it is reached, the connection that has blocked a thread the longest is closed. Thread-safe.
+ * Limits the number of threads that are blocked reading request bodies. Each user has a quota. Anonymous clients share
+ * a separate limit; when it is reached, the connection that has been blocking a thread the longest is closed.
+ * Thread-safe.
  */
 final class BodyReadLimiter {
     static final int MAX_PER_USER = 6;
@@ -20,7 +21,10 @@ final class BodyReadLimiter {
             new HalfOpenConnections<>(MAX_ANONYMOUS, address -> false, Client.Connection::close);
     private final RequestLimit users = new RequestLimit(MAX_SIGNED_IN, MAX_PER_USER);
 
-    /** Returns whether another thread may block. If so, the caller must call {@link #leave} for the same request. */
+    /**
+     * Returns whether another thread may block. If this returns true, the caller must later call {@link #leave} for the
+     * same request.
+     */
     boolean enter(HttpServletRequest request) {
         if (request.getAttribute(Client.ATTRIBUTE) instanceof Client client && client.role() != Role.ANYONE) {
             return users.enter(client.name(), false);

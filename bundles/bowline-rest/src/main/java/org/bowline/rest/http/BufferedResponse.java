@@ -23,9 +23,10 @@ final class BufferedResponse extends ByteArrayInputStream {
     }
 
     /**
-     * Reserves memory for a body. The caller must close the result. A body that exceeds the limit reserves all of it.
+     * Reserves memory for a body. The caller must close the result. A body larger than the limit reserves all available
+     * memory.
      *
-     * @throws RefusedException {@code BEING_UPDATED} if not enough memory is free; that code is used because it asks
+     * @throws RefusedException {@code BEING_UPDATED} if not enough memory is free; this code is used because it tells
      *     the client to retry in a second
      */
     static BufferedResponse of(byte[] body) throws RefusedException {

@@ -16,7 +16,9 @@ final class ConnectionCap implements HttpConfiguration.Customizer {
     static final int MAX_ANONYMOUS = 200;
     static final int MAX_SIGNED_IN = 200;
 
-    /** A user's connections beyond this limit count as anonymous. A browser needs seven. */
+    /**
+     * Any connections that a user opens beyond this limit are treated as anonymous. A browser needs seven connections.
+     */
     static final int MAX_PER_USER = 48;
 
     final ConnectionLimiter limiter = new ConnectionLimiter(MAX_ANONYMOUS, MAX_SIGNED_IN, MAX_PER_USER);

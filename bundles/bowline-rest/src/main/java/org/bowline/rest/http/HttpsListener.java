@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the HTTPS listener for the Local UI and the REST API. It accepts only TLS 1.3 and uses the key from
- * {@link ServerKeys}. This component creates the configuration of Felix's Jetty and deletes it on deactivation, so that
- * the port is closed while requests cannot be served.
+ * Opens the HTTPS listener for the Local UI and the REST API. The listener accepts only TLS 1.3 and uses the key from
+ * {@link ServerKeys}. This component creates the configuration for Felix's Jetty server and deletes it on deactivation,
+ * so that the port is closed whenever requests cannot be served.
  */
 @Component(
         service = {},
@@ -58,7 +58,7 @@ public final class HttpsListener {
         admin.getConfiguration(PID, "?").delete();
     }
 
-    /** Returns the Jetty configuration. The keys are those of JettyConfig in Felix HTTP 1.1.8. */
+    /** Returns the Jetty configuration. The property names are defined by JettyConfig in Felix HTTP 1.1.8. */
     static Dictionary<String, Object> settings(RestSettings config, KeyFile keys) {
         Dictionary<String, Object> jetty = new Hashtable<>();
         jetty.put("org.apache.felix.http.name", SERVER);

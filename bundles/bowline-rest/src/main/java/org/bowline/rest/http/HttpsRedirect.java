@@ -9,15 +9,17 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Turns every request that did not arrive over TLS into a redirect to HTTPS, before any handler sees it. A customizer
- * cannot respond itself, so it throws {@link Redirect}, and {@link ProblemPages} writes the response.
+ * Redirects every request that did not arrive over TLS to HTTPS, before any handler sees it. A customizer cannot send a
+ * response itself, so this one throws {@link Redirect}, and {@link ProblemPages} writes the response.
  *
- * @param isOwnName whether a host name or address belongs to this host; no redirect leads anywhere else
+ * @param isOwnName tests whether a host name or address belongs to this host; clients are never redirected to another
+ *     host
  */
 record HttpsRedirect(Predicate<String> isOwnName) implements HttpConfiguration.Customizer {
 
     /**
-     * Sent with status 307, because browsers cache a permanent redirect, and the port may later serve something else.
+     * A redirect to HTTPS. It uses status 307, because browsers cache permanent redirects and the port may later be
+     * used for something else.
      */
     static final class Redirect extends HttpException.RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -38,7 +40,10 @@ record HttpsRedirect(Predicate<String> isOwnName) implements HttpConfiguration.C
         throw new Redirect("https://" + authority(request) + target(request.getHttpURI()));
     }
 
-    /** Returns the host name and port that the client used. Behind a tunnel, they differ from the listener's. */
+    /**
+     * Returns the host name and port that the client used. These differ from the listener's if the client connects
+     * through a tunnel.
+     */
     private String authority(Request request) {
         HttpURI uri = request.getHttpURI();
         String name = uri.getHost();
@@ -46,10 +51,13 @@ record HttpsRedirect(Predicate<String> isOwnName) implements HttpConfiguration.C
         if (name != null && name.matches("[\\w.-]+|\\[[\\p{XDigit}:.]+]") && isOwnName.test(name)) {
             return name + ":" + (uri.getPort() > 0 ? uri.getPort() : port);
         }
-        return Request.getLocalAddr(request).replaceFirst("%[^]]*", "") + ":" + port; // a URL has no IPv6 zone
+        return Request.getLocalAddr(request).replaceFirst("%[^]]*", "") + ":" + port; // strips the IPv6 zone
     }
 
-    /** Returns the path and query. The result always starts with a slash, so it cannot extend the authority. */
+    /**
+     * Returns the path and query. The result always starts with a slash, so it cannot be parsed as part of the
+     * authority.
+     */
     private static String target(HttpURI uri) {
         String target = uri.getPathQuery();
         return target != null && target.matches("/[!-~]*") ? target : "/";

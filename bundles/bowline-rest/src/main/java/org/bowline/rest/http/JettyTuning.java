@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies Jetty settings that Felix's configuration does not expose. The only hook is that Felix passes every server
- * that it starts to its connector factories. The connector that this factory returns never opens a port.
+ * Applies Jetty settings that Felix's configuration does not expose. This class is a connector factory because that is
+ * the only way to get access to the servers that Felix starts. The connector it returns never opens a port.
  *
  * <p>Jetty compares the requested host name with the names in the certificate, and responds with a bare "Invalid SNI"
  * if they differ. The host's own certificate identifies its key rather than its addresses, so that check is disabled.
@@ -40,13 +40,14 @@ public final class JettyTuning implements ConnectorFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(JettyTuning.class);
 
-    private @Nullable SslContextFactory tls; // of the most recent server; guarded by this
+    private @Nullable SslContextFactory tls; // belongs to the most recent server; guarded by this
     private boolean reloadPending; // a reload was requested while no server was running; guarded by this
 
     private volatile Predicate<String> ownNames = name -> false;
 
     /**
-     * Sets the names to which plain HTTP is redirected. A request for any other name goes to the listener's address.
+     * Sets the host names that are preserved when plain HTTP is redirected. A request for any other name is redirected
+     * to the listener's address.
      */
     public void redirectTo(Predicate<String> names) {
         ownNames = names;
@@ -67,7 +68,7 @@ public final class JettyTuning implements ConnectorFactory {
         }
     }
 
-    /** Repeats a missed reload, because the server may have read the key file just before it was replaced. */
+    /** Performs any pending reload, because the server may have read the key file just before the file was replaced. */
     private synchronized void started(SslContextFactory factory) {
         tls = factory;
         try {
@@ -112,9 +113,9 @@ public final class JettyTuning implements ConnectorFactory {
     }
 
     /**
-     * Replaces Felix's connector with one that lets plain HTTP reach {@link HttpsRedirect}. A running connector accepts
-     * no further protocol. Restarting it is not safe either: its old acceptor thread may still be interrupted, and
-     * would then close the new socket.
+     * Replaces Felix's connector with one that lets plain HTTP requests reach {@link HttpsRedirect}. Protocols cannot
+     * be added to a running connector. Restarting the connector is not safe either, because its old acceptor thread
+     * could be interrupted late and close the new socket.
      */
     private void redirectPlainHttp(ServerConnector old, SslConnectionFactory secure) {
         Server server = old.getServer();
@@ -150,8 +151,8 @@ public final class JettyTuning implements ConnectorFactory {
     }
 
     /**
-     * A placeholder connector without a port. Felix queries the port of every connector, and therefore requires a
-     * {@code ServerConnector}.
+     * A placeholder connector that opens no port. It must be a {@code ServerConnector}, because Felix queries the port
+     * of every connector.
      */
     private static final class UnboundConnector extends ServerConnector {
         UnboundConnector(Server server) {

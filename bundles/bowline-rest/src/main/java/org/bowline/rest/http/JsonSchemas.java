@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.bowline.spi.rest.ApiJson;
 
-/** Derives JSON Schemas (2020-12) from Jackson's view of records. Not thread-safe. */
+/** Derives JSON Schemas (2020-12) from the way Jackson serialises records. Not thread-safe. */
 final class JsonSchemas {
     private static final SerializationConfig JACKSON = ApiJson.MAPPER.getSerializationConfig();
 
     private final Map<JavaType, String> names = new HashMap<>();
     private final ObjectNode named = JsonNodeFactory.instance.objectNode();
 
-    /** Returns the named schemas that the results of {@link #of} refer to. */
+    /** Returns the named schemas that are referenced by the schemas returned from {@link #of}. */
     ObjectNode named() {
         return named;
     }
@@ -66,7 +66,7 @@ final class JsonSchemas {
         } else if (raw.isRecord()) {
             return ofRecord(type, request);
         }
-        return schema; // still empty for other types, which allows any value
+        return schema; // for any other type, the empty schema allows any value
     }
 
     private ObjectNode ofRecord(JavaType type, boolean request) {

@@ -18,11 +18,11 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.file.StateFile;
 
 /**
- * A {@link ServerKey} in the PKCS #12 file that Jetty requires. The password is stored next to the file and exists only
- * because the format requires one. Both are protected by being readable only by their owner.
+ * A {@link ServerKey} stored in a PKCS #12 file, as Jetty requires. The password exists only because the format
+ * requires one, and is stored next to the file. Both files are protected by owner-only permissions.
  *
  * @param path the path of the file
- * @param password the password of the file and of the key in it
+ * @param password the password for both the file and the key that it contains
  */
 record KeyFile(Path path, String password) {
     private static final String ALIAS = "host";

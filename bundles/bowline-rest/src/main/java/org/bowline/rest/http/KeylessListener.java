@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Opens the HTTPS listener on a host that cannot read its own key, so that {@code /api/v1/health} can report the
  * problem. {@link HttpsListener} takes over as soon as the key is available. Owns the thread {@code bowline-keyless},
- * which polls until then.
+ * which polls for the key.
  */
 @Component(
         service = {},

@@ -10,9 +10,9 @@ import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Renders the errors that Jetty raises before a request reaches a servlet as problem responses, never as HTML pages
- * with a cause or stack trace. A 404 below the REST path becomes 503, because it means that the servlet is briefly
- * unavailable while a module is replaced.
+ * Handles the errors that Jetty raises before a request reaches a servlet. They are rendered as problem responses,
+ * never as HTML pages with a cause or stack trace. A 404 under the REST path becomes a 503, because it means that the
+ * servlet is briefly unavailable while a module is being replaced.
  */
 final class ProblemPages extends ErrorHandler {
     @Override

@@ -34,7 +34,7 @@ public final class RequestBody extends BulkInputStream {
         this.in = request.getInputStream();
     }
 
-    /** Returns whether reading the body of the request has failed. */
+    /** Returns whether an attempt to read the request body has failed. */
     static boolean broken(HttpServletRequest request) {
         return request.getAttribute(BROKEN) != null;
     }
@@ -111,7 +111,7 @@ public final class RequestBody extends BulkInputStream {
         }
     }
 
-    /** Discards input until the end of the stream or the deadline, which is a {@code nanoTime}. */
+    /** Discards input until the stream ends or the deadline passes. The deadline is a {@code nanoTime} value. */
     static void drain(InputStream in, long deadline) throws IOException {
         byte[] buffer = new byte[16 << 10];
         int read;

@@ -3,7 +3,10 @@ package org.bowline.rest.http;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Limits concurrent requests, in total and for each client, so that threads are left for others. Thread-safe. */
+/**
+ * Limits concurrent requests, both in total and per client, so that threads remain available for other requests.
+ * Thread-safe.
+ */
 public final class RequestLimit {
     private final int max;
     private final int maxPerClient;

@@ -73,7 +73,10 @@ final class ResponseStream implements WriteListener {
         }
     }
 
-    /** Reads the next block. On failure, the response is shorter than announced, so Jetty closes the connection. */
+    /**
+     * Reads the next block. If that fails, the response is shorter than its Content-Length, so Jetty closes the
+     * connection.
+     */
     private boolean refill() {
         try {
             fill();

@@ -21,7 +21,10 @@ public final class RestContext extends ServletContextHelper {
     /** The whiteboard filter that selects this context. */
     public static final String SELECT = "(osgi.http.whiteboard.context.name=" + NAME + ")";
 
-    /** The whiteboard filter that selects the listener of the Local UI and the REST API, rather than the registry's. */
+    /**
+     * The whiteboard filter that selects the listener for the Local UI and the REST API, as opposed to the registry's
+     * listener.
+     */
     public static final String TARGET = "(org.apache.felix.http.name=" + HttpsListener.SERVER + ")";
 
     @Override

@@ -51,7 +51,7 @@ public final class RouteTable {
                 accepted.add(route);
                 if (routes.stream().anyMatch(other -> key(other).equals(key(route)))) {
                     LOG.error(
-                            "{} of {} is ignored while another module provides the same route",
+                            "The route {} of {} is ignored while another module provides the same route",
                             key(route),
                             service.getClass());
                 }
@@ -99,7 +99,7 @@ public final class RouteTable {
         return found;
     }
 
-    /** Returns whether the path belongs to an installed module whose service is currently not registered. */
+    /** Returns whether the path belongs to an installed module whose service is not currently registered. */
     boolean isUnavailable(String path) {
         List<String> available;
         synchronized (this) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param chain the server certificate, followed by its issuers
  */
 public record ServerKey(PrivateKey key, List<X509Certificate> chain) {
-    /** The kinds of subject alternative names that browsers use, DNS name and IP address (RFC 5280). */
+    /** The subject alternative name types that browsers use: DNS name and IP address (RFC 5280). */
     private static final Set<Object> NAME_KINDS = Set.of(2, 7);
 
     public ServerKey {

@@ -30,12 +30,12 @@ public record ServletExchange(
         implements Exchange {
     private static final String RECEIVED = "org.bowline.rest.received";
 
-    /** The largest response, in bytes, that can be written without blocking, however slow the client is. */
+    /** The size in bytes of the largest response that can be written without blocking, even to a slow client. */
     private static final int MAX_SYNC_RESPONSE = 16 << 10;
 
-    private static final Object LARGE = new Object(); // static, because the heap is shared
+    private static final Object LARGE = new Object(); // static, because all requests share one heap
 
-    /** The maximum number of characters of an unknown name that a refusal quotes. */
+    /** The maximum length of an unknown name when it is quoted in a refusal. Longer names are truncated. */
     private static final int MAX_NAME = 64;
 
     private record NoFields() {}
@@ -170,7 +170,7 @@ public record ServletExchange(
 
     /**
      * Reads and buffers the body, so that {@link #body} does not block. Call this before acquiring a scarce resource,
-     * so that a slow client cannot hold it.
+     * so that a slow client cannot tie up the resource.
      */
     public void receive() throws IOException {
         request.setAttribute(RECEIVED, RequestBody.read(request, ApiJson.MAX_BODY));
@@ -211,8 +211,8 @@ public record ServletExchange(
     }
 
     /**
-     * Like {@link #respond(Object)}, for a value that grows with the catalog. Only one such value is built at a time,
-     * and other callers block.
+     * Like {@link #respond(Object)}, but for a value whose size grows with the catalog. Only one such value is built at
+     * a time; other callers block.
      */
     public void respondLarge(Supplier<Object> value) throws IOException {
         byte[] body;

@@ -7,7 +7,7 @@ import org.osgi.service.servlet.context.ServletContextHelper;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardContext;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
-/** The fallback servlet context for the root path. It ranks below the context of any Local UI. */
+/** The fallback servlet context for the root path. It has a lower service ranking than any Local UI context. */
 @Component(
         service = ServletContextHelper.class,
         scope = ServiceScope.BUNDLE,

@@ -18,9 +18,9 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPa
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
 /**
- * Responds for the Local UI while it is being replaced, so that browsers are not left on an error page. It serves a
- * page that reloads automatically. If a browser has loaded the UI's page but not yet its script, it receives a script
- * that reloads the page.
+ * Serves a placeholder while the Local UI is being replaced, so that browsers are not left on an error page. The
+ * placeholder page reloads automatically. A browser that has already loaded the UI's page but not its script receives a
+ * script that reloads the page.
  */
 @Component(service = Servlet.class)
 @HttpWhiteboardServletPattern("/*")
@@ -59,7 +59,7 @@ public final class UiUnavailablePage extends HttpServlet {
         boolean script = String.valueOf(request.getPathInfo()).matches("/assets/app-\\w+\\.js");
         response.setStatus(
                 script
-                        ? HttpServletResponse.SC_OK // browsers do not run a script that has an error status
+                        ? HttpServletResponse.SC_OK // browsers do not run a script served with an error status
                         : HttpServletResponse.SC_SERVICE_UNAVAILABLE);
         response.setHeader("Retry-After", "1");
         response.setHeader("Cache-Control", "no-store");

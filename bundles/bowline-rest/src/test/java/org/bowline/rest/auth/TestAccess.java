@@ -53,7 +53,7 @@ public final class TestAccess implements Passwords {
         });
     }
 
-    /** Sets the available audit services. Pass none to simulate a stopped audit module. */
+    /** Sets the available audit services. Pass no arguments to simulate a stopped audit module. */
     public void audits(Audit... available) {
         records.audits = List.of(available);
     }

@@ -119,7 +119,7 @@ public final class ClusterChangeCommands {
     @Command(
             scope = "cluster",
             name = "create",
-            description = "Creates the group's cluster. If you name no hosts, this host is the only node.")
+            description = "Creates the group's cluster. If no hosts are specified, this host is the only node.")
     public static class CreateClusterCommand extends NodesCommand {
         @Argument(
                 name = "name",
@@ -285,7 +285,9 @@ public final class ClusterChangeCommands {
         }
     }
 
-    /** {@code cluster:delete}: all hosts return to Ready, and this host becomes the only leader. */
+    /**
+     * {@code cluster:delete}: deletes the cluster. All hosts return to Ready, and this host becomes the only leader.
+     */
     @Service
     @RequiresRole(Role.OPERATOR)
     @Command(

@@ -24,7 +24,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
             + " or run cluster:rollback.";
 
     /**
-     * Waits until the change has finished or the limit has passed.
+     * Waits until the change has finished or the time limit has expired.
      *
      * @return the exit code
      */

@@ -28,7 +28,7 @@ import org.bowline.spi.shell.WordCompleter;
 public final class Completers {
     private Completers() {}
 
-    /** Offers the names. Digests are offered only if no name begins with the typed text. */
+    /** Returns the matching names, or the digests if no name begins with the typed text. */
     private static Stream<String> namesOrDigests(CommandLine line, Stream<String> names, Stream<Digest> digests) {
         String typed = Objects.requireNonNullElse(line.getCursorArgument(), "");
         List<String> matching = names.filter(

@@ -95,7 +95,10 @@ public final class ContentAddCommand extends DetailCommand {
         return OK;
     }
 
-    /** Creates and cancels an upload, which is the only way to find out whether it would be refused. */
+    /**
+     * Creates an upload and cancels it immediately. This is the only way to find out whether the upload would be
+     * refused.
+     */
     private int dryRun(CommandOutput out, String itemName, long size, String plan) throws IOException {
         Uploads uploads = service(Uploads.class);
         uploads.cancel(

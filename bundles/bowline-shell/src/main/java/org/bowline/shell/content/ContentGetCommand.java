@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 @RequiresRole(Role.OPERATOR)
 @Command(scope = "content", name = "get", description = "Downloads content to a file, a directory or standard output.")
 public final class ContentGetCommand extends BowlineCommand {
-    /** The values that {@code -o} takes in other commands, where it selects the output format. */
+    /** The values that {@code -o} accepts in other commands, where the option selects the output format. */
     private static final Set<String> FORMATS = Set.of("table", "json", "yaml", "csv");
 
     @Argument(
@@ -108,7 +108,10 @@ public final class ContentGetCommand extends BowlineCommand {
         return files;
     }
 
-    /** Resolves a name within the directory. Only a malicious leader would list a name that escapes it. */
+    /**
+     * Resolves a name against the directory, and rejects names that escape it. Only a malicious leader would put such a
+     * name in the catalog.
+     */
     private static Path resolveWithin(Path folder, String name) throws RefusedException {
         Path file = folder.resolve(name).normalize();
         if (!file.startsWith(folder)) {
@@ -150,7 +153,7 @@ public final class ContentGetCommand extends BowlineCommand {
         return bare ? "its directory cannot be created or accessed" : String.valueOf(e.getMessage());
     }
 
-    /** A device such as {@code /dev/null} must never be replaced. */
+    /** Asks for confirmation before overwriting files. A device such as {@code /dev/null} must never be replaced. */
     private void confirmReplacement(CommandOutput out, List<Path> existing) throws IOException, UsageException {
         for (Path file : existing) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {

@@ -52,7 +52,10 @@ public final class ContentInfoCommand extends DetailCommand {
         return OK;
     }
 
-    /** Returns what the item's images share with other images; empty until this host has the archive. */
+    /**
+     * Returns the data that the item's images share with other images, or an empty list if this host does not have the
+     * archive yet.
+     */
     private List<Images.ImageSharing> sharing(CatalogItem item) throws IOException {
         boolean known = !item.images().isEmpty()
                 && service(ContentStore.class).size(item.digest()).isPresent();

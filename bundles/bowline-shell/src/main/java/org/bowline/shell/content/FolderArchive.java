@@ -20,7 +20,7 @@ import org.bowline.base.io.BulkInputStream;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
-/** Streams a directory tree as a tar archive, which is generated as it is read. Follows symbolic links. */
+/** Streams a directory tree as a tar archive that is generated on the fly. Follows symbolic links. */
 record FolderArchive(List<Member> members) {
     /** @param name the file's path in the archive */
     record Member(Path file, String name, long size) {}
@@ -41,7 +41,10 @@ record FolderArchive(List<Member> members) {
         return new FolderArchive(members);
     }
 
-    /** Names the agent's user in the message, because its permissions apply rather than the caller's. */
+    /**
+     * Creates the error for an unreadable file. The message names the agent's user, because the file is read with that
+     * user's permissions rather than the caller's.
+     */
     static UsageException unreadable(Path file) {
         return new UsageException("The agent cannot read " + file + ". Check that it exists and that the user "
                 + System.getProperty("user.name") + " can read it.");

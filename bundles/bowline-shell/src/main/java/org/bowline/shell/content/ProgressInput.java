@@ -11,8 +11,8 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.TerminalSanitizer;
 
 /**
- * Reports the progress of reading a stream: as a bar in a terminal, and otherwise as a line every 5 s. Reads fail after
- * Ctrl-C. Not thread-safe.
+ * Reports the progress of reading a stream. Shows a progress bar in a terminal, and otherwise prints a line every 5 s.
+ * Reads fail once the user has pressed Ctrl-C. Not thread-safe.
  */
 final class ProgressInput extends FilterInputStream {
     private static final int BAR = 30; // columns

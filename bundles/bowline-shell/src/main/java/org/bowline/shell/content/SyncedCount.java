@@ -15,7 +15,9 @@ import org.bowline.spi.shell.LinkedHosts;
  * @param all all linked hosts, including those that have not been seen since this agent started
  */
 record SyncedCount(int done, int all) {
-    /** @param hosts the linked hosts; if none are known yet, the hosts that have reported their content are counted */
+    /**
+     * @param hosts the linked hosts; if none are known yet, the hosts that have reported their content are used instead
+     */
     static SyncedCount of(Map<HostId, Map<Digest, HostContentStatus>> holdings, Digest digest, LinkedHosts hosts) {
         Collection<HostId> members = hosts.rows().isEmpty()
                 ? holdings.keySet()

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @RequiresRole(Role.OPERATOR)
 @Command(scope = "content", name = "uploads", description = "Lists unfinished uploads, or cancels one.")
 public final class UploadsCommand extends ListingCommand {
-    @Option(name = "--drop", description = "Cancels the upload with this id or id prefix. Requires an admin.")
+    @Option(name = "--drop", description = "Cancels the upload with this id or id prefix. Requires the admin role.")
     @Nullable
     String drop;
 
@@ -45,7 +45,7 @@ public final class UploadsCommand extends ListingCommand {
     protected int run(CommandOutput out) throws Exception {
         Uploads uploads = service(Uploads.class);
         if (drop != null) {
-            require(Role.ADMIN); // a prefix is enough here, whereas the REST API needs the whole id
+            require(Role.ADMIN); // unlike the REST API, this command accepts an id prefix
             Upload upload = one(uploads, drop);
             uploads.cancel(upload.id());
             services().record(AuditEvent.done(out.actor(), "content.cancel", "", upload.name()));

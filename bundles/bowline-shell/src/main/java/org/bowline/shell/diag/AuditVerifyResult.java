@@ -47,7 +47,7 @@ record AuditVerifyResult(
         return ColouredText.state(intact() ? "intact" : unread.isEmpty() ? "damaged" : "unreadable", intact(), false);
     }
 
-    /** Returns all problems as one text. */
+    /** Returns all problems as a single string. */
     String problem() {
         return unread.isEmpty() ? String.join(" ", faults) : unread;
     }

@@ -74,7 +74,10 @@ public final class ModulesCommand extends ListingCommand {
         return OK;
     }
 
-    /** A component that has not been used yet is satisfied rather than active, and counts as running. */
+    /**
+     * A component that has not been used yet is in the state "satisfied" rather than "active", but still counts as
+     * running.
+     */
     private static boolean isRunning(ComponentRow component) {
         return component.state().equals(ACTIVE) || component.state().equals("satisfied");
     }

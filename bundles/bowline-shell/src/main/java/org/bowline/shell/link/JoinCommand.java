@@ -56,7 +56,7 @@ public final class JoinCommand extends BowlineCommand {
     @Option(name = "--dry-run", description = "Runs the checks without linking or using up the token.")
     boolean dry;
 
-    @Option(name = "--wait", description = "Seconds to wait for the link to complete. With 0, check link:status later.")
+    @Option(name = "--wait", description = "Seconds to wait for the link to complete. Use 0 to return immediately.")
     String wait = "60";
 
     @Override
@@ -104,8 +104,8 @@ public final class JoinCommand extends BowlineCommand {
     }
 
     /**
-     * Reads the next line. In a terminal an empty line cancels. In a pipe one empty line is skipped, because
-     * {@code link:token} prints one before the token.
+     * Reads the next line. In a terminal, an empty line cancels the command. With piped input, one empty line is
+     * skipped, because {@code link:token} prints an empty line before the token.
      */
     private static String readMore(CommandOutput out) throws IOException {
         String line = out.prompt(INCOMPLETE_PROMPT);

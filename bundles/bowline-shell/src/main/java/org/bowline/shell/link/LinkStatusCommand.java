@@ -36,7 +36,7 @@ public final class LinkStatusCommand extends DetailCommand {
         return OK;
     }
 
-    /** Omits the pairing token, because viewers can run this command and its output gets pasted into tickets. */
+    /** Omits the pairing token, because viewers can run this command and its output is often pasted into tickets. */
     private static JsonNode tree(LeaderView leader, LinkView link) {
         Map<String, Object> both = new LinkedHashMap<>();
         both.put("leader", leader);
@@ -105,10 +105,10 @@ public final class LinkStatusCommand extends DetailCommand {
         out.line(
                 leads
                         ? "This host is still a leader. Follow the other host (link:follow),"
-                                + " take over again (link:takeover), or unlink it."
+                                + " take over again (link:takeover), or unlink the other host."
                         : "Changes are refused until this host follows the other host (link:follow)"
                                 + " or takes over (link:takeover).");
-        out.line("Follow only if you know who took over. Otherwise unlink that host and revoke your join tokens.");
+        out.line("Follow that host only if you know who took over. Otherwise unlink it and revoke your join tokens.");
     }
 
     private static String state(Status status, Optional<Reason> reason) {

@@ -42,7 +42,7 @@ public final class PairingCommands {
         }
     }
 
-    /** {@code link:stop}: Stop token generation. */
+    /** {@code link:stop}: stops token generation. */
     @Service
     @RequiresRole(Role.OPERATOR)
     @Command(scope = "link", name = "stop", description = "Stops token generation, which makes this host standalone.")
@@ -74,7 +74,7 @@ public final class PairingCommands {
         }
     }
 
-    /** {@code link:follow}: a challenged leader follows the host that has taken over its group. */
+    /** {@code link:follow}: makes a challenged leader follow the host that has taken over its group. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "link", name = "follow", description = "Makes this former leader follow the host that took over.")
@@ -107,8 +107,8 @@ public final class PairingCommands {
     }
 
     /**
-     * {@code link:unlink}: unlinks this host from its leader. On a leader, unlinks a follower, or forgets a host that
-     * is permanently unreachable.
+     * {@code link:unlink}: unlinks this host from its leader. When run on a leader, it unlinks a follower or forgets a
+     * host that is permanently unreachable.
      */
     @Service
     @RequiresRole(Role.OPERATOR)

@@ -61,7 +61,7 @@ public final class SetAsideCommand extends ListingCommand {
     @Nullable
     String drop;
 
-    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt of --drop.")
+    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt for --drop.")
     boolean yes;
 
     @Option(name = "--dry-run", description = "Shows what --drop would delete, without deleting it.")
@@ -114,7 +114,7 @@ public final class SetAsideCommand extends ListingCommand {
                 "This host has no set-aside changes.");
     }
 
-    /** Builds the same JSON as the REST API, in which each value is the JSON that its module wrote. */
+    /** Builds the same JSON as the REST API. Each value is embedded as the JSON that its module wrote. */
     private static JsonNode tree(List<SetAsideChanges> asides) {
         JsonNode tree = ApiJson.MAPPER.valueToTree(Map.of("items", asides));
         for (int at = 0; at < asides.size(); at++) {

@@ -119,7 +119,7 @@ public final class OperationCommands {
             Optional<String> effect = found.operation().cancelling();
             effect.ifPresent(out::line);
             out.confirm(yes || effect.isEmpty(), "Cancel " + found.operation().title() + "?");
-            if (found.module() instanceof Clusters clusters) { // cancelling the creation deletes the cluster
+            if (found.module() instanceof Clusters clusters) { // cancelling cluster creation deletes the cluster
                 ClusterRoles.require(role(), new ClusterChange.Delete(), clusters.view());
             }
             found.module().cancel(id, out.actor());
@@ -189,7 +189,7 @@ public final class OperationCommands {
         return at.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /** Returns the problem and its fix on one line; empty if there is no problem. */
+    /** Returns the problem and its fix on one line, or an empty string if there is no problem. */
     private static String problem(Operation operation) {
         return operation
                 .reason()

@@ -9,7 +9,7 @@ import org.bowline.api.operation.Operation.Status;
 
 /** Follows one operation. While its module is being replaced, the operation keeps its last known state. */
 final class OperationFollower {
-    private static final Duration MISSING_TIMEOUT = Duration.ofMinutes(1); // far longer than replacing a module takes
+    private static final Duration MISSING_TIMEOUT = Duration.ofMinutes(1); // ample time to replace a module
 
     private final OperationLookup lookup;
     private final String id;

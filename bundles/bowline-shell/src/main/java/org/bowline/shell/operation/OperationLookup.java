@@ -34,7 +34,10 @@ record OperationLookup(ServiceLookup services) {
                         new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id + "; see op:list"));
     }
 
-    /** Subscribes to the modules that are running now. After one is replaced, the caller has to poll. */
+    /**
+     * Subscribes to the modules that are currently running. If a module is replaced later, the caller has to poll for
+     * its changes.
+     */
     Subscription watch(Runnable changed) {
         List<Subscription> watches = services.all(Operations.class).stream()
                 .map(module -> module.watch(changed))

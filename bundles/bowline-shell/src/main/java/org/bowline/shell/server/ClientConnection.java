@@ -115,7 +115,7 @@ final class ClientConnection implements Closeable {
         }
     }
 
-    /** Notifies a client with a running session that the shell is stopping. Never blocks. */
+    /** Notifies the client that the shell is stopping, if the client has a running session. Never blocks. */
     void stop() {
         ClientSession started = session;
         if (started != null) {
@@ -125,8 +125,8 @@ final class ClientConnection implements Closeable {
     }
 
     /**
-     * Waits until all output has been sent and the end of the session has been audited, or until the deadline (a
-     * {@code nanoTime}).
+     * Waits until all output has been sent and the end of the session has been audited, or until the deadline passes.
+     * The deadline is a {@code nanoTime} value.
      */
     void awaitEnd(long deadline) throws InterruptedException {
         for (Thread thread : session == null ? List.<Thread>of() : threads) {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Thrown when a command writes output after its client has disconnected. Unchecked, because print streams swallow an
- * {@link IOException}, which would let the command run forever.
+ * Thrown when a command writes output after its client has disconnected. This exception is unchecked because print
+ * streams swallow {@link IOException}, so the command would otherwise run forever.
  */
 final class ClientGoneException extends UncheckedIOException {
     private static final long serialVersionUID = 1;

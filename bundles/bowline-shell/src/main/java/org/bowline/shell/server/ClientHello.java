@@ -25,7 +25,7 @@ import org.bowline.base.shell.ShellFrame;
  * @param output whether the client's standard output is a terminal
  * @param cwd the client's working directory, against which relative file names are resolved
  * @param env the environment variables that affect output
- * @param files the size of each file that the command names and the client can send
+ * @param files the sizes of the files on the command line that the client is able to send
  * @param command a command and its arguments, or a single element with a whole command line; empty for an interactive
  *     session
  */
@@ -73,8 +73,8 @@ record ClientHello(
     }
 
     /**
-     * Returns the command line. A single word is used unchanged as a whole line, including pipes. Multiple words are
-     * quoted, because the client's own shell has already parsed them.
+     * Returns the command line. A single argument is treated as a complete command line and may contain pipes. Multiple
+     * arguments are quoted, because the client's own shell has already parsed them.
      */
     String line() {
         return command.size() == 1
@@ -88,7 +88,10 @@ record ClientHello(
         return plain ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** Returns the known commands in the line. Arguments are never included, because they may be secrets. */
+    /**
+     * Returns the names of the known commands in the command line. Arguments are never included, because they may
+     * contain secrets.
+     */
     List<String> commandNames(Registry registry) {
         Set<String> known = new HashSet<>();
         for (Command one : registry.getCommands()) {

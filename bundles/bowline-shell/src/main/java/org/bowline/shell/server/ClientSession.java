@@ -4,7 +4,9 @@ import java.io.IOException;
 import org.apache.karaf.shell.api.console.Session;
 import org.bowline.spi.shell.ShellClient;
 
-/** The session of a connected client. Unless noted, methods are called on the thread that reads the socket. */
+/**
+ * The session of a connected client. Unless noted otherwise, methods are called on the thread that reads the socket.
+ */
 interface ClientSession extends ShellClient {
     /** Returns the client's first message. */
     ClientHello hello();
@@ -42,7 +44,8 @@ interface ClientSession extends ShellClient {
 
     /** Configures a new Karaf session for this client. */
     default void configure(Session session, ModuleCommands commands) {
-        // Set it even if the agent cannot access it: a relative name must never resolve to the agent's own directory.
+        // Set the directory even if the agent cannot access it, so that a relative path is never resolved against the
+        // agent's own directory.
         session.currentDir(hello().directory());
         session.put(VARIABLE, this);
         session.put("help", new ShellHelp(session, commands, this));

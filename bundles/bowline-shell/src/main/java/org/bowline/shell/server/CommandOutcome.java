@@ -23,7 +23,7 @@ record CommandOutcome(int code, String message) {
     static final int INTERRUPTED = 130;
 
     static final CommandOutcome LOCAL_ONLY = new CommandOutcome(USAGE, """
-            With --host, you can run only help or a single command of Bowline or a plug-in.
+            With --host, you can run only help or a single Bowline or plug-in command.
             Karaf's commands, pipes and scripts are available only in that host's local shell.""");
 
     /** Prints the message and sets the exit code. Must be called from within a running command. */
@@ -62,7 +62,7 @@ record CommandOutcome(int code, String message) {
         }
         if (thrown instanceof IllegalArgumentException
                 && String.valueOf(thrown.getMessage()).startsWith("Cannot coerce ")) {
-            // gogo reports wrong arguments to a method-based command this way
+            // This is how gogo reports invalid arguments to a method-based command.
             return new CommandOutcome(USAGE, TerminalSanitizer.text("Invalid arguments: " + thrown.getMessage()));
         }
         Throwable cause = thrown.getCause();

@@ -44,7 +44,7 @@ final class FrameOutput extends ByteArrayOutputStream {
         }
     }
 
-    /** Only flushes. The connection stays open until the session ends. */
+    /** Flushes the buffer without closing the connection, which stays open until the session ends. */
     @Override
     public void close() {
         flush();

@@ -62,7 +62,7 @@ final class InteractiveSession implements ClientSession {
         }
     }
 
-    /** Replaces Karaf's exit command, which only leaves a sub-shell and does nothing at the top level. */
+    /** Replaces Karaf's exit command, which can only leave a sub-shell and has no effect at the top level. */
     private @Nullable Object exit(CommandSession shell, List<Object> arguments) throws Exception {
         if (String.valueOf(session.get(Session.SUBSHELL)).isEmpty()) {
             session.close();

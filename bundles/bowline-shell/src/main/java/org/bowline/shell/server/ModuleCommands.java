@@ -21,7 +21,7 @@ import org.osgi.framework.Bundle;
 /**
  * The commands that modules and plug-ins have registered with Karaf.
  *
- * @param startupDeadline the {@code nanoTime} until which a missing command is waited for
+ * @param startupDeadline the {@code nanoTime} at which to stop waiting for missing commands
  */
 record ModuleCommands(Registry registry, ServiceLookup services, long startupDeadline) {
     private static final Pattern SCOPED = Pattern.compile("[\\w-]+:[\\w-]+");
@@ -38,8 +38,8 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
     }
 
     /**
-     * Returns the named command if it is available to remote clients. Karaf's own commands are not, because they can
-     * call any method and read any file.
+     * Returns the named command if it is available to remote clients. Karaf's own commands are never available
+     * remotely, because they can call any method and read any file.
      */
     Optional<Command> findRemote(String word) {
         List<Command> commands = named(word);
@@ -59,7 +59,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
         return requiredRole(command).isPresent();
     }
 
-    /** Returns the role that a command of Bowline or a plug-in requires; empty for any other command. */
+    /** Returns the role required by a Bowline or plug-in command, or empty for any other command. */
     static Optional<Role> requiredRole(Command command) {
         try {
             // Karaf does not export the class that wraps an action, so this needs reflection.
@@ -80,10 +80,13 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
         return stopped || StartupProblem.isUpdating(services.installer());
     }
 
-    /** Makes the session report an unknown command as unavailable while its module may be stopped or being replaced. */
+    /**
+     * Makes the session report an unknown command as unavailable if its module might be stopped or in the middle of an
+     * update.
+     */
     void explainMissing(Session session) {
-        // gogo calls the function "default" for an unknown command, and evaluates a variable that starts with # on
-        // every use.
+        // gogo calls the function "default" when a command is unknown. A variable whose name starts with # is
+        // re-evaluated on every use.
         session.put("#default", (Function) (shell, none) -> isIncomplete() ? (Function) this::refuse : null);
     }
 

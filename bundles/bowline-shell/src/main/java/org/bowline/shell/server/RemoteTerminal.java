@@ -13,7 +13,10 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 
-/** The client's terminal. Karaf's shell needs one object that implements both JLine's and Karaf's interface. */
+/**
+ * The client's terminal. Karaf's shell needs a single object that implements both the JLine and the Karaf terminal
+ * interfaces.
+ */
 final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
     private final SignalSupport signals = new SignalSupport();
 
@@ -28,8 +31,8 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
     }
 
     /**
-     * Discards unread input. This reads instead of checking {@code available()}, because JLine counts only one of its
-     * two buffers there, and only a read drains the other.
+     * Discards unread input. This method reads until no input is left instead of checking {@code available()}, because
+     * JLine has two buffers and {@code available()} counts only one of them.
      */
     void dropInput() throws IOException {
         int dropped;

@@ -24,7 +24,7 @@ public final class SessionBanner {
         text = TerminalSanitizer.text(config.text());
     }
 
-    /** Returns the banner text; empty if none is set. */
+    /** Returns the banner text, or an empty string if none is set. */
     String text() {
         return text;
     }

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the channels that gogo wraps around a session's streams. An interrupt closes those channels, so a badly
- * timed Ctrl-C would silence or end the session. gogo has no setter, so this uses reflection.
+ * timed Ctrl-C would cut off the session's output or end the session. gogo has no setter for the channels, so this
+ * class uses reflection.
  */
 final class SessionStreams {
     private static final Logger LOG = LoggerFactory.getLogger(SessionStreams.class);

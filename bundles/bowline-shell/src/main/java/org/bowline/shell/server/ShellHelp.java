@@ -73,7 +73,7 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
         }
     }
 
-    /** Returns the commands of Bowline and its plug-ins that the client's role allows. */
+    /** Returns the Bowline and plug-in commands that the client's role is allowed to run. */
     private List<Command> permitted() {
         return session.getRegistry().getCommands().stream()
                 .filter(command -> ModuleCommands.requiredRole(command)

@@ -64,7 +64,7 @@ public final class ShellServer implements RemoteShell {
     private static final Logger LOG = LoggerFactory.getLogger(ShellServer.class);
     private static final int MAX_CLIENTS = 16; // a session costs about five threads
     private static final int MAX_REMOTE = 8; // in addition to local clients; each also occupies a web server thread
-    private static final int RESERVED_FOR_ADMINS = 2; // of the remote slots, so that viewers cannot lock admins out
+    private static final int RESERVED_FOR_ADMINS = 2; // remote slots; keeps viewers from locking admins out
     private static final Duration STARTUP = Duration.ofSeconds(10); // how long to wait for a missing command
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
 
@@ -132,7 +132,7 @@ public final class ShellServer implements RemoteShell {
         }
     }
 
-    /** Avoids a busy loop while the failure lasts, for example when no file descriptors are left. */
+    /** Avoids a busy loop while a failure persists, for example when the process has run out of file descriptors. */
     private static void pause() {
         try {
             TimeUnit.SECONDS.sleep(1);

@@ -22,7 +22,7 @@ import org.bowline.spi.shell.ServiceLookup;
  * The user of a shell session. A local user owns the agent's files, and is therefore an admin without signing in.
  *
  * @param name the actor name that is recorded with changes
- * @param description the subject of the sentences in the audit log
+ * @param description describes the user at the start of each audit log message
  * @param remote whether the client is on another machine
  * @param role what the user is allowed to do
  * @param onForbidden called when the user is not allowed to run a command
@@ -49,8 +49,8 @@ record ShellUser(
     }
 
     /**
-     * Runs an action with Karaf's admin roles, which new threads inherit. Bowline's commands check {@link #role}
-     * instead.
+     * Runs an action with Karaf's admin roles, which any new threads inherit. Bowline's commands ignore these roles and
+     * check {@link #role} instead.
      */
     static <T> T asAdmin(PrivilegedExceptionAction<T> action) throws IOException {
         try {

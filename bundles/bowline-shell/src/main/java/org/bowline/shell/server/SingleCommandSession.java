@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class SingleCommandSession implements ClientSession {
     private static final Logger LOG = LoggerFactory.getLogger(SingleCommandSession.class);
 
-    /** Karaf's commands that throw if the session has no terminal. */
+    /** Matches the Karaf commands that throw an exception if the session has no terminal. */
     private static final Pattern NEED_TERMINAL =
             Pattern.compile("(shell:)?(clear|complete|history|keymap|less|ls|more|setopt|tmux|ttop|unsetopt|widget)");
 
@@ -51,9 +51,9 @@ final class SingleCommandSession implements ClientSession {
     private final FrameWriter writer;
     private final FrameOutput binary;
     private final Semaphore idle = new Semaphore(1); // held while the command of a remote client runs
-    private volatile List<String> unaudited = List.of(); // the name of a command that has only read so far
+    private volatile List<String> unaudited = List.of(); // a read-only command, not audited so far
     private volatile boolean sendsFile;
-    private volatile int code; // the exit code of the last finished job in the line
+    private volatile int code; // the exit code of the most recently finished job in the command line
 
     SingleCommandSession(
             SessionFactory factory, ModuleCommands commands, ShellUser client, ClientHello hello, FrameWriter writer) {
@@ -66,7 +66,8 @@ final class SingleCommandSession implements ClientSession {
         out = stream(binary);
         error = stream(new FrameOutput(writer, ShellFrame.ERROR));
         session = factory.create(in, out, error);
-        // Use gogo's session directly: Karaf's execute fails on an unclosed quote before gogo can report it.
+        // Use gogo's session directly, because Karaf's execute method fails on an unclosed quote before gogo can report
+        // the syntax error.
         shell = (CommandSession) session.get(".commandSession");
         shell.setJobListener(this::onJobChanged);
         configure(session, commands);
@@ -113,8 +114,9 @@ final class SingleCommandSession implements ClientSession {
     }
 
     /**
-     * Runs the command of a remote client, which checks the client's role itself. The words are passed directly to the
-     * command and never reach gogo's parser, so no quoting mistake can give access to Karaf's scripting language.
+     * Runs a command for a remote client. The command itself checks the client's role. The arguments are passed
+     * directly to the command and never reach gogo's parser, so a quoting mistake cannot give access to Karaf's
+     * scripting language.
      */
     private CommandOutcome executeRemote(String name, List<Object> arguments) {
         if (name.equals("help")) {
@@ -137,8 +139,8 @@ final class SingleCommandSession implements ClientSession {
     }
 
     /**
-     * Audits the command line, unless it is a single command that viewers may run. Such a command only reads, so it is
-     * audited only if one of its options needs a higher role. Pipes and scripts are always audited.
+     * Audits the command line, unless it is a single command that viewers may run. Such a command is read-only, so it
+     * is audited only if one of its options requires a higher role. Pipes and scripts are always audited.
      */
     private void audit(String firstWord, List<String> names) {
         if (commands.findRemote(firstWord).flatMap(ModuleCommands::requiredRole).equals(Optional.of(Role.VIEWER))) {
@@ -177,7 +179,10 @@ final class SingleCommandSession implements ClientSession {
         idle.acquire();
     }
 
-    /** Records a job's exit code, which gogo discards, for the whole line and for a group or function in it. */
+    /**
+     * Records a job's exit code, because gogo discards it. This applies both to the whole command line and to any group
+     * or function within it.
+     */
     private void onJobChanged(Job job, Job.Status before, Job.Status now) {
         if (now != Job.Status.Done || before != Job.Status.Foreground) {
             return;
@@ -210,8 +215,8 @@ final class SingleCommandSession implements ClientSession {
     }
 
     /**
-     * Strips colours if necessary, because Karaf's commands print them even in scripts. Latin-1 leaves all other bytes
-     * unchanged.
+     * Strips colour codes if necessary, because Karaf's commands print them even in scripts. Latin-1 is used so that
+     * all other bytes pass through unchanged.
      */
     private PrintStream stream(OutputStream to) {
         OutputStream plain = new WriterOutputStream(new AnsiWriter(new OutputStreamWriter(to, ISO_8859_1)), ISO_8859_1);

@@ -12,7 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /** The Unix socket file. Only its owner can access it. */
 final class SocketFile {
-    // On Linux, sockaddr_un.sun_path has 108 bytes, including the terminating zero.
+    // On Linux, sockaddr_un.sun_path is 108 bytes long, including the terminating NUL.
     private static final int MAX_LENGTH = 107;
 
     private final Path path;
@@ -21,8 +21,8 @@ final class SocketFile {
     SocketFile(Path path) {
         int length = path.toString().getBytes(StandardCharsets.UTF_8).length;
         if (length > MAX_LENGTH) {
-            throw new IllegalArgumentException(("the shell's socket path %s has %d bytes, but at most 107 are allowed;"
-                            + " start the agent with a shorter --base")
+            throw new IllegalArgumentException(("the shell's socket path %s is %d bytes long, but"
+                            + " at most 107 are allowed; start the agent with a shorter --base")
                     .formatted(path, length, MAX_LENGTH));
         }
         this.path = path;

@@ -8,8 +8,8 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 
 /**
- * A channel over two streams that the caller owns. Closing it stops only writing. Reading continues until the client
- * disconnects, because a slow client would otherwise lose the end of its output.
+ * A channel backed by two streams that the caller owns. Closing the channel only disables writing. Reading continues
+ * until the client disconnects, because a slow client would otherwise lose the end of its output.
  */
 class StreamChannel implements ByteChannel {
     private final InputStream in;

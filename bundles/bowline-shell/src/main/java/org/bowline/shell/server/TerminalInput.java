@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds keyboard input to a terminal. JLine's input pipe holds 1 KB and blocks the writer while a command is not
- * reading, so a dedicated thread writes to it, and Ctrl-C bypasses the queue.
+ * Feeds keyboard input to a terminal. JLine's input pipe holds only 1 KB, and blocks the writer when no command is
+ * reading. Input is therefore queued and written by a dedicated thread. Ctrl-C bypasses the queue.
  */
 final class TerminalInput implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TerminalInput.class);
@@ -77,8 +77,8 @@ final class TerminalInput implements Runnable {
     }
 
     /**
-     * Discards all type-ahead, including input that is blocked on JLine's full pipe. This must happen before the signal
-     * is raised, because another thread reads the pipe after that.
+     * Discards all type-ahead, including input that is waiting for space in JLine's pipe. This must happen before the
+     * signal is raised, because another thread starts reading the pipe afterwards.
      */
     private void dropAhead() throws IOException {
         synchronized (this) {

@@ -64,7 +64,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
         });
     }
 
-    /** Only {@code field=} resets a field, because a prompt or a file can be empty by accident. */
+    /** Only an explicit {@code field=} resets a field, because prompted input or a file could be empty by accident. */
     private List<String> values(CommandOutput out, Setting setting, String field, String text)
             throws IOException, UsageException {
         if (text.isEmpty()) {

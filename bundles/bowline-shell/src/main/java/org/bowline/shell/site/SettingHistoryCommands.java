@@ -27,7 +27,9 @@ import org.bowline.spi.shell.Table;
 public final class SettingHistoryCommands {
     private SettingHistoryCommands() {}
 
-    /** {@code site:history}: who changed which setting, where and when, and which hosts have applied it. */
+    /**
+     * {@code site:history}: shows who changed each setting, where and when, and which hosts have applied the change.
+     */
     @Service
     @RequiresRole(Role.VIEWER)
     @Command(scope = "site", name = "history", description = "Lists the changes to settings, newest first.")
@@ -35,7 +37,7 @@ public final class SettingHistoryCommands {
         /**
          * A change, in the same form as in the REST API.
          *
-         * @param hosts the state of the change on each host; empty if the setting has been changed again since
+         * @param hosts the state of the change on each host; empty if a later change has superseded it
          */
         private record Row(@JsonUnwrapped SettingChange change, List<Setting.HostStatus> hosts) {}
 
@@ -43,7 +45,7 @@ public final class SettingHistoryCommands {
         protected int run(CommandOutput out) throws Exception {
             Settings settings = service(Settings.class);
             Map<String, List<Setting.HostStatus>> hosts =
-                    new HashMap<>(); // by PID; removed at the setting's newest change
+                    new HashMap<>(); // by PID; consumed by the setting's newest change
             settings.all().forEach(setting -> hosts.put(setting.pid(), setting.hosts()));
             List<Row> rows = new ArrayList<>();
             for (SettingChange change : settings.journal()) { // newest first

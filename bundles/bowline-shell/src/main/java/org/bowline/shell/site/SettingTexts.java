@@ -18,10 +18,10 @@ final class SettingTexts {
     private static final int MAX_SUMMARY_LENGTH = 60; // characters
     private static final int SUFFIX_LENGTH = 10; // trailing characters that identify a key
 
-    /** The end of a certificate in PEM. */
+    /** Matches the end of a PEM certificate. */
     private static final Pattern CERTIFICATE = Pattern.compile("(\\S+)\\s+-----END CERTIFICATE-----");
 
-    /** An OpenSSH public key: the type, the key data and a comment. */
+    /** Matches an OpenSSH public key: the type, the key data and a comment. */
     private static final Pattern KEY = Pattern.compile("((?:ssh|ecdsa|sk)-\\S+)\\s+(\\S+)(.*)", Pattern.DOTALL);
 
     private SettingTexts() {}

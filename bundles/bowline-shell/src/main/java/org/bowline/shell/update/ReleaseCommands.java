@@ -120,7 +120,9 @@ public final class ReleaseCommands {
             return OK;
         }
 
-        /** Returns this host's name for a publisher's key, or a prefix of the key if it is unknown. */
+        /**
+         * Returns the name under which this host knows a publisher's key, or a prefix of the key if the key is unknown.
+         */
         private static String signer(String key, List<UpdatesView.Publisher> publishers) {
             return publishers.stream()
                     .filter(known -> known.key().equals(key))
@@ -129,7 +131,7 @@ public final class ReleaseCommands {
                     .orElse(key.substring(0, Math.min(12, key.length())));
         }
 
-        /** Only the newest rollout can lack an outcome. It may be running, paused or stopped. */
+        /** Only the newest rollout can be without an outcome, in which case it is running, paused or stopped. */
         private static String outcome(UpdatesView.HistoryEntry line, UpdatesView view) {
             return line.outcome().isEmpty()
                     ? view.rollout()

@@ -22,8 +22,8 @@ final class ReleaseLookup {
     private ReleaseLookup() {}
 
     /**
-     * Finds a release by digest, digest prefix, name and version, or unique name. Waits a few seconds if the catalog
-     * has a release whose name is not known yet, because it could be the requested one.
+     * Finds a release by digest, digest prefix, name and version, or unique name. If the catalog contains a release
+     * that has not been inspected yet, waits a few seconds, because that release could be the requested one.
      *
      * @param words the arguments as typed
      * @throws UsageException if several releases match

@@ -134,7 +134,8 @@ public final class RolloutCommands {
         }
 
         /**
-         * Identifies the latest rollout and whether it has ended. Once it has, a rollback applies to the previous one.
+         * Identifies the latest rollout and whether it has ended. After a rollout has ended, a rollback applies to the
+         * rollout before it.
          */
         private static Optional<String> newest(Updates updates) {
             return updates.view().rollout().map(rollout -> rollout.id() + (rollout.state() == RolloutView.State.ENDED));

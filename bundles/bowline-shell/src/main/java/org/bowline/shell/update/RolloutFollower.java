@@ -16,7 +16,7 @@ import org.bowline.spi.shell.ServiceLookup;
 /**
  * Follows a rollout and prints each change in a host's state.
  *
- * @param updates the service at the time of the call; the rollout may replace its module
+ * @param updates the update service when following began; the rollout may replace the module that provides it
  */
 record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup services) {
     /**
@@ -37,7 +37,7 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
         return outcome(last.get());
     }
 
-    /** Returns the latest rollout; empty if there is none or the update module is being replaced. */
+    /** Returns the latest rollout, or empty if there is none or the update module is being replaced. */
     Optional<RolloutView> newest() {
         return services.query(Updates.class, Updates::view)
                 .flatMap(view -> view.rollout().stream())
@@ -68,7 +68,7 @@ record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup service
             case DONE:
                 return done(rollout);
             case ENDED:
-                out.warn("The rollout has ended, and all hosts run their previous versions." + reason);
+                out.warn("The rollout has ended, and all hosts are running their previous versions." + reason);
                 return BowlineCommand.REFUSED;
             default:
                 out.warn("The rollout has stopped." + reason

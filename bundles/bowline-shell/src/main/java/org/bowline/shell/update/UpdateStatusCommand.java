@@ -30,11 +30,11 @@ import org.bowline.spi.shell.Table;
 @RequiresRole(Role.VIEWER)
 @Command(scope = "update", name = "status", description = "Shows the latest rollout and the versions on each host.")
 public final class UpdateStatusCommand extends ListingCommand {
-    /** How long to wait for an agent that has just started to load its group's state. */
+    /** How long to wait for a newly started agent to load its group's state. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * The row of one host.
+     * The table row for one host.
      *
      * @param lane the host's progress in the latest rollout; empty if it was not in the group at the time
      * @param installed the host's installed versions; empty if it is no longer in the group

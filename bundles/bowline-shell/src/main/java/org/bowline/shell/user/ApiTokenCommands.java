@@ -25,7 +25,7 @@ import org.bowline.spi.shell.Table;
 public final class ApiTokenCommands {
     private ApiTokenCommands() {}
 
-    /** {@code user:tokens}. */
+    /** {@code user:tokens}: lists this host's API tokens. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "tokens", description = "Lists the API tokens of this host.")
@@ -85,7 +85,7 @@ public final class ApiTokenCommands {
         }
     }
 
-    /** {@code user:token-revoke}. */
+    /** {@code user:token-revoke}: revokes an API token. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "token-revoke", description = "Revokes an API token.")

@@ -15,11 +15,11 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
-/** The commands that list and end the sessions of the Local UI. */
+/** The commands that list and end Local UI sessions. */
 public final class SessionCommands {
     private SessionCommands() {}
 
-    /** {@code user:sessions}. */
+    /** {@code user:sessions}: lists the active Local UI sessions. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "sessions", description = "Lists the active sessions of this host's Local UI.")
@@ -37,7 +37,7 @@ public final class SessionCommands {
         }
     }
 
-    /** {@code user:sign-out}. */
+    /** {@code user:sign-out}: ends a Local UI session. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "sign-out", description = "Ends a Local UI session.")

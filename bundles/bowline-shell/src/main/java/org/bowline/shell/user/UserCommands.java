@@ -22,11 +22,14 @@ import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 
-/** The commands that list and change users. Passwords are never arguments, because other processes can read those. */
+/**
+ * The commands that list and change users. Passwords are never passed as arguments, because arguments are visible to
+ * other processes.
+ */
 public final class UserCommands {
     private UserCommands() {}
 
-    /** {@code user:list}. */
+    /** {@code user:list}: lists the users who can sign in on this host. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "list", description = "Lists the users who can sign in on this host.")
@@ -47,7 +50,7 @@ public final class UserCommands {
         }
     }
 
-    /** {@code user:add}. */
+    /** {@code user:add}: adds a user. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(
@@ -78,7 +81,7 @@ public final class UserCommands {
         }
     }
 
-    /** {@code user:role}. */
+    /** {@code user:role}: changes a user's role. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "role", description = "Changes a user's role. Example: user:role ann operator")
@@ -101,7 +104,7 @@ public final class UserCommands {
         }
     }
 
-    /** {@code user:reset}. */
+    /** {@code user:reset}: resets a user's password. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(
@@ -125,12 +128,12 @@ public final class UserCommands {
                 accounts.resetPassword(name, password(out, name), out.actor());
             } catch (RefusedException e) {
                 if (Set.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST).contains(e.refusal())) {
-                    out.warn("Changing a group user's password needs a leader. To sign in without one,"
+                    out.warn("Changing a group user's password requires a leader. To sign in without one,"
                             + " add a user on this host: user:add NAME --role admin");
                 }
                 throw e;
             }
-            out.line("The password of %s was reset, and the user was signed out.", name);
+            out.line("The password for %s was reset, and the user was signed out.", name);
             return OK;
         }
 
@@ -149,7 +152,7 @@ public final class UserCommands {
         }
     }
 
-    /** {@code user:remove}. */
+    /** {@code user:remove}: removes a user. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(scope = "user", name = "remove", description = "Removes a user. The last admin cannot be removed.")

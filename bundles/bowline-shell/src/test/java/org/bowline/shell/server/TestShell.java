@@ -48,11 +48,12 @@ public final class TestShell implements AutoCloseable {
     final SessionBanner banner = new SessionBanner();
     final MemoryAudit audit = new MemoryAudit(FakePairing.SELF);
     /**
-     * The services that the server sees. They are separate from those of the commands, so each has its own audit log.
+     * The services that the server sees. The commands use a separate set of services, and therefore a separate audit
+     * log.
      */
     final List<Object> ofServer = new CopyOnWriteArrayList<>(List.of(audit));
 
-    /** The refusals that the server has returned for the audit log. */
+    /** The refusals that the server has reported for auditing. */
     final List<RefusedException> forbidden = new CopyOnWriteArrayList<>();
 
     private final List<Object> services = new CopyOnWriteArrayList<>();
@@ -166,7 +167,7 @@ public final class TestShell implements AutoCloseable {
         return base.resolve("run").resolve("shell.sock");
     }
 
-    /** Registers commands, and the services of other modules that they use. */
+    /** Registers commands, along with the services they need from other modules. */
     public void install(List<Class<?>> commands, Object... modules) {
         services.addAll(List.of(modules));
         ManagerImpl manager = new ManagerImpl(factory, factory);

@@ -54,8 +54,8 @@ class WaitingCommandsTest {
     }
 
     /**
-     * Starts a rollout and returns once the command follows it. Waits for the start first, because the release lookup
-     * also subscribes briefly.
+     * Starts a rollout and returns once the command is following it. Waits for the rollout to start first, because the
+     * release lookup also subscribes briefly.
      */
     private CompletableFuture<Ran> apply() {
         updates.acts.clear();
