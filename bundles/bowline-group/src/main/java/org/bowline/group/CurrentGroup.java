@@ -140,7 +140,7 @@ record CurrentGroup(
         return others;
     }
 
-    /** Whether the given group was taken over and this group is its successor. */
+    /** Whether this group replaced the given group through a takeover. */
     boolean hasRetired(String other) {
         return origin != null
                 && (left.contains(other)

@@ -42,8 +42,8 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
 
     /**
      * Like {@link ReplicatedGroup#commit}, but may write to the group's own slice and ignores challenges. In a new
-     * group, it waits for the founding entry first, because the group would have no members if another entry took its
-     * place.
+     * group, it first waits for the founding entry, because the group would have no members if another entry were
+     * committed first.
      */
     long commit(Membership to, Commit commit) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

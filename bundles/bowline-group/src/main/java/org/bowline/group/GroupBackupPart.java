@@ -73,7 +73,7 @@ public final class GroupBackupPart implements BackupPart {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(snapshot))) {
             SnapshotCodec.verify(in, host);
         } catch (IOException | RuntimeException e) { // record constructors throw unchecked exceptions
-            throw new IOException(snapshot + " is damaged, or is not the state of this host's group", e);
+            throw new IOException(snapshot + " is damaged or belongs to a different group", e);
         }
     }
 

@@ -25,7 +25,7 @@ final class GroupCloser implements Closeable {
     /**
      * Starts closing the group. Call {@link #await} before closing another one.
      *
-     * @param after runs afterwards, even if closing failed
+     * @param after the action to run afterwards, even if closing failed
      */
     void begin(Closeable previous, Runnable after) {
         closing = NamedThreads.start("bowline-group-end", () -> close(previous, after));
@@ -57,7 +57,9 @@ final class GroupCloser implements Closeable {
         }
     }
 
-    /** Waits for the previous group to close. On timeout, its files are deleted at the next start. */
+    /**
+     * Waits for the previous group to close. If the wait times out, that group's files are deleted at the next start.
+     */
     @Override
     public void close() {
         NamedThreads.join(closing, limit);

@@ -14,7 +14,7 @@ import org.bowline.api.peers.HealthCheck;
 import org.bowline.base.file.StateFile;
 import org.bowline.group.raft.RaftStorageCheck;
 
-/** The health check {@code group-state}: fails while this host cannot open its group's state, or is recovering it. */
+/** The {@code group-state} health check, which fails while the group state cannot be opened or is being recovered. */
 record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
     /** A newly linked host normally receives the state well within this time. */
     private static final Duration FIRST_FEED = Duration.ofSeconds(5);
@@ -43,7 +43,7 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
                 : "Wait a moment. Check that most control-plane nodes are running.";
         if (restoring) {
             return Optional.of(new Problem(
-                    "The group state of this host was damaged or restored, and the host has not rejoined yet", fix));
+                    "This host has not yet rejoined its group after its state was damaged or restored", fix));
         }
         if (view.revision() == 0
                 && view.leaderLost()
@@ -70,7 +70,7 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
         if (isDenied(thrown) && !reason.contains("chown")) {
             return new Problem(reason, "The agent's user cannot access that file; " + StateFile.ownerFix(directory));
         }
-        return new Problem(reason, "The agent keeps trying. Check the disk and the load of this host.");
+        return new Problem(reason, "The agent will keep retrying. Check this host's disk and system load.");
     }
 
     private static boolean isDamage(Throwable thrown) {

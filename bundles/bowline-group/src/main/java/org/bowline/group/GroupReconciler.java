@@ -44,7 +44,7 @@ final class GroupReconciler implements Closeable {
         loop.wake();
     }
 
-    /** Resumes running a round every second, for changes that are not urgent. Does not block. */
+    /** Resumes running a round every second. Use this for changes that are not urgent. Does not block. */
     void endIdling() {
         if (activity.touch()) {
             loop.wake();
@@ -63,14 +63,17 @@ final class GroupReconciler implements Closeable {
             }
         }
         try {
-            TimeUnit.MILLISECONDS.sleep(RETRY); // ignore wake-ups, which a failing round may trigger itself
+            TimeUnit.MILLISECONDS.sleep(RETRY); // ignore wake-ups, because a failing round may trigger them itself
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         return Duration.ZERO;
     }
 
-    /** Stops the thread after the current round. Does not interrupt it, because that would close open files. */
+    /**
+     * Stops the thread after the current round. The thread is not interrupted, because an interrupt would close its
+     * open files.
+     */
     @Override
     public void close() {
         closed = true;

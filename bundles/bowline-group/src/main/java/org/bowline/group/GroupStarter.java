@@ -100,7 +100,10 @@ public final class GroupStarter {
         thread.start();
     }
 
-    /** The installer does not report the agent as started while a module is still starting. */
+    /**
+     * Returns the service properties. The installer does not report the agent as started while a module is still
+     * starting.
+     */
     private static Dictionary<String, Object> properties(boolean starting) {
         return new Hashtable<>(Map.of(StartupProblem.MODULE_PROPERTY, "group", "bowline.starting", starting));
     }
@@ -146,7 +149,10 @@ public final class GroupStarter {
         }
     }
 
-    /** Omits the fix for a full disk, which the installer adds, and for a reason that already mentions chown. */
+    /**
+     * Formats the problem as a message. The fix is omitted if the disk is full, because the installer adds its own
+     * advice, or if the reason already mentions chown.
+     */
     private static String text(Problem complaint) {
         String reason = complaint.reason();
         return reason.contains("No space left") || reason.contains("chown") ? reason : reason + ". " + complaint.fix();

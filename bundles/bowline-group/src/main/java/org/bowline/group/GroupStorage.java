@@ -51,7 +51,7 @@ final class GroupStorage {
         return directory;
     }
 
-    /** Returns the files from which this host is restored as a follower, keyed by relative path. */
+    /** Returns the files needed to restore this host as a follower, keyed by relative path. */
     static Map<String, byte[]> backup(CurrentGroup follower, GroupState state) throws IOException {
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         SnapshotCodec.write(state, snapshot);

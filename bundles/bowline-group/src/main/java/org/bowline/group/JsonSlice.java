@@ -36,8 +36,10 @@ final class JsonSlice<T> implements Slice<T> {
     private volatile Copy<T> copy = new Copy<>(ImmutableSortedMap.empty(), Map.of(), Map.of());
 
     /**
-     * @param type a class of the module that owns the slice. Mappers cache it and thereby retain that module's class
-     *     loader, so each slice has its own mapper.
+     * Creates a slice.
+     *
+     * @param type the value class, which belongs to the module that owns the slice. A mapper caches this class and
+     *     therefore retains the module's class loader, so each slice has its own mapper.
      */
     JsonSlice(String name, Class<T> type, Supplier<GroupState> state) {
         ObjectMapper own = Json.MAPPER.copy();
@@ -59,7 +61,7 @@ final class JsonSlice<T> implements Slice<T> {
         return (known.of() == now ? known : refresh(now)).all();
     }
 
-    /** A commit wakes many threads. Only one of them parses the new values while the others wait. */
+    /** Refreshes the cache. A commit wakes many threads, but only one parses the new values while the others wait. */
     private synchronized Copy<T> refresh(ImmutableSortedMap<StoredValue> now) {
         if (copy.of() != now) {
             copy = read(now, copy.decoded());

@@ -26,8 +26,8 @@ final class MemberConnections {
     private static final Duration MESH_DELAY = Duration.ofSeconds(2);
 
     /**
-     * An extra delay per member. A full mesh costs a large group many handshakes, so a leader that is only restarting
-     * gets more time to return.
+     * An extra delay per member. Building a full mesh takes many handshakes in a large group, so larger groups wait
+     * longer in case the leader is only restarting.
      */
     private static final Duration MESH_DELAY_PER_MEMBER = Duration.ofMillis(50);
 
@@ -65,13 +65,13 @@ final class MemberConnections {
         GroupState state = membership.state();
         if (state.has(self.id()) || membership.votes()) {
             trust(state.memberList(), state.revision());
-        } // a removed host keeps its old list, to query its former peers about its membership
+        } // a removed host keeps its old trust list so that it can ask its former peers about its membership
         configurePeers(membership, state);
     }
 
     /**
-     * Trusts exactly the given members and this host. Before a connected host loses trust, it is sent the entry that
-     * removes it.
+     * Sets the trust list to the given members and this host. A connected host is sent the entry that removes it before
+     * it is dropped from the list.
      */
     void trust(Collection<Member> members, long revision) throws IOException {
         if (members != trusted) { // the state returns the same list instance until the members change

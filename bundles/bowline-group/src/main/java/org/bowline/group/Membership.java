@@ -48,7 +48,7 @@ final class Membership implements Closeable {
     private final ConditionTimer leaderless = new ConditionTimer();
     private final ConditionTimer notDesired = new ConditionTimer(); // while joining the voters
     private final ConditionTimer stalled = new ConditionTimer();
-    private final ConditionTimer removed = new ConditionTimer(); // while a leader still replicates to it
+    private final ConditionTimer removed = new ConditionTimer(); // removed, but still receiving entries
 
     private Membership(MembershipDependencies dependencies, CurrentGroup current, GroupState first) {
         this.self = dependencies.self();
@@ -152,7 +152,7 @@ final class Membership implements Closeable {
         return now == null ? Optional.empty() : now.leader();
     }
 
-    /** Returns the voters from the Raft configuration, else from the log, else as last stored. */
+    /** Returns the voters from the Raft configuration, falling back to the log and then to the stored list. */
     Set<HostId> voters() {
         RaftVoter now = voter;
         Set<HostId> configured = votes() && now != null ? now.voters() : Set.of();
@@ -165,8 +165,8 @@ final class Membership implements Closeable {
 
     /**
      * Whether the local voter accepts requests from the host, which must be a current or desired voter. A joining voter
-     * ignores its own log, which may still list former voters. They could otherwise regain a quorum with the vote of a
-     * host that has forgotten what it acknowledged.
+     * ignores its own log, which may still list former voters. Otherwise those voters could regain a quorum with the
+     * vote of a host that has forgotten what it acknowledged.
      */
     boolean acceptsRequestsFrom(HostId host) {
         GroupState state = state();
@@ -210,7 +210,7 @@ final class Membership implements Closeable {
                 votes() && now != null ? now.unreachableVoters() : Set.of());
     }
 
-    /** Returns how long a follower has had no feed, or how long one of several voters has had no quorum. */
+    /** Returns how long this host has been without a feed (as a follower) or a quorum (as one of several voters). */
     Optional<Duration> leaderLost() {
         FeedFollower feed = follower;
         if (!votes()) {
@@ -264,7 +264,7 @@ final class Membership implements Closeable {
         if (!next.equals(current)) {
             storage.write(next);
         }
-        current = next; // even if equal, to share the state's list instances
+        current = next; // assign even if equal, so that the state's list instances are shared
     }
 
     /** Moves this host towards its desired role, as far as the Raft configuration allows. */
@@ -301,7 +301,7 @@ final class Membership implements Closeable {
         }
     }
 
-    /** Whether Ratis has missed a configuration change in its log. A restart makes it read the change. */
+    /** Whether Ratis has missed a configuration change in its log. Ratis picks up the change after a restart. */
     private boolean hasOldVoters(RaftVoter now) {
         return votes() && !now.leads() && now.caughtUp() && !settledVoters().equals(now.voters());
     }
@@ -325,8 +325,8 @@ final class Membership implements Closeable {
     }
 
     /**
-     * Whether this joining voter is no longer desired and a live leader has not contacted it for a while. Stopping
-     * sooner is unsafe: a leader that is adding it right now would wait for it indefinitely, even across a restart.
+     * Whether this joining voter is no longer desired and has not been contacted by a live leader for a while. Stopping
+     * sooner is unsafe: a leader that is adding the voter would wait indefinitely, even across a restart.
      */
     private boolean isJoinCancelled(RaftVoter now, boolean isWanted) {
         boolean isIsolated = now.leader().isEmpty() || !now.voters().contains(self);
@@ -370,7 +370,7 @@ final class Membership implements Closeable {
                 current.as(false, others).withMembership(others, link(), state().memberList(), current.origin());
         storage.write(next);
         current = next;
-        startFollower(feedStorage); // start it first: no later round would do so if the rest fails
+        startFollower(feedStorage); // start the follower first: if the steps below fail, no later round would start it
         if (now != null) {
             stopVoter(now);
         }

@@ -26,7 +26,7 @@ final class MembershipHolder implements Closeable {
      */
     record Move(CurrentGroup next, GroupState first, Actor actor) {}
 
-    /** An action on the current membership, which is not replaced while the action runs. */
+    /** An action on the current membership. The membership is not replaced while the action runs. */
     interface Work<T> {
         T with(Membership now) throws IOException;
     }
@@ -55,7 +55,7 @@ final class MembershipHolder implements Closeable {
     /** Commits take the read lock and moves take the write lock, so that no commit is lost during a move. */
     private final ReentrantReadWriteLock committing = new ReentrantReadWriteLock();
 
-    private volatile @Nullable Membership membership; // written under moving
+    private volatile @Nullable Membership membership; // written while holding the moving lock
 
     /** @param steps notified after each step of a move */
     MembershipHolder(
@@ -159,17 +159,17 @@ final class MembershipHolder implements Closeable {
     }
 
     /**
-     * Moves to another group. Writing {@code group/current} is the commit point: any earlier failure rolls the move
-     * back. The previous group is closed in the background. The next move waits for that, because it may return to the
-     * same group and its files.
+     * Moves this host to another group. Writing {@code group/current} is the commit point: any earlier failure rolls
+     * the move back. The previous group is closed in the background. The next move waits for it to close, because that
+     * move may return to the same group and reuse its files.
      *
-     * @param decision returns the move, returns empty to stay, or throws to refuse
+     * @param decision returns the move to make, returns empty to stay in the current group, or throws to refuse
      * @return whether the host moved
      */
     boolean move(Work<Optional<Move>> decision) throws IOException {
         committing.writeLock().lock();
         try {
-            closer.await(); // outside the lock, which the closer also needs
+            closer.await(); // wait before locking, because the closer needs the same lock
             synchronized (moving) {
                 Membership old = current();
                 Optional<Move> move = decision.with(old);

@@ -22,21 +22,22 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 
 /**
- * Tracks which members lost contact with this voter because it was down. It relies only on local observations:
- * followers can fake a lost leader by blocking their own route to it, but they cannot fake its outage.
+ * Tracks which members lost contact with this voter because it was down. The tracker relies only on local observations:
+ * followers can fake a lost leader by blocking their own route to it, but they cannot fake an outage of the leader
+ * itself.
  *
- * <p>An outage is a period of at least {@link Group#LEADER_LOST_TIMEOUT} in which the agent was stopped or frozen. It
- * strands the members that were in contact when it began. A member remains stranded until it reports being in this
- * group again.
+ * <p>An outage is a period of at least {@link Group#LEADER_LOST_TIMEOUT} during which the agent was stopped or frozen.
+ * Members that were in contact when the outage began are <em>stranded</em>, and remain so until they report being in
+ * this group again.
  *
- * <p>Two files in {@code group/} preserve this across restarts: {@code contacts}, a {@link Contacts} as JSON, and
- * {@code alive}, the time of the last update in epoch milliseconds (8 bytes). The latter is not synced, so a power
- * failure makes an outage look up to 30 seconds longer.
+ * <p>Two files in {@code group/} preserve this information across restarts: {@code contacts} contains a {@link
+ * Contacts} record as JSON, and {@code alive} contains the time of the last update in epoch milliseconds (8 bytes). The
+ * {@code alive} file is not synced, so a power failure can make an outage appear up to 30 seconds longer.
  *
  * <p>Only one thread at a time may update the tracker; any thread may call {@link #wasDownFor}.
  */
 final class OutageTracker {
-    /** @param newestLink the highest link number of another member so far */
+    /** @param newestLink the highest link number seen so far among the other members */
     private record Contacts(String group, long newestLink, Set<HostId> inContact, Set<HostId> stranded) {
         Contacts {
             inContact = Set.copyOf(inContact);
@@ -47,12 +48,12 @@ final class OutageTracker {
     private static final Contacts NONE = new Contacts("", 0, Set.of(), Set.of());
 
     /**
-     * Presence lists a member for 5 s after its last heartbeat. The sum must stay below
-     * {@link Group#LEADER_LOST_TIMEOUT}.
+     * Presence reports a member as reachable for 5 s after its last heartbeat. That time plus this grace period must be
+     * less than {@link Group#LEADER_LOST_TIMEOUT}.
      */
     private static final long GRACE = Group.LEADER_LOST_TIMEOUT.minusSeconds(10).toNanos();
 
-    /** After a freeze, presence returns stale data for up to 5 s. */
+    /** After the agent has been frozen, presence returns stale data for up to 5 s. */
     private static final long STALE_PRESENCE = Duration.ofSeconds(8).toNanos();
 
     private static final long INTERVAL = Duration.ofMillis(500).toNanos();
@@ -62,13 +63,13 @@ final class OutageTracker {
     private final Path aliveFile;
     private final InstantSource clock;
     private final LongSupplier nanos;
-    private final Map<HostId, Long> lastSeen = new HashMap<>(); // nanoTime, of the members in contact
+    private final Map<HostId, Long> lastSeen = new HashMap<>(); // nanoTime, for each member in contact
     private volatile Contacts contacts = NONE;
     private Contacts saved = NONE;
     private long updatedAt;
     private long staleUntil;
 
-    /** @param directory {@code group/} */
+    /** @param directory the {@code group/} directory */
     OutageTracker(HostId self, Path directory, InstantSource clock, LongSupplier nanos) {
         this.self = self;
         this.contactsFile = new StateFile(directory.resolve("contacts"));
@@ -79,7 +80,7 @@ final class OutageTracker {
         this.staleUntil = updatedAt;
     }
 
-    /** Loads the data of the previous run when the agent starts. */
+    /** Loads the data saved by the previous run. Called when the agent starts. */
     void resume(CurrentGroup current) throws IOException {
         saved = contactsFile
                 .readOrDelete(bytes -> Json.MAPPER.readValue(bytes, Contacts.class))
@@ -148,7 +149,7 @@ final class OutageTracker {
         if (!contacts.inContact().isEmpty()) {
             byte[] time =
                     ByteBuffer.allocate(Long.BYTES).putLong(clock.millis()).array();
-            Files.write(aliveFile, time, StandardOpenOption.CREATE, StandardOpenOption.WRITE); // in place
+            Files.write(aliveFile, time, StandardOpenOption.CREATE, StandardOpenOption.WRITE); // overwrite in place
         }
         if (!contacts.equals(saved)) {
             contactsFile.write(Json.MAPPER.writeValueAsBytes(contacts));

@@ -136,12 +136,12 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     private void reconcile() throws IOException {
-        copyCheck.isCopy(); // wait for the check, or peers would mistake a copy for a restart
+        copyCheck.isCopy(); // wait for the copy check; otherwise peers would mistake a copy for a restarted host
         CurrentGroup current = current().current();
         try {
             outages.update(current, () -> statusReporter.membersOf(current.group()));
         } finally {
-            reconcileMembership(); // even if the disk is full
+            reconcileMembership(); // must run even if the disk is full
         }
     }
 
@@ -237,7 +237,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         if (admitted == null) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, member + " is not a member");
         }
-        changes.await(() -> trust.find(member).isPresent(), TRUST_TIMEOUT); // the new member connects immediately
+        changes.await(() -> trust.find(member).isPresent(), TRUST_TIMEOUT); // the new member will connect immediately
         return new Invitation(
                 now.current().group(), now.current().generation(), admitted.link(), now.voters(), state.memberList());
     }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prevents a host that was restored from a backup from voting under its old voter identity. It has lost its votes and
- * its log, so Raft would rely on promises that it cannot keep. This applies to any restored host, as it may have become
+ * its log, so it cannot keep the promises that Raft relies on. This applies to any restored host, as it may have become
  * a voter after its backup was taken. A voter with a damaged Raft directory rejoins in the same way.
  *
  * <ol>
@@ -47,7 +47,7 @@ final class RestoredHosts {
     private volatile boolean rejoining; // confirmed, but not yet added as a voter
     private volatile String request = CurrentGroup.newId(); // random, so that an earlier confirmation cannot match
 
-    /** @param directory {@code group/} */
+    /** @param directory the {@code group/} directory */
     RestoredHosts(HostId self, Presence presence, VoterSlice voters, Path directory) {
         this.self = self;
         this.presence = presence;
@@ -68,14 +68,14 @@ final class RestoredHosts {
         return waiting;
     }
 
-    /** Whether this host is waiting for confirmation or to be added as a voter again. Thread-safe. */
+    /** Whether this host is waiting either for confirmation or to be added back as a voter. Thread-safe. */
     boolean isRecovering() {
         return waiting || rejoining;
     }
 
     /**
-     * Returns the hosts to request the feed from. The voters in a backup may be gone, or may be only this host, so a
-     * restored host that cannot reach any of them tries all members. Thread-safe.
+     * Returns the hosts to request the feed from. The voters listed in a backup may no longer exist, or the list may
+     * contain only this host, so a restored host that cannot reach any of them tries all members. Thread-safe.
      */
     Set<HostId> feedSources(Membership now) {
         boolean asksAll = waiting

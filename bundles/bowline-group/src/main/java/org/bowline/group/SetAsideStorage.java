@@ -60,7 +60,7 @@ final class SetAsideStorage {
                 Instant.now().truncatedTo(ChronoUnit.MILLIS),
                 items);
         write(aside);
-        LOG.warn("Set aside {} changes of group {} that only this host had", items.size(), from.group());
+        LOG.warn("Set aside {} changes in group {} that existed only on this host", items.size(), from.group());
     }
 
     private synchronized void write(SetAsideChanges aside) throws IOException {
@@ -127,7 +127,7 @@ final class SetAsideStorage {
                 unreadable.remove(file);
                 return aside.get();
             }
-            warn(file, new IOException("the file does not contain the set-aside changes of group " + id));
+            warn(file, new IOException("the file does not contain the set-aside changes for group " + id));
         } catch (IOException e) {
             warn(file, e);
         }
@@ -146,7 +146,7 @@ final class SetAsideStorage {
     }
 
     private List<Path> files() throws IOException {
-        if (Files.notExists(directory)) { // if its existence is unknown, listing it reports the cause
+        if (Files.notExists(directory)) { // if existence cannot be determined, the listing below reports why
             return List.of();
         }
         try (Stream<Path> all = Files.list(directory)) {

@@ -18,14 +18,17 @@ import org.bowline.api.identity.Identity;
 import org.bowline.group.state.GroupState;
 
 /**
- * The rules for who may take over a group and which takeover is followed. They ensure that a host follows one
- * generation at a time and never returns to a lower one.
+ * The rules that determine which host may take over a group and which takeover is followed. They ensure that a host
+ * follows one generation at a time and never returns to an earlier one.
  *
- * @param lost how long the leader must be unreachable before a takeover
- * @param fed whether this host feeds the given host, or did so within the given time
+ * @param lost how long the leader must be unreachable before a takeover is allowed
+ * @param fed whether this host is sending the feed to the given host, or did so within the given time
  */
 record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Duration> fed) {
-    /** The most generations that a host may skip. Prevents an attacker from exhausting the generation counter. */
+    /**
+     * The maximum number of generations that a host may skip. This prevents an attacker from exhausting the generation
+     * counter.
+     */
     static final long MAX_GENERATION_STEP = 1000;
 
     /**
@@ -61,7 +64,10 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         }
     }
 
-    /** Whether this host is a follower in a group of one, as after a restore. It need not wait for a leader. */
+    /**
+     * Whether this host is a follower in a single-member group, as happens after a restore. Such a host does not need
+     * to wait for a leader.
+     */
     static boolean isRestoredAlone(Membership now) {
         if (now.votes()) {
             return false;
@@ -143,7 +149,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         if (!now.voters().contains(from)) {
             checkLost(now);
             if (takeover.generation() == now.current().generation()) {
-                throw refused("This host follows another takeover of generation %d and switches only if its leader does"
+                throw refused("This host follows another takeover (generation %d) and switches only if its leader does"
                         .formatted(takeover.generation()));
             }
         }
@@ -153,8 +159,9 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
     /**
      * Verifies that the takeover is a valid challenge to this voter.
      *
-     * @throws RefusedException if several voters still have a quorum and the takeover is by a follower, which cannot
-     *     have lost them all; with {@code LEADER_REACHABLE} if this host recently fed the host that took over
+     * @throws RefusedException if the takeover was made by a follower while several voters still have a quorum, since
+     *     that follower cannot have lost all of them; with {@code LEADER_REACHABLE} if this host recently sent the feed
+     *     to the host that took over
      */
     void checkMayChallenge(Membership now, Takeover takeover) throws RefusedException {
         Set<HostId> voters = now.voters();
@@ -182,14 +189,15 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         if (now.link() > fork) {
             throw new RefusedException(
                     Refusal.HOST_UNKNOWN,
-                    "This host was linked at revision " + now.link() + ", but the takeover ends at revision " + fork);
+                    "This host was linked at revision " + now.link() + ", after the takeover's last revision " + fork);
         }
     }
 
     /**
-     * Whether the challenging host has since been removed. A removal record proves this. Its absence from the member
-     * list proves it only in a complete state, because members are also missing while a voter replays its log. The
-     * second check is needed because a leader restored from an older copy records the removal at too low a revision.
+     * Whether the challenging host has since been removed. A removal record is sufficient proof. Absence from the
+     * member list counts as proof only if the state is complete, because members are also missing while a voter replays
+     * its log. This second check is needed because a leader that was restored from an older copy records the removal at
+     * a revision that is too low.
      *
      * @param complete whether the state includes every committed entry
      */

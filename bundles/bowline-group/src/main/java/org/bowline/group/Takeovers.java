@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs takeovers and follows those of other hosts, setting aside changes that only this host has.
- * {@link TakeoverRules} decides what is allowed.
+ * Performs this host's takeovers and follows takeovers by other hosts, setting aside any changes that exist only on
+ * this host. {@link TakeoverRules} decides what is allowed.
  */
 record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, MembershipHolder memberships) {
     private static final Logger LOG = LoggerFactory.getLogger(Takeovers.class);
@@ -27,7 +27,7 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
         memberships.move(now -> {
             GroupState state = now.state();
             Takeover takeover = rules.takeOver(now, state);
-            storage.drop(now.current().group()); // all of these changes carry over
+            storage.drop(now.current().group()); // these changes all carry over to the new group
             created[0] = takeover;
             return Optional.of(new Move(next(now, state, takeover), state, actor));
         });
@@ -79,7 +79,7 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
                 || challenge != null && Takeover.RANK.compare(takeover, challenge) <= 0;
     }
 
-    /** Prepares the move to the new leader's group, after saving the changes that only this host has. */
+    /** Prepares the move to the new leader's group, after saving the changes that exist only on this host. */
     private Optional<Move> moveTo(Membership now, Takeover takeover) throws IOException {
         GroupState state = now.state();
         long forkRevision = TakeoverRules.fork(now.current(), takeover).orElse(0);
@@ -89,8 +89,8 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
 
     /**
      * Returns the state from which the feed resumes. History up to {@code forkRevision} is identical on all hosts, so a
-     * host with nothing newer needs only the new entries. Any other host needs a snapshot, and shows its old data until
-     * that arrives.
+     * host with no later revisions needs only the new entries. Any other host needs a snapshot, and shows its old data
+     * until the snapshot arrives.
      */
     private static GroupState resumeState(GroupState state, long forkRevision) {
         boolean same = state.revision() <= forkRevision;
@@ -108,7 +108,7 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
             Takeover recorded = now.current().challenge();
             if (!now.votes() || recorded == null || !recorded.group().equals(challenge.group())) {
                 throw new RefusedException(
-                        Refusal.NOT_CHALLENGED, "Group " + challenge.group() + " does not challenge this host");
+                        Refusal.NOT_CHALLENGED, "Group " + challenge.group() + " is not challenging this host");
             }
             rules.checkIsMember(now, recorded);
             return moveTo(now, recorded);

@@ -17,11 +17,13 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.group.state.GroupState;
 
 /**
- * Selects the members that a leader connects to because they have been unreachable for several seconds. Normally
- * members connect to the leader; this is how they learn its new address after a change. Not thread-safe.
+ * Selects the members that a leader should connect to because they have been unreachable for several seconds. Normally
+ * members connect to the leader, but this lets them learn the leader's new address after it changes. Not thread-safe.
  */
 final class UnreachableMemberDialler {
-    /** The maximum number of hosts to try at once. Each costs a thread, and a connection every two seconds. */
+    /**
+     * The maximum number of hosts to try at once. Each one needs a thread and a connection attempt every two seconds.
+     */
     static final int MAX_HOSTS = 16;
 
     private static final long GRACE = Duration.ofSeconds(5).toNanos();
@@ -49,9 +51,10 @@ final class UnreachableMemberDialler {
     }
 
     /**
-     * Returns the hosts to connect to now. A host that responds stays selected until it connects to this host itself.
+     * Returns the hosts to connect to now. A host that responds stays selected until it opens its own connection to
+     * this host.
      *
-     * @param several whether there are other leaders that may feed the member
+     * @param several whether there are other leaders that may be sending the feed to the member
      */
     Set<HostId> targets(GroupState state, boolean several) {
         long now = nanos.getAsLong();
@@ -82,7 +85,7 @@ final class UnreachableMemberDialler {
         return targets;
     }
 
-    /** Selects all hosts that responded, plus some of the others in rotation. */
+    /** Selects all hosts that responded, plus a rotating subset of the others. */
     private Set<HostId> chosen(TreeMap<HostId, Boolean> candidates, long now) {
         if (candidates.size() <= MAX_HOSTS) {
             return Set.copyOf(candidates.keySet());

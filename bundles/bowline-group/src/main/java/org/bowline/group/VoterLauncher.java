@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the Raft voter of one {@link Membership} from verified files, and records a failed start. Only one thread at a
- * time may start voters; any thread may read the failure.
+ * Verifies the Raft files of a {@link Membership}, starts its voter, and records any failure to start. Only one thread
+ * at a time may start voters; any thread may read the failure.
  */
 final class VoterLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(VoterLauncher.class);
@@ -32,8 +32,8 @@ final class VoterLauncher {
     }
 
     /**
-     * Checks and repairs the Raft directory. If the voter has lost its vote or entries, Raft would rely on promises
-     * that it cannot keep. The directory is then set aside, and the host rejoins as if it had been restored.
+     * Checks and repairs the Raft directory. A voter that has lost its vote or log entries cannot keep the promises
+     * that Raft relies on. In that case the directory is set aside, and the host rejoins as if it had been restored.
      *
      * @return whether the voter may start; if not, this host must follow the feed
      * @throws IOException on an I/O error, or if data is lost and there is no other member to recover it from
@@ -49,7 +49,7 @@ final class VoterLauncher {
                 failed(e);
                 throw e;
             }
-            LOG.error("{}. This host stops voting until it has recovered the state from other hosts", e.getMessage());
+            LOG.error("{}. This host will not vote until it has recovered the state from other hosts", e.getMessage());
         } catch (IOException e) {
             failed(e);
             throw e;

@@ -52,7 +52,7 @@ final class VoterReconciler implements Closeable {
                 Actor.SYSTEM);
     }
 
-    /** Starts reconciling if needed, unless it is already running or has just failed. Not thread-safe. */
+    /** Starts reconciliation if needed, unless it is already running or has just failed. Not thread-safe. */
     void check(Membership membership) {
         if (!closed && !thread.isAlive() && System.nanoTime() - notBefore >= 0 && isDue(membership)) {
             thread = NamedThreads.start("bowline-group-voters", () -> run(membership));
@@ -92,7 +92,7 @@ final class VoterReconciler implements Closeable {
         }
     }
 
-    /** Removes one restored host from the voters, or confirms its removal. Returns whether there was one. */
+    /** Removes one restored host from the voters, or confirms its removal. Returns whether such a host was found. */
     private boolean confirmRestored(Membership membership) throws IOException {
         RaftVoter raft = membership.voter();
         Map<HostId, String> hosts = restored.unconfirmed(membership.state());
@@ -122,7 +122,7 @@ final class VoterReconciler implements Closeable {
         return desired(membership).equals(membership.voters());
     }
 
-    /** Returns the desired voters that are members, or the current voters if there are none. */
+    /** Returns the desired voters that are members. If there are none, returns the current voters. */
     private Set<HostId> desired(Membership membership) {
         GroupState state = membership.state();
         Set<HostId> desired = new TreeSet<>(voters.desired(state).orElse(Set.of()));
@@ -130,7 +130,7 @@ final class VoterReconciler implements Closeable {
         return desired.isEmpty() ? membership.voters() : desired;
     }
 
-    /** Adds one missing voter. If that fails or none is missing, removes the voters that are not desired. */
+    /** Adds one missing voter. If that fails, or if no voter is missing, removes the voters that are not desired. */
     private void step(Membership membership) throws IOException {
         RaftVoter raft = membership.voter();
         if (raft == null) {
@@ -143,14 +143,14 @@ final class VoterReconciler implements Closeable {
             keepOnly(raft, desired);
             return;
         }
-        HostId next = missing.get(turn++ % missing.size()); // rotate, so that an unreachable host blocks no other
+        HostId next = missing.get(turn++ % missing.size()); // rotate, so an unreachable host cannot block the rest
         try {
             raft.addVoter(next);
             LOG.info("Host {} is now a voter", next);
         } catch (IOException e) {
             if (raft.isResponsive(next)) {
-                // Ratis may not notice that the voter has caught up until the next entry, and an idle group writes
-                // none.
+                // Ratis may not notice that the voter has caught up until the next entry is written, and an idle group
+                // does not write any.
                 committer.commit(membership, Commit.of(Actor.SYSTEM, voters.settle(now)));
             }
             desired.retainAll(now);
@@ -163,8 +163,8 @@ final class VoterReconciler implements Closeable {
     }
 
     /**
-     * Removes all other voters, or transfers leadership to a remaining voter that will do so. They are removed in a
-     * single step, because an intermediate quorum could depend on an unreachable voter.
+     * Removes all other voters, or transfers leadership to a remaining voter that will then remove them. They are
+     * removed in a single step, because an intermediate quorum could depend on an unreachable voter.
      */
     private void keepOnly(RaftVoter raft, Set<HostId> remaining) throws IOException {
         if (remaining.contains(self)) {

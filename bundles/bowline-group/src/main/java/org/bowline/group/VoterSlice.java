@@ -105,7 +105,7 @@ final class VoterSlice {
                 .orElse(null);
     }
 
-    /** Confirms that the host is no longer a voter, so that none of its old votes count. */
+    /** Confirms that the host is no longer a voter, which means that its old votes no longer count. */
     Change confirmRestore(HostId host, String request) {
         return put(RESTORED + host.value(), request);
     }

@@ -43,7 +43,7 @@ class BrieflyDesiredVoterTest {
         hosts.close();
     }
 
-    /** The leader may be adding the voter at that moment, and would then wait for it indefinitely. */
+    /** The leader may be adding the voter just as the join is cancelled, and would then wait for it indefinitely. */
     @Test
     void cancellingAJoinDoesNotCostTheLeaderItsQuorum() throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
@@ -75,7 +75,10 @@ class BrieflyDesiredVoterTest {
         a.writeWithRetry("still writable");
     }
 
-    /** Retries, since the leader may time out on the stalled voter. Once added, it is needed for a quorum. */
+    /**
+     * Retries until the voter is added, because the leader may time out while the voter is stalled. Once added, the
+     * voter is needed for a quorum.
+     */
     private void requestUntilAdded() {
         while (!a.view().voters().contains(b.id())) {
             a.requestVoters(a, b);

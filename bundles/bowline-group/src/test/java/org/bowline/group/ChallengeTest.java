@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takeovers while the old leader is still running, or after it returns. */
+/** Tests takeovers while the old leader is still running, or after it returns. */
 class ChallengeTest {
     @TempDir
     Path data;

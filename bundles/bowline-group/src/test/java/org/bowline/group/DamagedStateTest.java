@@ -25,7 +25,7 @@ class DamagedStateTest {
     private static final String SNAPSHOT = "snapshot\\.\\d+_\\d+";
     private static final String SEGMENT = "log_inprogress_\\d+";
 
-    /** Damage after which a voter no longer knows what it acknowledged. */
+    /** The kinds of damage that make a voter forget what it has acknowledged. */
     enum Loss {
         LOG,
         VOTE_AND_ITS_COPY,

@@ -113,11 +113,11 @@ class FollowTest {
         follower.write("old");
         follower.steps(step -> {
             if (step.equals("written")) {
-                throw new IllegalStateException("the disk fails");
+                throw new IllegalStateException("simulated disk failure");
             }
         });
 
-        assertThatThrownBy(() -> leader.link(follower)).hasMessage("the disk fails");
+        assertThatThrownBy(() -> leader.link(follower)).hasMessage("simulated disk failure");
         follower.stop();
         follower.start();
 

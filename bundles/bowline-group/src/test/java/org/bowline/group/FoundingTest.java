@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new group whose founding entry is delayed. */
+/** Tests a new group whose founding entry is delayed. */
 class FoundingTest {
     @TempDir
     Path data;

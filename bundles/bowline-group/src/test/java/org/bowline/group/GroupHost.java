@@ -130,7 +130,7 @@ final class GroupHost implements Closeable {
      */
     void kill() throws IOException {
         awaitSettled();
-        kills.incrementAndGet(); // first, so that later commits are not reported as successful
+        kills.incrementAndGet(); // increment first, so that later commits are not reported as successful
         peers.close();
         Path copy = image(host.data().resolveSibling(host.facts().name() + "-killed"));
         stop();
@@ -179,7 +179,7 @@ final class GroupHost implements Closeable {
         start();
     }
 
-    /** Makes this host's presence show the other host as restored and waiting. */
+    /** Makes this host's presence show that the other host was restored and is waiting for confirmation. */
     void seeRestored(GroupHost other) {
         byte[] request =
                 other.presence.reports().get(other.id()).values().getOrDefault(RestoredHosts.NAME, new byte[] {'1'});

@@ -12,7 +12,7 @@ class GroupReconcilerTest {
     private void round() throws IOException {
         switch (rounds.incrementAndGet()) {
             case 1 -> throw new IOException("disk full");
-            case 2 -> throw new IllegalStateException("odd");
+            case 2 -> throw new IllegalStateException("unexpected error");
             case 3 -> throw new OutOfMemoryError("unable to create native thread");
             default -> {
                 // succeeds

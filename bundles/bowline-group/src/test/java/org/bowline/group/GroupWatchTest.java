@@ -83,7 +83,7 @@ class GroupWatchTest {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            throw new IllegalStateException("a watcher that fails");
+            throw new IllegalStateException("simulated watcher failure");
         });
         leader.write("one");
         await().until(() -> blocked.getCount() == 0);

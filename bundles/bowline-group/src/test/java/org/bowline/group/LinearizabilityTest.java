@@ -86,7 +86,7 @@ class LinearizabilityTest {
         history.recordCompleted("read", System.nanoTime(), SharedRegister.read(SharedRegister.NOTHING));
     }
 
-    /** Makes the given number of hosts voters, and waits for the change. */
+    /** Makes the given number of hosts the voters, and waits for the change to take effect. */
     private void requestVoters(int voters) {
         List<GroupHost> desired = hosts.subList(0, voters);
         hosts.get(0).requestVoters(desired.toArray(GroupHost[]::new));

@@ -47,7 +47,7 @@ class SuccessionCrashTest {
     }
 
     private void record(GroupHost host) {
-        host.awaitSettled(); // otherwise the steps of closing its initial group would be recorded
+        host.awaitSettled(); // otherwise the steps that close its initial group would be recorded too
         host.steps(step -> steps.computeIfAbsent(step, name -> host.image(images.resolve(name.replace(' ', '-')))));
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which takeovers are accepted, and which of several is followed. */
+/** Tests which takeovers are accepted, and which one is followed if there are several. */
 class TakeoverRulesTest {
     private static final String NEW = "newnewnewnewneww";
 
@@ -83,7 +83,7 @@ class TakeoverRulesTest {
                 NEW, 2, b.id(), List.of(new Ancestor(c.view().id(), 1, c.view().revision() + 9)), genuine.signature()));
         assertRefused(new Takeover(NEW, 2, b.id(), genuine.ancestors(), new byte[] {1, 2}));
         assertThat(TestGroup.refusal(() -> b.group().onTakeover(genuine, b.id())))
-                .isEqualTo(Refusal.TAKEOVER_REFUSED); // a takeover in its own name that it never made
+                .isEqualTo(Refusal.TAKEOVER_REFUSED); // a forged takeover in the host's own name
     }
 
     @Test
@@ -123,7 +123,7 @@ class TakeoverRulesTest {
         hosts.network.cut(lower.id(), d.id());
         d.awaitLost();
         assertThat(TestGroup.refusal(() -> d.group().onTakeover(high, higher.id())))
-                .isEqualTo(Refusal.TAKEOVER_REFUSED); // it stays in its current group of that generation
+                .isEqualTo(Refusal.TAKEOVER_REFUSED); // the host stays in its current group
         hosts.network.heal();
 
         lower.group().yieldTo(high);

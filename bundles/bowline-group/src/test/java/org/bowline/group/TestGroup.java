@@ -52,7 +52,7 @@ final class TestGroup implements Closeable {
         return Objects.requireNonNull(hosts.get(name));
     }
 
-    /** Waits until the survivor has lost its leader, takes over, and waits until it leads. */
+    /** Waits until the survivor has lost its leader, makes it take over, and waits until it is the leader. */
     Takeover takeOver(GroupHost survivor) throws IOException {
         survivor.awaitLost();
         Takeover takeover = survivor.group().takeOver(GroupHost.ANNA);
@@ -60,7 +60,9 @@ final class TestGroup implements Closeable {
         return takeover;
     }
 
-    /** Presents the takeover to the host once it may follow, and waits until it receives the feed. */
+    /**
+     * Presents the takeover to the host as soon as the host is allowed to follow it, and waits until the feed arrives.
+     */
     void follow(GroupHost host, Takeover takeover, GroupHost presenter) throws IOException {
         if (!host.view().voter() && !host.view().voters().contains(presenter.id())) {
             host.awaitLost();

@@ -83,7 +83,7 @@ class VoterKillsTest {
         }
     }
 
-    /** Both the leader and the new voter know about the change, so neither has a quorum by itself. */
+    /** Both the leader and the new voter know about the change, so neither can form a quorum without the other. */
     @Test
     void twoHostsRecoverFromACrashWhileTheSecondIsAdded() throws Exception {
         try (TestGroup hosts = new TestGroup(data, "b")) {
@@ -98,7 +98,10 @@ class VoterKillsTest {
         }
     }
 
-    /** All voters have received the removal, but the leader has no acknowledgement, so all four still vote. */
+    /**
+     * All voters have received the removal, but the leader has not seen their acknowledgements, so all four are still
+     * voting.
+     */
     @Test
     void fourVotersRecoverFromACrashWhileTwoAreRemoved() throws Exception {
         try (TestGroup hosts = new TestGroup(data, "b", "c", "d")) {
@@ -166,7 +169,7 @@ class VoterKillsTest {
         cut.during(hosts, leader, desired);
         writer.join();
         for (GroupHost host : cut.killed()) {
-            TimeUnit.SECONDS.sleep(random.nextInt(3)); // may let the leader time out
+            TimeUnit.SECONDS.sleep(random.nextInt(3)); // may be long enough for the leader to time out
             host.begin();
         }
         await(name).until(() -> tryRequestVoters(leader(all), desired)); // the first request may have been lost

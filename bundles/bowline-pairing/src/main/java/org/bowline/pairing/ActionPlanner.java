@@ -81,8 +81,8 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 changes,
                 List.of(
                         CONTENT_UNCHANGED,
-                        "All hosts that " + self + " currently knows stay linked",
-                        "Changes that only another host accepted are set aside and listed on that host"),
+                        "All hosts currently known to " + self + " stay linked",
+                        "Changes that exist only on another host are set aside and listed on that host"),
                 eligibility.cannotTakeOver());
     }
 
@@ -111,7 +111,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 List.of(
                         new Change(self, "stops leading and follows " + by),
                         new Change("its followers", "follow " + by + " too")),
-                List.of(CONTENT_UNCHANGED, "Changes that only " + self + " accepted are set aside and listed here"),
+                List.of(CONTENT_UNCHANGED, "Changes that exist only on " + self + " are set aside and listed here"),
                 view.claim().isPresent()
                         ? Optional.empty()
                         : Optional.of(new Reason(Refusal.NOT_CHALLENGED, "There has been no takeover")));

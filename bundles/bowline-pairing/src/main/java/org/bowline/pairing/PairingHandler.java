@@ -118,7 +118,7 @@ final class PairingHandler {
     }
 
     /**
-     * Handles a leave notice. A notice for the group that this one took over is also accepted, because the host may
+     * Handles a leave notice. A notice addressed to this group's predecessor is also accepted, because the host may
      * have left around the time of the takeover.
      */
     private void leave(HostId peer, String address, PairingMessages.Member member) throws IOException {
@@ -131,7 +131,7 @@ final class PairingHandler {
             throw new RefusedException(Refusal.USE_THE_LEADER, "This host is a follower and cannot remove members");
         }
         if (!admission.isLinked(peer, member.link())) {
-            return; // already removed, or linked again since it sent the notice
+            return; // the host was already removed, or has been linked again since it sent the notice
         }
         if (services.groups().isCopy(peer, services.self(), address)) {
             throw new RefusedException(

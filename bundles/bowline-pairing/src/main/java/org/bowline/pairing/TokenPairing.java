@@ -92,7 +92,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     private final ReconcileLoop leaderRounds;
     private final ReconcileLoop followerRounds;
 
-    /** Held while this host starts or stops being a leader or a follower. */
+    /** Held while this host is changing its role as a leader or a follower. */
     private final Object roleLock = new Object();
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
@@ -188,7 +188,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         return ReconcileLoop.min(leaderRole.round(listeners::notifyListeners), factsUpdater.round());
     }
 
-    /** Runs one follower round. It blocks on other hosts, so it uses a different lock from {@link #leaderRound}. */
+    /** Runs one follower round. This blocks on network I/O, so it does not share a lock with {@link #leaderRound}. */
     Duration followerRound() {
         synchronized (membershipQuery) {
             return ReconcileLoop.min(

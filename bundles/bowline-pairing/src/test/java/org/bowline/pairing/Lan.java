@@ -15,7 +15,7 @@ import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
 
-/** A simulated network of hosts whose clocks advance only when a test moves them. */
+/** A simulated network of hosts whose clocks advance only under the test's control. */
 public final class Lan implements Closeable {
     final LoopbackNetwork network = new LoopbackNetwork();
     final MemoryGroup.World world = new MemoryGroup.World();

@@ -305,7 +305,9 @@ class RefusalTest extends TwoHosts {
         assertThat(a.state() + firewalled.state()).isEqualTo(before);
     }
 
-    /** Waits, because the leader records the refusal only after the link has already failed on the other host. */
+    /**
+     * Waits for the refusal, because the leader records it only after the link has already failed on the other host.
+     */
     private void awaitRefused(Refusal expected) {
         await().untilAsserted(() -> assertThat(a.pairing().leader().joining())
                 .extracting(one -> one.reason().map(Reason::refusal))

@@ -119,7 +119,7 @@ final class TestAgent implements Closeable {
         return ended();
     }
 
-    /** Waits until the last link has ended. */
+    /** Waits for the most recent link operation to finish. */
     Operation ended() {
         await().pollInterval(Duration.ofMillis(10))
                 .until(() -> ended(pairing.link().last().orElseThrow()));

@@ -98,7 +98,7 @@ class TokenIssuerTest {
             time.pass(1);
         }
         assertThat(ids).hasSize(7);
-        time.pass(30); // the seventh has 29 s left
+        time.pass(30); // the seventh token has 29 s left
         toPaste();
 
         tokens.stop();

@@ -50,7 +50,7 @@ public final class ChannelAcceptor {
     private final LogRateLimiter strangerWarnings = new LogRateLimiter();
     private boolean started; // guarded by listeners
 
-    @Activate // wiring only; nothing listens before start
+    @Activate // wiring only; listening begins in start()
     public ChannelAcceptor(
             @Reference Trust trust,
             @Reference ChannelRegistry registry,
@@ -140,8 +140,8 @@ public final class ChannelAcceptor {
     private void logNoThread(Channel channel, Throwable e) {
         if (fullWarnings.allows()) {
             LOG.warn(
-                    "No thread is available for incoming channels ({} of {} in use); new channels are closed until"
-                            + " one is free. The limit is the 'channels' setting of {}",
+                    "No thread is available for incoming channels ({} of {} in use); new channels will be closed until"
+                            + " one is free. The limit is set by 'channels' in {}",
                     threads.getPoolSize(),
                     threads.getMaximumPoolSize(),
                     PeerLimits.PID);

@@ -6,13 +6,13 @@ import org.bowline.api.transport.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first byte on every channel, sent by the accepting side. It confirms to the connecting side that it is trusted
- * and that the protocol is served.
+ * The first byte on every channel, sent by the accepting side. It tells the connecting side that it is trusted and that
+ * the requested protocol is available.
  */
 enum ChannelAck {
-    /** Byte 0. */
+    /** Sent as the byte 0. */
     ACCEPTED,
-    /** Byte 1, after which the channel is closed. */
+    /** Sent as the byte 1, after which the channel is closed. */
     NO_SUCH_PROTOCOL;
 
     void write(Channel channel) throws IOException {

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * Tracks every open channel, inbound or outbound. Closes a channel if its peer is no longer trusted, stops reading,
  * does not acknowledge in time, or is a non-member that exceeds its time limit. This service is internal to the module.
  *
- * <p>Owns the thread {@code bowline-peers-watch}, and temporary {@code bowline-peers-close} threads. Closing can block
- * on a peer that is not reading, and must not delay anything else.
+ * <p>Owns the thread {@code bowline-peers-watch} and temporary {@code bowline-peers-close} threads. Closing a channel
+ * can block if the peer is not reading, so it is done on separate threads.
  */
 @Component(service = ChannelRegistry.class, configurationPid = PeerLimits.PID)
 @Designate(ocd = PeerLimits.class)
@@ -53,7 +53,7 @@ public final class ChannelRegistry {
     private volatile boolean withdrawn;
     private Subscription trustWatch = () -> {};
 
-    @Activate // wiring only; no thread runs before start
+    @Activate // wiring only; no threads run until start()
     public ChannelRegistry(@Reference Trust trust, PeerLimits limits) {
         this.trust = trust;
         this.limits = limits;
@@ -124,8 +124,8 @@ public final class ChannelRegistry {
     }
 
     /**
-     * Sets whether this host withdraws from the group because another machine is using its key. A withdrawn host can
-     * only pair, and use presence to detect when the other machine is gone.
+     * Sets whether this host has withdrawn from the group because another machine is using its key. A withdrawn host
+     * may use only pairing and presence, which lets it detect when the other machine is gone.
      */
     public void withdraw(boolean now) {
         if (withdrawn != now) {
@@ -154,7 +154,7 @@ public final class ChannelRegistry {
         open.stream().filter(filter).forEach(this::closeSoon);
     }
 
-    /** Closes the channel on a background thread, or on the calling thread if none can be created. */
+    /** Closes the channel on a background thread, or on the calling thread if no thread can be created. */
     public void closeSoon(Channel channel) {
         try {
             closers.execute(channel::close);

@@ -10,7 +10,8 @@ import org.bowline.base.connection.ConnectionAdmission;
 
 /**
  * Limits inbound channels, so that no host can occupy every thread. A stranger (a non-member) can generate any number
- * of keys, so strangers are also limited by address. A new channel evicts one from the address that has the most.
+ * of keys, so strangers are also limited by address. At the limit, a new channel evicts one from the address with the
+ * most channels.
  */
 final class InboundChannelLimiter {
     private final int perHost;
@@ -28,7 +29,10 @@ final class InboundChannelLimiter {
                 close);
     }
 
-    /** Admits the channel if the limits allow. If it returns true, call {@link #leave} with the same arguments. */
+    /**
+     * Admits the channel if the limits allow. If this returns true, the caller must later call {@link #leave} with the
+     * same arguments.
+     */
     boolean enter(Channel channel, boolean stranger) {
         synchronized (this) {
             if (served.getOrDefault(channel.peer(), 0) >= perHost) {

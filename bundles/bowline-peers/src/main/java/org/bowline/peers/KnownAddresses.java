@@ -33,7 +33,10 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = KnownAddresses.class)
 public final class KnownAddresses {
-    /** A leader tries unreachable members in rotation, which can take this long in a large group. */
+    /**
+     * How long a missed member is remembered. A leader tries unreachable members in rotation, and a full rotation can
+     * take this long in a large group.
+     */
     private static final Duration MISSED_RETENTION = Duration.ofMinutes(10);
 
     /**
@@ -77,7 +80,7 @@ public final class KnownAddresses {
     void seen(HostId host, String ip) {
         boolean diallable = IpLiteral.parse(ip)
                 .filter(a -> !(a instanceof Inet6Address && a.isLinkLocalAddress()))
-                .isPresent(); // a link-local address needs a zone, which endpoints lack
+                .isPresent(); // link-local addresses need a zone, and endpoints have none
         if (diallable) {
             seenAt.put(host, ip);
             missedAt.remove(host);
@@ -111,10 +114,7 @@ public final class KnownAddresses {
         forgetIfStranger(host);
     }
 
-    /**
-     * Records that the first endpoint tried has responded, without overriding an endpoint that was recorded
-     * concurrently.
-     */
+    /** Records that the first endpoint responded, unless another endpoint was recorded concurrently. */
     void stillWorks(HostId host, Endpoint endpoint) {
         workedLast.putIfAbsent(host, endpoint);
         missedAt.remove(host);
@@ -174,7 +174,7 @@ public final class KnownAddresses {
         remembered().forEach(hosts -> hosts.removeIf(host -> trust.find(host).isEmpty()));
     }
 
-    /** The host may have been removed from the trust list concurrently. */
+    /** Forgets the host if it is not a member. It may have been removed from the trust list concurrently. */
     private void forgetIfStranger(HostId host) {
         if (trust.find(host).isEmpty()) {
             remembered().forEach(hosts -> hosts.remove(host));

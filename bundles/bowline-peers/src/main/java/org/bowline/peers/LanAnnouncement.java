@@ -14,7 +14,7 @@ import org.bowline.api.identity.TrustedHost;
 import org.bowline.base.json.Json;
 
 /**
- * The addresses of a host, announced to all hosts of its network in one datagram:
+ * The addresses of a host, announced to all hosts on its network in one datagram:
  *
  * <pre>
  * length of the JSON: 2 bytes | {"host":"…","addresses":["…"]} | signature by the host's key
@@ -30,7 +30,7 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
     /** The maximum datagram size, enough for four IPv6 addresses and the longest signature. */
     static final int MAX_BYTES = 320;
 
-    /** A prefix of the signed data, so that signatures cannot be reused for or from another purpose. */
+    /** A prefix for the signed data, so that a signature made for one purpose cannot be used for another. */
     private static final byte[] PURPOSE = "Bowline: a host tells where it is\n".getBytes(StandardCharsets.US_ASCII);
 
     private record Content(HostId host, List<String> addresses) {}

@@ -62,10 +62,13 @@ public final class LanDiscovery {
     /** The maximum initial delay. A host that is only restarting is usually back before anything is sent. */
     private static final Duration MAX_INITIAL_DELAY = Duration.ofSeconds(5);
 
-    /** Including jitter, an announcement is sent at least once a minute, so a returning host soon receives one. */
+    /**
+     * The maximum backoff. Even with jitter, an announcement is sent at least once a minute, so a returning host soon
+     * receives one.
+     */
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(40);
 
-    /** How long to ignore an announcement after connecting to its addresses failed. */
+    /** How long to ignore an announcement after a failed attempt to connect to its addresses. */
     private static final Duration IGNORED_FOR = Duration.ofSeconds(10);
 
     private static final int MAX_CONCURRENT_DIALS = 8;
@@ -149,7 +152,7 @@ public final class LanDiscovery {
         } catch (RuntimeException e) {
             LOG.warn("LAN discovery failed; retrying", e);
         } finally {
-            idle.set(true); // set before the check, so that a concurrent miss is not overlooked
+            idle.set(true); // set this before checking, so that a member that has just gone missing is not overlooked
             if (!missed.isEmpty() || !knownAddresses.missed().isEmpty()) {
                 wake();
             }
@@ -242,7 +245,7 @@ public final class LanDiscovery {
         }
     }
 
-    /** Tries the member's known ports at the address, one per transport. */
+    /** Tries to connect to the member at the address, using its known port for each transport. */
     private boolean responds(InetAddress ip, HostId host) {
         return trust.find(host).map(TrustedHost::endpoints).orElse(List.of()).stream()
                 .map(at -> new Endpoint(at.transport(), IpLiteral.of(ip), at.port()))
@@ -258,7 +261,7 @@ public final class LanDiscovery {
             LOG.info("Found host {} at {}", host, endpoint);
             return true;
         } catch (IOException e) {
-            LOG.debug("Host {} announced {} but does not respond there", host, endpoint, e);
+            LOG.debug("Host {} announced {} but is not responding at that address", host, endpoint, e);
             return false;
         }
     }

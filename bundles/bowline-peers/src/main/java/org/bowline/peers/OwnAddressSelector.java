@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Selects this host's primary address: the one that it uses to communicate with other members, which a cluster also
- * uses. If the machine loses that address, TCP takes minutes to detect the dead connections, so all channels are closed
- * and reopened.
+ * Selects this host's primary address, which is used to communicate with other members and by the cluster. If the
+ * machine loses that address, all channels are closed and reopened, because TCP would take minutes to detect the dead
+ * connections.
  */
 @Component(service = {})
 public final class OwnAddressSelector {

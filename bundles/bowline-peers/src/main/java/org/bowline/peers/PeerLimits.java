@@ -23,7 +23,7 @@ public @interface PeerLimits {
 
     @AttributeDefinition(
             name = "Maximum inbound channels from non-members",
-            description = "At the limit, a new channel evicts one from the address that has the most.",
+            description = "At the limit, a new channel evicts one from the address with the most channels.",
             min = "2")
     int stranger_channels() default 32;
 

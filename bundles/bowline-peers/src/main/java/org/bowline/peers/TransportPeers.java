@@ -62,7 +62,7 @@ public final class TransportPeers implements Peers {
             Duration left = Duration.ofNanos(deadline - System.nanoTime());
             Duration share = route.best().contains(endpoint) ? left : share(left, untried--);
             if (left.toMillis() <= 0) {
-                causes.add(endpoint + ": not tried, timed out after " + openTimeout.toMillis() + " ms");
+                causes.add(endpoint + ": skipped because the " + openTimeout.toMillis() + " ms timeout had expired");
                 continue;
             }
             try {
@@ -115,7 +115,10 @@ public final class TransportPeers implements Peers {
         }
     }
 
-    /** Returns one endpoint's share of the remaining time, with a minimum that gives the attempt a chance. */
+    /**
+     * Returns one endpoint's share of the remaining time, subject to a minimum so that the attempt has a chance to
+     * succeed.
+     */
     private Duration share(Duration left, int untried) {
         Duration even = left.dividedBy(untried);
         Duration enough = dialTimeout.dividedBy(2);

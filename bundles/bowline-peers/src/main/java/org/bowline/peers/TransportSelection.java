@@ -146,7 +146,7 @@ public final class TransportSelection implements Transports {
             peers.open(endpoint, peer, PROBE_PROTOCOL, dialTimeout).close();
             return true;
         } catch (IOException e) {
-            LOG.debug("Host {} does not respond at {}; keeping the current transport", peer, endpoint, e);
+            LOG.debug("Host {} is not responding at {}; keeping the current transport", peer, endpoint, e);
             return false;
         }
     }

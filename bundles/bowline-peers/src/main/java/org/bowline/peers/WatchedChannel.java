@@ -24,9 +24,9 @@ final class WatchedChannel extends ForwardingChannel {
     private volatile Duration maxReadTimeout = Duration.ZERO; // zero: no limit
     private volatile Duration maxLifetime = Duration.ZERO; // zero: no limit
     private volatile int read; // bytes in memory, as last reported by the reader
-    private volatile int unread; // bytes buffered in the transport at the last count
+    private volatile int unread; // bytes buffered in the transport when last counted
 
-    /** Receives the amount of memory that the peer's messages use. */
+    /** Receives updates on how much memory the peer's messages are using. */
     interface Holding {
         /** @throws IOException if the channel must be closed */
         void hold(WatchedChannel channel, long bytes) throws IOException;
@@ -57,7 +57,10 @@ final class WatchedChannel extends ForwardingChannel {
         return dialled && !protocol().startsWith("pair/") && !via.name().equals(transport);
     }
 
-    /** Caps the read timeout, overriding the handler's, and limits the channel's lifetime. Zero means no limit. */
+    /**
+     * Caps the read timeout, overriding any longer one set by the handler, and limits the channel's lifetime. Zero
+     * means no limit.
+     */
     void restrict(Duration read, Duration life) throws IOException {
         maxReadTimeout = read;
         maxLifetime = life;

@@ -22,8 +22,8 @@ class MessageMemoryBudgetTest {
     private static final int KIB = 1 << 10;
 
     /**
-     * Unread bytes are sampled, so they briefly count twice after they are read. An honest message is smaller than a
-     * quarter of the budget, so its host is not the largest consumer even then.
+     * The size of a legitimate message. Unread bytes are sampled, so they are briefly counted twice after they are
+     * read. This size is less than a quarter of the budget, so the sender is not the largest consumer even then.
      */
     private static final int HONEST = 60 * KIB;
 
@@ -55,7 +55,7 @@ class MessageMemoryBudgetTest {
         Channel busy = open(honest, "feed/1");
         begin(busy, HONEST, 40 * KIB);
         Channel[] many = new Channel[8];
-        for (int i = 0; i < many.length; i++) { // 32 KiB each, less than the honest message
+        for (int i = 0; i < many.length; i++) { // 32 KiB each, smaller than the legitimate message
             many[i] = open(hostile, "feed/1");
             begin(many[i], 32 * KIB, 20 * KIB);
         }
@@ -122,7 +122,7 @@ class MessageMemoryBudgetTest {
         }
     }
 
-    /** Answers each frame with a short one. */
+    /** Responds to each frame with a short frame. */
     private record FrameEcho() implements ProtocolHandler {
         @Override
         public String protocol() {

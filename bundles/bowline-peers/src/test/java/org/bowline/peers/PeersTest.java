@@ -229,7 +229,7 @@ class PeersTest {
         Channel pairing = here.peers().open(there.id(), "pair/1");
         Channel accepted = there.peers().open(here.id(), "feed/1");
 
-        here.trusts(here); // only on this side, which must also close its outbound channel
+        here.trusts(here); // revoke trust on this side only; it must also close its outbound channel
 
         accepted.readTimeout(AwaitDefaults.LIMIT);
         dialled.readTimeout(AwaitDefaults.LIMIT);

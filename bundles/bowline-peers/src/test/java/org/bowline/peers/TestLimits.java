@@ -6,7 +6,7 @@ import java.lang.annotation.Annotation;
 public final class TestLimits implements PeerLimits {
     int channels = 16;
     int channelsPerHost = 8;
-    int strangerChannels = 4; // one address may use half of them
+    int strangerChannels = 4; // one address may use half of this limit
     int strangerChannelsPerAddress = 2;
     long strangerIdle = 30_000;
     long strangerLife = 30_000;

@@ -25,9 +25,9 @@ public final class AtomicFileOutputStream extends OutputStream {
     public static final String TMP_EXTENSION = ".tmp";
 
     /**
-     * The file with the voter configuration. Ratis continues if it cannot write this file, and later purges the
-     * corresponding log entry. A stale file would then be used at startup, so it is deleted after a failed write and
-     * the host falls back to the voters it last knew.
+     * The file that stores the voter configuration. Ratis continues even if it cannot write this file, and later purges
+     * the corresponding log entry. To avoid using a stale file at startup, the file is deleted after a failed write,
+     * and the host falls back to its last known voters.
      */
     private static final String VOTERS = "raft-meta.conf";
 
@@ -128,7 +128,7 @@ public final class AtomicFileOutputStream extends OutputStream {
     }
 
     /**
-     * Verifies a {@code raft-meta} file and its copy, and replaces the one that is damaged or missing.
+     * Verifies a {@code raft-meta} file and its copy, and repairs whichever one is damaged or missing.
      *
      * @return false if neither can be trusted
      */

@@ -27,15 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the feed of any reachable voter, storing each entry and then publishing it. Owns the thread
- * {@code bowline-feed}.
+ * Follows the feed from any reachable voter, storing each entry and then publishing it. Owns the thread {@code
+ * bowline-feed}.
  */
 public final class FeedFollower implements Closeable {
     /**
-     * The group to follow and the hosts to follow it from.
+     * The group to follow and the hosts to request its feed from.
      *
      * @param link this host's link number
-     * @param voters supplies the voters of the latest state; only they may send the feed or name their successors
+     * @param voters supplies the voters in the latest state; only these hosts may send the feed or name their
+     *     successors
      */
     public record Target(
             HostId self, String group, long generation, long link, Peers peers, Supplier<Set<HostId>> voters) {}
@@ -67,7 +68,7 @@ public final class FeedFollower implements Closeable {
     private long syncedAt; // feed thread only
     private String lastError = ""; // feed thread only
 
-    /** @param changed called when the source or {@link #state} changed; must not block */
+    /** @param changed called when the source or {@link #state} changes; must not block */
     public FeedFollower(Target target, FeedStorage storage, ReplicatedState replicated, Runnable changed) {
         this.target = target;
         this.feeders = new FeedSources(target.self(), target.voters());
@@ -84,7 +85,7 @@ public final class FeedFollower implements Closeable {
         return state;
     }
 
-    /** Returns the voter that currently feeds this host. */
+    /** Returns the voter that is currently sending the feed to this host. */
     public Optional<HostId> source() {
         return Optional.ofNullable(source);
     }
@@ -100,7 +101,7 @@ public final class FeedFollower implements Closeable {
         return Duration.ofMillis(pause);
     }
 
-    /** Tries each voter once, including those discovered along the way. Returns whether any sent data. */
+    /** Tries each voter once, including any discovered along the way. Returns whether any of them sent data. */
     private boolean tryAllSources() {
         Set<HostId> tried = new HashSet<>();
         for (Optional<HostId> next = untried(tried); next.isPresent(); next = untried(tried)) {
@@ -118,7 +119,7 @@ public final class FeedFollower implements Closeable {
                 : feeders.all().stream().filter(host -> !tried.contains(host)).findFirst();
     }
 
-    /** Follows one voter until the connection ends. Returns whether it sent any data. */
+    /** Follows one voter until the connection closes. Returns whether the voter sent any data. */
     private boolean follow(HostId voter) {
         boolean fed = false;
         try (Channel open = target.peers().open(voter, FeedFrame.PROTOCOL)) {
@@ -146,7 +147,7 @@ public final class FeedFollower implements Closeable {
                 }
             }
         } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
-            LOG.debug("No feed from {}", voter, e);
+            LOG.debug("Cannot receive the feed from {}", voter, e);
         } finally {
             setChannel(null);
         }
@@ -215,7 +216,10 @@ public final class FeedFollower implements Closeable {
         return whole.toByteArray();
     }
 
-    /** Runs the step and logs a failure, which needs attention: the disk has failed or this release is too old. */
+    /**
+     * Runs the step and logs a warning if it fails. A failure means that the disk has failed or this release is too
+     * old.
+     */
     private void runOrWarn(Step step) throws IOException {
         try {
             step.run();
@@ -225,7 +229,10 @@ public final class FeedFollower implements Closeable {
         }
     }
 
-    /** Logs a storage failure and continues. The change must still apply, because it may remove a member. */
+    /**
+     * Runs a storage step, logging any failure and continuing. The change must be applied even if it cannot be stored,
+     * because it may remove a member.
+     */
     private void store(Step step) {
         try {
             step.run();
@@ -272,12 +279,14 @@ public final class FeedFollower implements Closeable {
             fedAt = System.nanoTime(); // the leader is reachable, but this host was removed
         }
         if (state != FeedState.REFUSED) {
-            LOG.info("Host {} refuses to feed this host: {}", voter, refused.code());
+            LOG.info("Host {} refused to send the feed to this host: {}", voter, refused.code());
         }
         setState(FeedState.REFUSED, null);
     }
 
-    /** Accepts a known voter's list of the current voters, unless its revision is older than this host's. */
+    /**
+     * Accepts the list of current voters sent by a known voter, unless that voter's revision is older than this host's.
+     */
     private void onRedirect(HostId voter, Refused refused) {
         GroupState known = replicated.state();
         if (refused.revision() < known.revision()) {
@@ -285,7 +294,7 @@ public final class FeedFollower implements Closeable {
         }
         Set<HostId> members = new HashSet<>(refused.voters());
         members.removeIf(host -> !known.has(host));
-        LOG.debug("Host {} is not ready to send the feed and suggests {}", voter, members);
+        LOG.debug("Host {} is not ready to send the feed and redirected this host to {}", voter, members);
         feeders.name(members);
     }
 

@@ -90,7 +90,9 @@ record FeedFrame(byte kind, byte[] payload) {
         return read(channel, MAX_LENGTH);
     }
 
-    /** Blocks until a follower's hello arrives, with a small size limit. Returns empty at the end of the stream. */
+    /**
+     * Blocks until a follower's hello arrives, enforcing a small size limit. Returns empty at the end of the stream.
+     */
     static Optional<FeedFrame> readHello(Channel channel) throws IOException {
         return read(channel, MAX_HELLO).filter(frame -> frame.kind() == HELLO);
     }

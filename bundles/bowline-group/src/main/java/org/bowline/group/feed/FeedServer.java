@@ -52,7 +52,7 @@ public final class FeedServer implements ProtocolHandler {
     private static final Duration BEAT = Duration.ofSeconds(1);
     private static final Duration CONTACT_RETENTION = Group.LEADER_LOST_TIMEOUT.multipliedBy(2);
 
-    /** A follower that has been reachable again for this long is considered stable. */
+    /** A follower is considered stable once it has been reachable again for this long. */
     private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     private final Supplier<Source> source;
@@ -122,8 +122,8 @@ public final class FeedServer implements ProtocolHandler {
     }
 
     /**
-     * Whether one of the suggested voters was linked while the member was offline. The member would not know that
-     * voter's address, so it is sent the state first.
+     * Whether one of the suggested voters was linked while the member was offline. If so, the member does not know that
+     * voter's address and must be sent the state first.
      */
     private static boolean lacksVoter(HostId peer, Hello hello, Refused refused, GroupState state) {
         long known = Math.max(hello.link(), hello.revision());
@@ -174,7 +174,7 @@ public final class FeedServer implements ProtocolHandler {
         return led.contains(group);
     }
 
-    /** Waits until the revision has been sent to each of the given hosts that is connected. */
+    /** Waits until the revision has been sent to those of the given hosts that are connected. */
     public void flush(Set<HostId> hosts, long revision, Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         for (Sender sender : senders) {
@@ -209,7 +209,7 @@ public final class FeedServer implements ProtocolHandler {
             beat(); // confirm the connection to the follower immediately
             out.flush();
             recordContact();
-            // when this loop ends, the follower reconnects to this or another voter
+            // when this loop exits, the follower reconnects to this voter or another one
             while (!stale && !from.replicated().isClosed() && from.ready().getAsBoolean()) {
                 Optional<List<Fed>> next = from.replicated().after(at, BEAT);
                 if (next.isEmpty()) {

@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A follower's stored copy of the group state. The file {@code snapshot} holds a full state, and {@code log} holds the
- * later entries, each as length (4 bytes), CRC-32C of the rest (4), revision (8) and entry. A torn write at the end of
- * the log is truncated, and the feed resends it. Not thread-safe.
+ * A follower's stored copy of the group state. The file {@code snapshot} contains a full state, and {@code log}
+ * contains the entries that follow it. Each log record consists of the length (4 bytes), a CRC-32C of the remaining
+ * fields (4 bytes), the revision (8 bytes) and the entry. A torn write at the end of the log is truncated, and the feed
+ * resends that entry. Not thread-safe.
  */
 public final class FeedStorage implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(FeedStorage.class);

@@ -24,19 +24,25 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks at startup whether this voter is a copy of a running machine. Two machines that vote under one identity can
- * produce two leaders, and changes accepted by a copied leader reach no other host. The check asks peers whether they
- * still receive heartbeats from another instance. Until they respond or prove unreachable, this host takes no part in
- * Raft, and opening a channel through this class blocks.
+ * produce two leaders, and changes accepted by a copied leader never reach other hosts. The check asks peers whether
+ * they are still receiving heartbeats from another instance. Until they respond or turn out to be unreachable, this
+ * host does not participate in Raft, and any attempt to open a channel through this class blocks.
  *
- * <p>Owns one {@code bowline-copy-check} thread per peer, until the check is decided or for at most two minutes.
+ * <p>Owns one {@code bowline-copy-check} thread per peer. The threads exit when the check has a result, or after two
+ * minutes at most.
  */
 public final class CopyCheck implements Peers, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CopyCheck.class);
 
-    /** Hosts send a heartbeat every second, so an instance with no heartbeat for this long has stopped. */
+    /**
+     * Hosts send a heartbeat every second, so an instance that has sent none for this long is assumed to have stopped.
+     */
     private static final long STOPPED_AFTER = 3000; // ms
 
-    /** A heartbeat this long after the first response proves that the instance is running and not just delayed. */
+    /**
+     * A heartbeat that arrives this long after the first response cannot be a delayed one, so the other instance must
+     * still be running.
+     */
     private static final long RUNNING_AFTER = 1500; // ms
 
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
@@ -49,16 +55,16 @@ public final class CopyCheck implements Peers, Closeable {
     private static final long MAX_BACKOFF = 10_000; // ms
     private static final int MAX_PEERS = 8;
 
-    /** Stop querying an unreachable peer after this time. Presence detects a copy if the peer returns later. */
+    /** How long to keep querying an unreachable peer. If the peer returns later, presence will detect any copy. */
     private static final long MAX_DURATION = Duration.ofMinutes(2).toNanos();
 
     private final Peers peers;
     private final Presence presence;
     private final byte[] boot;
     private final CountDownLatch settled = new CountDownLatch(1);
-    private volatile long begun; // nanoTime; 0 before
+    private volatile long begun; // nanoTime; 0 until the check starts
     private volatile int queried;
-    private final Set<HostId> tried = ConcurrentHashMap.newKeySet(); // peers that gave a final result or none
+    private final Set<HostId> tried = ConcurrentHashMap.newKeySet(); // peers no longer being waited for
     private final Set<HostId> witnesses = ConcurrentHashMap.newKeySet(); // peers that see another instance
 
     /** @param bootId the id of this run of the agent */
@@ -100,8 +106,8 @@ public final class CopyCheck implements Peers, Closeable {
                     pause = PAUSE;
                 } catch (IOException e) {
                     LOG.debug("Host {} did not respond to the copy check", other, e);
-                    // A peer that has responded sees another instance, so one broken channel must not end the wait for
-                    // it.
+                    // A peer that has already responded has seen another instance, so keep waiting for that peer even
+                    // if one channel breaks.
                     if (System.nanoTime() - begun > STARTING) {
                         if (firstAnswer == 0) {
                             tried.add(other);
@@ -127,7 +133,10 @@ public final class CopyCheck implements Peers, Closeable {
         }
     }
 
-    /** Requires more than one witness, or a single host could depose any leader that restarts. */
+    /**
+     * Withdraws this host once enough peers report a copy. More than one witness is required; otherwise a single host
+     * could depose any leader that restarts.
+     */
     private void withdraw(HostId peer) {
         witnesses.add(peer);
         if (witnesses.size() >= Math.max(2, queried / 2 + 1) && settled.getCount() > 0) {

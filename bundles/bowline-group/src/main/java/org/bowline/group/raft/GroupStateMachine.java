@@ -47,7 +47,7 @@ final class GroupStateMachine extends BaseStateMachine {
     private volatile boolean logFailed;
     private @Nullable RaftStorage raftStorage; // set once, before Ratis calls any other method
 
-    /** @param changed called when leader or voters may have changed; must not block */
+    /** @param changed called when the leader or the voters may have changed; must not block */
     GroupStateMachine(ReplicatedState replicated, Runnable changed) {
         this.replicated = replicated;
         this.changed = changed;
@@ -57,7 +57,7 @@ final class GroupStateMachine extends BaseStateMachine {
         return state;
     }
 
-    /** Whether a write to the log has failed. Ratis then stops writing to it. */
+    /** Whether a write to the log has failed. After such a failure, Ratis stops writing to the log. */
     boolean logFailed() {
         return logFailed;
     }
@@ -136,7 +136,7 @@ final class GroupStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Encodes the reply to a commit, in the form that {@link RaftCommit#attempt} returns. */
+    /** Encodes the reply to a commit as the value that {@link RaftCommit#attempt} returns. */
     private static Message outcome(long revision) {
         byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
         return Message.valueOf(ByteString.copyFrom(bytes));

@@ -68,7 +68,7 @@ record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc
 
     /**
      * Returns a rejection instead of throwing if the voter is unreachable. Ratis 3.3 never times out a leadership
-     * transfer whose request failed immediately, so this leader would refuse all further commits.
+     * transfer whose request failed immediately, so throwing would make this leader refuse all further commits.
      */
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) {

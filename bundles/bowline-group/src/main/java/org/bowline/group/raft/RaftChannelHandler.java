@@ -23,10 +23,10 @@ public record RaftChannelHandler(Supplier<@Nullable RaftVoter> voter, Supplier<V
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * This host's view of the voters, whether or not it is one itself.
+     * This host's view of the voters. This host is not necessarily one of them.
      *
      * @param revision this host's latest revision
-     * @param mayVote whether a host is a current or desired voter, whose requests are accepted
+     * @param mayVote tests whether a host is a current or desired voter; only such hosts may send requests
      * @param reports the presence report of each host
      */
     public record VoterView(

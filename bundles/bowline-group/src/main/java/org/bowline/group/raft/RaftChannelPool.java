@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to other voters. Keeps a few idle channels to each, and opens more when all are busy. Backs off from
- * an unreachable voter, which Ratis would otherwise retry every few milliseconds.
+ * Sends requests to other voters. Keeps a few idle channels open to each voter, and opens more when all are busy. Backs
+ * off when a voter is unreachable, because Ratis would otherwise retry every few milliseconds.
  */
 final class RaftChannelPool implements Closeable {
     static final String PROTOCOL = "raft/1";
@@ -44,7 +44,7 @@ final class RaftChannelPool implements Closeable {
 
     /**
      * @param group the group in which this host votes
-     * @param onNotAVoter called with the revision at which another voter does not recognise this host as a voter
+     * @param onNotAVoter called with another voter's revision when that voter does not recognise this host as a voter
      */
     RaftChannelPool(Peers peers, String group, LongConsumer onNotAVoter) {
         this.peers = peers;
@@ -57,7 +57,7 @@ final class RaftChannelPool implements Closeable {
         return Set.copyOf(failing);
     }
 
-    /** Asks the given voters whether this host is a voter. A denial is reported to the callback. */
+    /** Asks the given voters whether this host is a voter. A negative response is reported to the callback. */
     void checkVoterStatus(HostId self, Set<HostId> others) {
         byte[] id = self.value().getBytes(StandardCharsets.UTF_8);
         for (HostId other : others) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * the Ratis retry cache (60 s) applies the entry only once.
  */
 public final class RaftCommit {
-    /** The timeout for one attempt. The leader may have crashed and been replaced. */
+    /** The timeout for one attempt. It is needed because the leader may have crashed and been replaced. */
     static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftCommit.class);
@@ -39,8 +39,8 @@ public final class RaftCommit {
     }
 
     /**
-     * Makes one attempt and waits up to 3 s for the result. If this attempt commits the entry, a retry returns its
-     * result, even from a different leader.
+     * Makes one attempt and waits up to 3 s for the result. If this attempt commits the entry, a retry returns the same
+     * result, even if the leader has changed.
      *
      * @return the new revision; the negated current revision if a precondition failed; empty if there is no leader or
      *     the result is unknown
@@ -83,7 +83,7 @@ public final class RaftCommit {
 
     private static OptionalLong revision(byte[] reply) throws IOException {
         if (reply.length != Long.BYTES) {
-            throw new IOException("the leader's reply has " + reply.length + " bytes");
+            throw new IOException("the leader's reply is " + reply.length + " bytes long, expected 8");
         }
         return OptionalLong.of(ByteBuffer.wrap(reply).getLong());
     }

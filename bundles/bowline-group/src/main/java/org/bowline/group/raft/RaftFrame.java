@@ -14,20 +14,23 @@ import org.bowline.api.transport.Frames;
  * order, with {@link #DONE} or a refusal.
  */
 record RaftFrame(byte kind, byte[] payload) {
-    /** The first four kinds are Ratis requests, whose payload is a protobuf message. */
+    /** The first four kinds are Ratis requests. Their payload is a protobuf message. */
     static final byte APPEND = 1;
 
     static final byte VOTE = 2;
     static final byte SNAPSHOT = 3;
     static final byte ELECT = 4;
 
-    /** Payload: client id (16 bytes), call id (8), entry; answered with the revision (8). */
+    /** Payload: the client id (16 bytes), the call id (8 bytes) and the entry. Response: the revision (8 bytes). */
     static final byte COMMIT = 5;
 
     /** Payload: a host id. The response is one byte, which is 1 if that host is a current or desired voter. */
     static final byte IS_VOTER = 6;
 
-    /** Payload: the sender's boot id. Response: ms since the last heartbeat of its other instance (8 bytes). */
+    /**
+     * Payload: the sender's boot id. Response: the number of milliseconds since the last heartbeat from another
+     * instance of the sender (8 bytes).
+     */
     static final byte LAST_SEEN = 7;
 
     static final byte DONE = 64;
@@ -55,8 +58,8 @@ record RaftFrame(byte kind, byte[] payload) {
     }
 
     /**
-     * Returns the revision at which the peer does not recognise this voter, or 0 if the peer is in a different group,
-     * as can happen after a takeover.
+     * Returns the revision of the peer that does not recognise this voter, or 0 if the peer is in a different group, as
+     * can happen after a takeover.
      */
     long disowned(String group) {
         ByteBuffer buffer = ByteBuffer.wrap(payload);

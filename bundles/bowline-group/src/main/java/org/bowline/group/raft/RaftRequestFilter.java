@@ -19,21 +19,21 @@ import org.bowline.api.identity.HostId;
 import org.bowline.group.state.LogEntry;
 
 /**
- * Authorises incoming Raft requests, which Ratis does not do. The sender must be a current or desired voter, and the id
- * in its request must match the identity of the channel.
+ * Authorises incoming Raft requests, since Ratis performs no authorisation. The sender must be a current or desired
+ * voter, and the id in its request must match the authenticated peer of the channel.
  */
 final class RaftRequestFilter {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final long CACHE_TTL = Duration.ofSeconds(2).toNanos();
 
-    /** A cached result of whether other voters recognise an unknown host, with its expiry time. */
+    /** A cached result that records whether other voters recognise an unknown host, and when the result expires. */
     private record CachedResult(boolean known, long until) {}
 
     private final RaftVoter voter;
     private final Predicate<HostId> mayVote;
     private final RaftChannelPool channels;
     private final Map<HostId, CachedResult> cache = new ConcurrentHashMap<>();
-    private final Semaphore receiving = new Semaphore(1); // held while a snapshot is written
+    private final Semaphore receiving = new Semaphore(1); // held while a snapshot is being written
 
     RaftRequestFilter(RaftVoter voter, Predicate<HostId> mayVote, RaftChannelPool channels) {
         this.voter = voter;
@@ -47,8 +47,8 @@ final class RaftRequestFilter {
     }
 
     /**
-     * Asks the known voters about the peer. It may have become a voter, or even the leader, while this host was
-     * offline, and it cannot replicate that fact while its requests are refused.
+     * Asks the known voters about the peer. The peer may have become a voter, or even the leader, while this host was
+     * offline, and it cannot replicate that change to this host while its requests are being refused.
      */
     private boolean isKnownToOthers(HostId peer) {
         CachedResult last = cache.get(peer);
@@ -68,7 +68,7 @@ final class RaftRequestFilter {
             byte[] response = channels.call(by, RaftFrame.IS_VOTER, id, TIMEOUT);
             return response.length == 1 && response[0] == 1;
         } catch (IOException e) {
-            return false; // another voter may know it
+            return false; // another voter may still recognise the peer
         }
     }
 
@@ -121,7 +121,7 @@ final class RaftRequestFilter {
                 HostId asked = new HostId(new String(request.payload(), StandardCharsets.UTF_8));
                 return new byte[] {(byte) (mayVote.test(asked) ? 1 : 0)};
             }
-            default -> throw new IOException("unknown kind of request " + request.kind());
+            default -> throw new IOException("unknown request kind: " + request.kind());
         }
     }
 
@@ -135,8 +135,8 @@ final class RaftRequestFilter {
     }
 
     /**
-     * Waits until any incoming snapshot is written. Ratis keeps writing after it is closed, in a directory that the
-     * next voter may already be using.
+     * Waits until any incoming snapshot has been written. Ratis keeps writing after it is closed, and the next voter
+     * may already be using the same directory.
      */
     void awaitSnapshot() {
         receiving.acquireUninterruptibly();
@@ -145,7 +145,7 @@ final class RaftRequestFilter {
 
     private void check(HostId peer, RaftRpcRequestProto header) throws IOException {
         if (!header.getRequestorId().toStringUtf8().equals(peer.value())) {
-            throw new IOException("the request does not come from the host on this channel");
+            throw new IOException("the sender named in the request is not the peer on this channel");
         }
         if (!header.getReplyId().toStringUtf8().equals(voter.self().value())) {
             throw new IOException("the request is for another host");
@@ -161,7 +161,7 @@ final class RaftRequestFilter {
         byte[] entry = new byte[request.remaining()];
         request.get(entry);
         if (!LogEntry.of(entry).host().equals(peer)) {
-            throw new IOException("the entry names a different host from the one on this channel");
+            throw new IOException("the host named in the entry is not the peer on this channel");
         }
         return voter.submit(client, call, entry, RaftCommit.ATTEMPT_TIMEOUT);
     }

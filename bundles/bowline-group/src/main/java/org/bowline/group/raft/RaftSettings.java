@@ -78,8 +78,8 @@ final class RaftSettings {
     }
 
     /**
-     * Returns how long a leader without a quorum waits before it steps down. For comparison, a commit waits 10 s. A
-     * longer JVM pause also ends the leadership.
+     * Returns how long a leader without a quorum waits before it steps down. For comparison, a commit waits 10 s. A JVM
+     * pause longer than this timeout also makes the leader step down.
      */
     private static Duration stepDownTimeout(Duration election) {
         Duration twice = election.multipliedBy(2);
@@ -96,7 +96,8 @@ final class RaftSettings {
         Log.setQueueByteLimit(p, SizeInBytes.valueOf("8MB"));
         Log.setPurgeUptoSnapshotIndex(p, true);
         Log.setPurgeGap(p, 1);
-        // The log reaches back to the previous snapshot, so that both can replace a damaged newest one.
+        // Keep the log back to the previous snapshot, so that together they can replace the newest snapshot if it is
+        // damaged.
         Log.setPurgePreservationLogNum(p, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 4);
         Log.Appender.setBufferByteLimit(p, MAX_BATCH_SIZE);
         Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("1MB"));

@@ -25,7 +25,7 @@ import org.bowline.group.state.SnapshotCodec;
 
 /** Writes group states as Ratis snapshots. */
 final class RaftSnapshots {
-    /** Precedes every log entry: the first entry of a seeded group has index 1. */
+    /** A position before every log entry. The first entry of a seeded group has index 1. */
     private static final TermIndex SEED = TermIndex.valueOf(0, 0);
 
     private RaftSnapshots() {}
@@ -67,12 +67,12 @@ final class RaftSnapshots {
         MessageDigest md5 = MD5FileUtil.newMD5();
         AtomicFiles.replace(file.toPath(), out -> {
             SnapshotCodec.write(state, new DigestOutputStream(out, md5));
-            MD5FileUtil.saveMD5File(file, MD5Hash.newInstance(md5.digest())); // first: an orphan is harmless
+            MD5FileUtil.saveMD5File(file, MD5Hash.newInstance(md5.digest())); // an orphaned MD5 file is harmless
         });
         return new SingleFileSnapshotInfo(new FileInfo(file.toPath(), MD5FileUtil.readStoredMd5ForFile(file)), at);
     }
 
-    /** Syncs the received snapshot files to disk, which Ratis does not do. */
+    /** Syncs the received snapshot files to disk, because Ratis does not. */
     static void syncReceived(RaftStorage storage) throws IOException {
         try (Stream<Path> all = Files.walk(storage.getStorageDir().getTmpDir().toPath())) {
             for (Path path : all.toList()) {
@@ -95,7 +95,7 @@ final class RaftSnapshots {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStorageFreeSpaceMin(SizeInBytes.valueOf(0))
                 .build()) {
-            created.initialize(); // Ratis wipes a division without metadata at startup
+            created.initialize(); // at startup, Ratis wipes any division that has no metadata
             SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
             storage.init(created);
             write(storage, SEED, state);

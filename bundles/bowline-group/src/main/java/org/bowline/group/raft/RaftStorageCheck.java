@@ -27,14 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies a voter's Raft directory before Ratis opens it, and makes any repairs that lose no data. It restores the
- * vote from its copy, replaces a snapshot with an older one plus the log, and drops damaged segments that a snapshot
- * covers.
+ * Verifies a voter's Raft directory before Ratis opens it, and makes any repairs that are possible without losing data.
+ * It restores the vote from its copy, replaces a damaged snapshot with an older one plus the log, and drops damaged
+ * segments that are covered by a snapshot.
  *
  * <p>Blocks on disk I/O. The voter must not be running.
  */
 public final class RaftStorageCheck {
-    /** The voter has lost its vote or entries that it acknowledged. It must not start from this directory. */
+    /**
+     * Thrown if the voter has lost its vote or any entries that it acknowledged. The voter must not start from this
+     * directory.
+     */
     public static final class DataLossException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -45,7 +48,7 @@ public final class RaftStorageCheck {
 
     /** Receives damaged files that the voter does not need. */
     public interface Aside {
-        /** Moves the file out of the Raft directory, and keeps it. */
+        /** Moves the file out of the Raft directory without deleting it. */
         void move(Path damaged) throws IOException;
     }
 
@@ -62,12 +65,12 @@ public final class RaftStorageCheck {
     private RaftStorageCheck() {}
 
     /**
-     * Checks the directory. If data is lost, no snapshot or segment is moved.
+     * Checks the directory. If data has been lost, no snapshot or segment is moved.
      *
-     * @param directory as in {@link RaftVoter.Options}; need not exist
-     * @param used whether this voter is known to have stored entries, so that an empty directory is a loss
-     * @throws DataLossException if the vote or entries are lost; the message names the file
-     * @throws IOException if a file cannot be opened, which is no evidence of damage
+     * @param directory the Raft directory, as in {@link RaftVoter.Options}; it does not have to exist
+     * @param used whether this voter is known to have stored entries, in which case an empty directory means data loss
+     * @throws DataLossException if the vote or any entries have been lost; the message names the file
+     * @throws IOException if a file cannot be opened; this does not imply that the file is damaged
      */
     public static void run(Path directory, String group, boolean used, Aside aside) throws IOException {
         Path division = directory.resolve(RaftVoter.uuid(group).toString());
@@ -87,7 +90,7 @@ public final class RaftStorageCheck {
         List<Path> damaged = dispensable(snapshots, log);
         Path voters = division.resolve("current/raft-meta.conf");
         if (AtomicFileOutputStream.differsFromCopy(voters)) {
-            damaged.add(voters); // the log and group/current name the voters too
+            damaged.add(voters); // the voters are also stored in the log and in group/current
         }
         for (Path file : damaged) {
             LOG.warn("Setting {} aside: it is damaged or superseded, and other files hold the same data", file);
@@ -95,7 +98,7 @@ public final class RaftStorageCheck {
         }
     }
 
-    /** Returns the files that must be moved aside so that the rest holds all entries without a gap. */
+    /** Returns the files that must be moved aside so that the remaining files contain all entries without a gap. */
     private static List<Path> dispensable(List<Path> snapshots, List<Segment> log) throws IOException {
         int newestIntact = 0;
         while (newestIntact < snapshots.size() && !isIntact(snapshots.get(newestIntact))) {
@@ -138,7 +141,7 @@ public final class RaftStorageCheck {
         return log.subList(first, log.size());
     }
 
-    /** Lists the snapshots, the newest first. */
+    /** Lists the snapshots, newest first. */
     private static List<Path> snapshots(Path directory) throws IOException {
         return list(directory).stream()
                 .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
@@ -152,7 +155,10 @@ public final class RaftStorageCheck {
         return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
     }
 
-    /** Compares the MD5 first, so that a snapshot in the format of a later release does not count as damaged. */
+    /**
+     * Checks whether a snapshot is intact. The MD5 is compared first, so that a snapshot written by a later release is
+     * not treated as damaged.
+     */
     private static boolean isIntact(Path snapshot) throws IOException {
         MD5Hash actual = MD5FileUtil.computeMd5ForFile(snapshot.toFile());
         Path stored = MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
@@ -171,7 +177,7 @@ public final class RaftStorageCheck {
         return true;
     }
 
-    /** Reads the segments, the oldest first. Skips an open one without entries, which Ratis deletes. */
+    /** Reads the segments, oldest first. Skips an open segment that has no entries, because Ratis deletes it. */
     private static List<Segment> segments(Path directory) throws IOException {
         List<LogSegmentPath> paths = list(directory).stream()
                 .map(LogSegmentPath::matchLogSegment)
@@ -214,7 +220,7 @@ public final class RaftStorageCheck {
     }
 
     private static List<Path> list(Path directory) throws IOException {
-        if (Files.notExists(directory)) { // otherwise listing it reports why it cannot be read
+        if (Files.notExists(directory)) { // if existence cannot be determined, the listing below reports why
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {

@@ -76,10 +76,10 @@ public final class RaftVoter implements Closeable {
     private volatile boolean refusesChanges;
 
     /**
-     * @param mayVote whether a host is a current or desired voter, whose requests are accepted
+     * @param mayVote tests whether a host is a current or desired voter; only such hosts may send requests
      * @param changed called when the leader or the voters may have changed; must not block
-     * @param disowned called with the revision at which another voter does not recognise this host as a voter; must not
-     *     block
+     * @param disowned called with another voter's revision when that voter does not recognise this host as a voter;
+     *     must not block
      */
     public RaftVoter(Options options, Predicate<HostId> mayVote, Runnable changed, LongConsumer disowned) {
         this.options = options;
@@ -153,8 +153,8 @@ public final class RaftVoter implements Closeable {
     }
 
     /**
-     * Whether the voter needs a restart: it is stuck in its term, for example after the disk was full, or it is the
-     * leader and rejects every configuration change. Also true briefly at the start of each term.
+     * Whether the voter needs a restart, either because it is stuck in its term (for example, after the disk was full)
+     * or because it is the leader and rejects every configuration change. Also briefly true at the start of each term.
      */
     public boolean stalled() throws IOException {
         return refusesChanges || RatisWorkarounds.isStalled(division());
@@ -196,14 +196,14 @@ public final class RaftVoter implements Closeable {
         return division != null && hosts(division.getRaftConf().getAllPeers()).contains(host);
     }
 
-    /** Returns the voters that do not respond to this host. */
+    /** Returns the voters that are not responding to this host. */
     public Set<HostId> unreachableVoters() {
         Set<HostId> unreachable = voters();
         unreachable.retainAll(channels.failing());
         return unreachable;
     }
 
-    /** Asks the other voters whether this host is still a voter. A denial is reported to the callback. */
+    /** Asks the other voters whether this host is still a voter. A negative response is reported to the callback. */
     public void checkVoterStatus() {
         channels.checkVoterStatus(options.self(), voters());
     }
@@ -306,8 +306,8 @@ public final class RaftVoter implements Closeable {
     }
 
     /**
-     * Returns the other voters that respond to this leader, most recent first. A new leader initialises each voter's
-     * idle time to the maximum election timeout, so only a shorter time indicates a real response.
+     * Returns the other voters that are responding to this leader, most recent first. A new leader initialises each
+     * voter's idle time to the maximum election timeout, so only a shorter time indicates a real response.
      */
     private List<HostId> responsiveVoters() throws IOException {
         RaftServer.Division division = running().getDivision(groupId);

@@ -20,10 +20,10 @@ final class RatisWorkarounds {
     private RatisWorkarounds() {}
 
     /**
-     * Allows a newly added voter to vote. Ratis allows this only after a leader has contacted the voter, and forgets it
-     * on restart. If that leader has since lost its leadership and needs this vote to regain it, the two deadlock. Raft
-     * lets a new voter vote at any time, because it votes only for a candidate whose log is at least as up to date as
-     * its own.
+     * Allows a newly added voter to vote. Ratis allows this only after a leader has contacted the voter, and forgets
+     * that contact on restart. If the leader has since lost its leadership and needs this vote to regain it, the two
+     * hosts deadlock. Raft lets a new voter vote at any time, because a voter supports only candidates whose log is at
+     * least as up to date as its own.
      */
     static void enableVoting(RaftServer.Division division) throws IOException {
         synchronized (division) { // the same lock that Ratis uses
@@ -47,12 +47,12 @@ final class RatisWorkarounds {
     }
 
     /**
-     * Lets Ratis answer a request that repeats the first entries of a group that was taken over.
+     * Allows Ratis to respond to a request that resends the first entries of a group created by a takeover.
      *
-     * <p>Such a group starts from a snapshot of term 0, and the leader resends its log from there to a former voter
-     * that is added again. Ratis takes term 0 for "no previous entry" and fails an assertion if the voter has a newer
-     * snapshot, so the leader never learns where to continue. With any other term, Ratis replies that it has committed
-     * these entries, and with its next index. It does so before it looks up the previous entry.
+     * <p>Such a group starts from a snapshot with term 0, and the leader resends its log from that point when a former
+     * voter is added again. Ratis interprets term 0 as "no previous entry" and fails an assertion if the voter has a
+     * newer snapshot, so the leader never learns where to resume. With any other term, Ratis replies that it has
+     * already committed these entries and reports its next index, without looking up the previous entry.
      */
     static AppendEntriesRequestProto withPreviousEntry(
             RaftServer.Division division, AppendEntriesRequestProto request) {
@@ -68,10 +68,10 @@ final class RatisWorkarounds {
     }
 
     /**
-     * Refuses to continue in a term that was not persisted, which Ratis would allow. A voter that has acknowledged an
-     * entry must never fall back to an earlier term, or a deposed leader could overwrite the entry.
+     * Refuses to continue in a term that has not been persisted, although Ratis would allow it. A voter that has
+     * acknowledged an entry must never fall back to an earlier term, or a deposed leader could overwrite the entry.
      *
-     * @throws IOException if a power failure now would revert the voter to an older term
+     * @throws IOException if a power failure at this point would revert the voter to an older term
      */
     static void requireWritten(RaftServer.Division division, long term) throws IOException {
         if (written(division) < term) {

@@ -161,7 +161,7 @@ public record GroupState(
         return new Member(member.id(), member.key(), member.facts(), link);
     }
 
-    /** The names of the slices that have values. */
+    /** Returns the names of all non-empty slices. */
     public Set<String> sliceNames() {
         Set<String> names = new TreeSet<>();
         slices.forEach((name, values) -> names.add(name)); // a slice is removed with its last value

@@ -28,7 +28,7 @@ public final class ImmutableSortedMap<V> {
 
     private final @Nullable Node<V> root;
     private final int size;
-    private volatile @Nullable List<V> values; // computed lazily; written under this
+    private volatile @Nullable List<V> values; // computed lazily; writes are guarded by this
 
     private ImmutableSortedMap(@Nullable Node<V> root, int size) {
         this.root = root;

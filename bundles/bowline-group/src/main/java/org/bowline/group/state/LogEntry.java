@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *  "preconditions":[{"slice":"content","key":"disk.img","revision":0}]}
  * }</pre>
  *
- * Unknown fields and kinds of changes are ignored. A new kind that must not be skipped requires a new version.
+ * Unknown fields and unknown change kinds are ignored. Adding a kind that must not be skipped requires a new version.
  *
  * @param version the format version; a host stops applying entries when it finds an unknown version
  * @param actor who requested the changes
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public record LogEntry(
         int version, Actor actor, HostId host, Instant time, List<Change> changes, List<Precondition> preconditions) {
-    /** The maximum size of an entry in bytes. The log's buffers are sized for it. */
+    /** The maximum size of an entry in bytes. The log's buffers are sized accordingly. */
     public static final int MAX_LENGTH = 512 << 10;
 
     private static final int VERSION = 1;
@@ -72,7 +72,7 @@ public record LogEntry(
         byte[] bytes = Json.bytes(this);
         if (bytes.length > MAX_LENGTH) {
             throw new IllegalArgumentException(
-                    "the entry has " + bytes.length + " bytes, expected at most " + MAX_LENGTH);
+                    "the entry is " + bytes.length + " bytes long, expected at most " + MAX_LENGTH);
         }
         return bytes;
     }

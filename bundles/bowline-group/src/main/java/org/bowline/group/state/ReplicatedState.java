@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * This host's latest state of one group, plus a tail of recent entries. Both the voter and the feed publish to it, and
- * the revision never decreases. Feeds read the tail at their own speed. A reader that falls behind the tail needs a
- * snapshot, so slow readers use no extra memory.
+ * This host's latest state for one group, plus a tail of recent entries. Both the voter and the feed publish to it, and
+ * the revision never decreases. Each outgoing feed reads the tail at its own pace. A reader that falls behind the tail
+ * is sent a snapshot instead, so slow readers use no extra memory.
  */
 public final class ReplicatedState {
     /** An entry with the revision and log hash that it produced. */

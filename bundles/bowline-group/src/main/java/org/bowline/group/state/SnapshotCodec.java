@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  * {"lines":3,"sha256":"…"}
  * }</pre>
  *
- * The first line is followed by the members, the hosts that were removed, and the values of the slices. The last line
- * counts the lines between and holds the SHA-256 of all bytes before it. Unknown fields and lines are ignored.
+ * The first line is followed by the members, the removed hosts and the slice values. The last line contains the number
+ * of intervening lines and the SHA-256 of all preceding bytes. Unknown fields and lines are ignored.
  */
 public final class SnapshotCodec {
     private static final String FORMAT = "bowline-state";
     private static final int VERSION = 1;
     private static final int MAX_LINE = 4 << 20;
-    private static final int MAX_LINES = 250_000; // for backups; the default heap holds far fewer
+    private static final int MAX_LINES = 250_000; // limit for backups; far fewer fit in the default heap
 
     private record Head(String format, int version, long revision, String logHash) {
         Head {
@@ -107,7 +107,7 @@ public final class SnapshotCodec {
         byte[] bytes = line(in);
         Head head = Json.MAPPER.readValue(bytes, Head.class);
         if (!FORMAT.equals(head.format()) || head.version() != VERSION) {
-            throw new IOException("this release does not support the state's format: version " + head.version());
+            throw new IOException("this release does not support state format version " + head.version());
         }
         GroupState state = new GroupState(
                 head.revision(),
@@ -153,7 +153,7 @@ public final class SnapshotCodec {
                 throw new IOException("the state is truncated");
             }
             if (line.size() >= MAX_LINE) {
-                throw new IOException("the state has a line of more than " + MAX_LINE + " bytes");
+                throw new IOException("the state contains a line longer than " + MAX_LINE + " bytes");
             }
             line.write(b);
         }

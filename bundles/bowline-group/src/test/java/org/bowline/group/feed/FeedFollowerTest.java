@@ -173,7 +173,10 @@ class FeedFollowerTest {
         assertThat(requestTimes.get(3) - requestTimes.get(0)).isGreaterThan(1_000_000_000L);
     }
 
-    /** The leader has the same revision but a different history, as after following a copy of the leader. */
+    /**
+     * The leader has the same revision but a different history, as happens after a host has followed a copy of the
+     * leader.
+     */
     @Test
     void replacesADivergentHistoryWithTheLeaders() {
         newest = LINK;

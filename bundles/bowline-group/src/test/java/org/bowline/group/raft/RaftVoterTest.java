@@ -145,7 +145,7 @@ class RaftVoterTest {
                         .toByteArray());
     }
 
-    /** The next voter uses the same directory, so its files must not change after the close. */
+    /** The next voter uses the same directory, so the files must not change once this voter has been closed. */
     @Test
     void closeWaitsForAnIncomingSnapshot() throws Exception {
         CompletableFuture<Void> began = new CompletableFuture<>();

@@ -109,7 +109,10 @@ public final class HostFactsUpdater {
         return now.bytes();
     }
 
-    /** Returns the last published facts, or initially the group's, because the agent may start before the network. */
+    /**
+     * Returns the last published facts. Initially these are the facts stored in the group, because the agent may start
+     * before the network is up.
+     */
     private HostFacts before(HostFacts now) {
         Published last = lastPublished;
         return last != null
@@ -131,7 +134,7 @@ public final class HostFactsUpdater {
                 }
                 Optional<MovedHost> move = move(member, facts);
                 services.group().commit(change(member, facts, move));
-                LOG.info("Updated the facts of host {}; its endpoints are {}", member.id(), facts.endpoints());
+                LOG.info("Updated the facts for host {}; its endpoints are {}", member.id(), facts.endpoints());
                 move.filter(moved -> !moved.from().isEmpty()).ifPresent(moved -> record(member, moved));
             }
             written.put(member.id(), reported);
@@ -139,7 +142,7 @@ public final class HostFactsUpdater {
             LOG.warn("Cannot parse the facts that host {} reported", member.id(), e);
             written.put(member.id(), reported);
         } catch (IOException e) {
-            LOG.debug("Cannot commit the facts of host {}; will retry", member.id(), e);
+            LOG.debug("Cannot commit the facts for host {}; will retry", member.id(), e);
         }
     }
 
@@ -154,7 +157,7 @@ public final class HostFactsUpdater {
         return false;
     }
 
-    /** Builds the commit, with the precondition that the host has not been unlinked or linked again. */
+    /** Builds the commit, with the precondition that the host has not been unlinked or relinked in the meantime. */
     private Commit change(Member member, HostFacts facts, Optional<MovedHost> move) {
         List<Change> changes = new ArrayList<>();
         changes.add(new Change.Describe(new Member(member.id(), member.key(), facts, member.link())));
@@ -191,8 +194,8 @@ public final class HostFactsUpdater {
     }
 
     /**
-     * Whether any active network interface has an external address. If so, a host that advertises only loopback was
-     * configured that way.
+     * Whether any active network interface has an external address. If so, a host that advertises only loopback
+     * addresses must have been configured to do so.
      */
     public static boolean isOnline() {
         try {
@@ -208,7 +211,10 @@ public final class HostFactsUpdater {
         return false;
     }
 
-    /** Whether the host has only loopback addresses, as when its cable is unplugged. Other hosts cannot use those. */
+    /**
+     * Whether the host has only loopback addresses, for example because its cable is unplugged. Other hosts cannot
+     * connect to such addresses.
+     */
     private static boolean isOnLoopback(HostFacts facts) {
         return facts.addresses().stream()
                 .allMatch(ip -> IpLiteral.parse(ip)

@@ -42,7 +42,7 @@ final class JoinAcknowledgement {
         this.facts = services.group().slice(PairingSliceValue.SLICE, PairingSliceValue.class);
     }
 
-    /** Retries until the leader accepts the confirmation. If that fails, this host leaves the group again. */
+    /** Retries until the leader accepts the confirmation. If it never does, this host leaves the group. */
     void confirm(HostId leader, Endpoint endpoint, Invitation invitation) throws IOException {
         RetryPolicy retry = new RetryPolicy(services, closed);
         while (true) {
@@ -52,7 +52,7 @@ final class JoinAcknowledgement {
             } catch (IOException e) {
                 boolean removed = e instanceof RefusedException refused && refused.refusal() == Refusal.HOST_UNKNOWN;
                 if (removed || !retry.awaitNextAttempt()) {
-                    if (closed.getCount() > 0) { // if the agent is stopping, it confirms after its restart
+                    if (closed.getCount() > 0) { // if the agent is stopping, it will confirm after it restarts
                         leaving.leave(LeaveNotice.to(invitation, services.self()));
                     }
                     throw RetryPolicy.interrupted(e);
@@ -61,7 +61,7 @@ final class JoinAcknowledgement {
         }
     }
 
-    /** Sends a confirmation that an agent shutdown interrupted. Returns the delay until the next attempt. */
+    /** Resends a confirmation that was interrupted by an agent shutdown. Returns the delay until the next attempt. */
     Duration round() {
         GroupView view = services.group().view();
         Optional<Member> self = view.member(view.self());

@@ -31,7 +31,7 @@ final class LeaderRediscovery {
         this.eligibility = eligibility;
     }
 
-    /** Whether the token was issued by this host's leader while that leader was lost. */
+    /** Whether the token was issued by this host's leader and was pasted while that leader was unreachable. */
     boolean issued(PairingToken token) {
         GroupView view = services.group().view();
         boolean own =

@@ -87,7 +87,7 @@ public final class LinkClient implements Closeable {
         return runs().stream().anyMatch(run -> !run.isFinished());
     }
 
-    /** Returns the refusal for actions that must wait for the current link, or empty if no link is in progress. */
+    /** Returns the reason for refusing actions while a link is in progress, or empty if no link is in progress. */
     public Optional<Reason> running() {
         return isRunning()
                 ? Optional.of(new Reason(Refusal.LINK_IN_PROGRESS, "This host is currently being linked"))
@@ -173,7 +173,7 @@ public final class LinkClient implements Closeable {
         try {
             Audit.Action<String> work = () -> rediscover ? find(run, token) : link(run, token);
             String done = services.audit().call(actor, JOIN, token.issuer().value(), work, detail -> detail);
-            LOG.info("{} ({}), by {}", done, token.issuer(), actor.name());
+            LOG.info("{} ({}), as requested by {}", done, token.issuer(), actor.name());
             run.completed();
         } catch (RefusedException e) {
             LOG.info(
@@ -207,7 +207,9 @@ public final class LinkClient implements Closeable {
         return "Linked to " + run.view().leader() + " at " + admitted.leader();
     }
 
-    /** Fails the link after an unexpected error. Otherwise this host would refuse all further link actions. */
+    /**
+     * Marks the link as failed after an unexpected error. Otherwise this host would refuse all further link actions.
+     */
     private void failUnexpectedly(LinkProgress run, PairingToken token, Actor actor, String prefix, Throwable e) {
         RefusedException refusal = new RefusedException(Refusal.INTERNAL, prefix + e, e);
         try {
@@ -319,7 +321,7 @@ public final class LinkClient implements Closeable {
         return HostId.of(Base64.getDecoder().decode(member.key())).equals(member.id());
     }
 
-    /** Confirms a link that an agent shutdown left unconfirmed. Returns the delay until the next attempt. */
+    /** Confirms a link that was left unconfirmed by an agent shutdown. Returns the delay until the next attempt. */
     public Duration round() {
         return isRunning() ? ReconcileLoop.IDLE : confirmation.round();
     }

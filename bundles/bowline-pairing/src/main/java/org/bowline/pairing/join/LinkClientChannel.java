@@ -74,7 +74,7 @@ public final class LinkClientChannel implements Closeable {
         stream.send("hello", hello, mac);
         PairingMessages.Welcome welcome = receiveVerified("welcome", PairingMessages.Welcome.class);
         if (welcome.facts() == null || welcome.group() == null) {
-            throw new IOException("the welcome message has no host facts or no group id");
+            throw new IOException("the welcome message is missing the host facts or the group id");
         }
         return welcome;
     }
@@ -86,7 +86,8 @@ public final class LinkClientChannel implements Closeable {
     }
 
     /**
-     * Reports to the leader why this host is aborting. The leader may already have disconnected for the same reason.
+     * Tells the leader why this host is aborting the link. The leader may already have disconnected for the same
+     * reason.
      */
     void refuse(RefusedException refusal) {
         try {

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * host.
  */
 public final class LinkServer {
-    /** How long a host whose response was lost may retry with the same key and token. */
+    /** How long a host that did not receive the leader's response may retry with the same key and token. */
     static final Duration RETRY_WINDOW = Duration.ofSeconds(60);
 
     /** The total timeout for connecting back to the joining host, across all of its endpoints. */
@@ -66,7 +66,7 @@ public final class LinkServer {
     private final IncomingLinks incoming;
     private final SecureRandom random = new SecureRandom();
 
-    /** Held while a token is consumed and its host admitted, so that a retry sees the final outcome. */
+    /** Held while a token is being consumed and the host admitted, so that a retry sees the final outcome. */
     private final Object admitting = new Object();
 
     public LinkServer(
@@ -86,11 +86,11 @@ public final class LinkServer {
         this.incoming = incoming;
     }
 
-    /** Runs the whole exchange that a hello message starts. Throws the refusal if the host is not admitted. */
+    /** Runs the whole exchange, starting from a hello message. Throws a refusal if the host is not admitted. */
     public void serve(PairingChannel stream, PairingMessages.Envelope first) throws IOException {
         PairingMessages.Hello hello = stream.body(first, PairingMessages.Hello.class);
         if (hello.token() == null || hello.nonce() == null || !LinkRules.isValid(hello.facts())) {
-            throw new IOException("the hello message has no token, no nonce or invalid host facts");
+            throw new IOException("the hello message is missing its token or nonce, or has invalid host facts");
         }
         Exchange exchange = new Exchange(
                 stream, hello.limitEndpoints(), stream.channel().remote().ip());
@@ -182,9 +182,9 @@ public final class LinkServer {
             }
         }
 
-        /** Refuses before the token is consumed if the group cannot currently accept changes. */
+        /** Refuses the link before the token is consumed if the group cannot currently accept changes. */
         private void requireAdmitting() throws RefusedException {
-            if (!eligibility.follows()) { // on a follower, the invalid token is the more useful error
+            if (!eligibility.follows()) { // on a follower, "invalid token" is the more useful error
                 RefusedException.throwIf(eligibility.cannotChange());
             }
         }
@@ -250,7 +250,8 @@ public final class LinkServer {
         }
 
         /**
-         * Detects a copied key. The joining host is unlinked, so an active member with its key must be another machine.
+         * Detects a copied key. The joining host is not linked yet, so an active member with the same key must be a
+         * different machine.
          */
         private Check checkUniqueKey(GroupView view) {
             Optional<HostFacts> other = view.member(peer)

@@ -72,7 +72,7 @@ public final class MemberAdmission {
             expel(host, invitation.link(), Actor.SYSTEM);
             throw new RefusedException(
                     Refusal.PAIRING_INTERRUPTED,
-                    "Cannot import the data of " + described.name() + ": " + e.getMessage(),
+                    "Cannot import the data from " + described.name() + ": " + e.getMessage(),
                     e);
         }
     }
@@ -103,7 +103,7 @@ public final class MemberAdmission {
         return group.commit(new Commit(changes, preconditions, Actor.SYSTEM));
     }
 
-    /** Returns what the group already has, by module. */
+    /** Returns each module's inventory of the data that the group already has. */
     Map<String, byte[]> inventories() {
         Map<String, byte[]> inventories = new HashMap<>();
         participants.get().forEach(participant -> inventories.put(participant.module(), participant.inventory()));
@@ -129,7 +129,7 @@ public final class MemberAdmission {
     /** Records that the member has stored its membership. Returns false if it had already confirmed. */
     public boolean confirm(HostId host, long link) throws IOException {
         if (!isLinked(host, link)) {
-            throw new RefusedException(Refusal.HOST_UNKNOWN, host + " is not a member with link " + link);
+            throw new RefusedException(Refusal.HOST_UNKNOWN, host + " is not a member with link number " + link);
         }
         String joining = PairingSliceValue.joining(host);
         if (facts.get(joining).isEmpty()) {
@@ -141,7 +141,7 @@ public final class MemberAdmission {
         return true;
     }
 
-    /** Ends the host's free retries, so that its next link with a reusable token counts as a new use. */
+    /** Revokes the host's right to retry, so that its next link with a reusable token counts as a new use. */
     private List<Change> endRetries(HostId host) {
         return facts.all().keySet().stream()
                 .filter(key -> key.startsWith(PairingSliceValue.USE) && key.endsWith("/" + host))
@@ -149,7 +149,7 @@ public final class MemberAdmission {
                 .toList();
     }
 
-    /** Whether the host is a member under the given link number, rather than under a later one. */
+    /** Whether the host is a member with the given link number, rather than a later one. */
     public boolean isLinked(HostId host, long link) {
         return group.view().member(host).filter(now -> now.link() == link).isPresent();
     }
@@ -161,8 +161,8 @@ public final class MemberAdmission {
     /**
      * Removes a host from the group.
      *
-     * <p>Does nothing unless the host is a member under the given link number. The commit requires that no cluster has
-     * started to use the host in the meantime.
+     * <p>Does nothing unless the host is a member with the given link number. The commit succeeds only if no cluster
+     * has started using the host in the meantime.
      *
      * @throws RefusedException {@code IN_USE} if the host is a cluster node, {@code NOT_FOLLOWER} if it is a voter
      */
@@ -174,7 +174,7 @@ public final class MemberAdmission {
     private long commitExpulsion(HostId host, long link, Actor actor) throws IOException {
         Precondition free = usage.unchanged();
         if (usage.cluster().flatMap(cluster -> cluster.node(host)).isPresent()) {
-            throw new RefusedException(Refusal.IN_USE, "The host is a node of the group's cluster");
+            throw new RefusedException(Refusal.IN_USE, "The host is a node in the group's cluster");
         }
         if (group.view().voters().contains(host)) {
             throw new RefusedException(Refusal.NOT_FOLLOWER, "A leader cannot be unlinked");

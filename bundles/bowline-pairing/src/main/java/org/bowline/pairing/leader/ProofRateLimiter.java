@@ -25,7 +25,7 @@ final class ProofRateLimiter {
     private record Failure(String address, HostId key, long at) {}
 
     private final LongSupplier nanos;
-    private final Deque<Failure> failures = new ArrayDeque<>(); // guarded by this, as are the counts
+    private final Deque<Failure> failures = new ArrayDeque<>(); // guarded by this, as are the maps below
     private final Map<String, Integer> byAddress = new HashMap<>();
     private final Map<HostId, Integer> byKey = new HashMap<>();
 

@@ -17,9 +17,9 @@ import org.bowline.pairing.state.PairingSliceValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token that is verified by a {@link TokenAuthority}. The pairing module tracks which hosts have used the token
- * without confirming yet, so that a confirmation ends their free retries even while the authority's module is being
- * replaced.
+ * A token that is verified by a {@link TokenAuthority}. The pairing module itself tracks which hosts have used the
+ * token but not yet confirmed, so that a confirmation revokes the right to retry even while the authority's module is
+ * being replaced.
  */
 record ReusableToken(TokenAuthority authority, Slice<PairingSliceValue> facts, String name, String hash) {
     private static final Pattern KEY = Pattern.compile(PairingSliceValue.USE + "([^/]+)/(.+)/[^/]+");
@@ -28,7 +28,7 @@ record ReusableToken(TokenAuthority authority, Slice<PairingSliceValue> facts, S
     static ReusableToken find(
             @Nullable TokenAuthority authority, Slice<PairingSliceValue> facts, String name, byte[] secret)
             throws RefusedException {
-        String hash = Sha256.hex(secret); // not secret, so comparing it needs no constant time
+        String hash = Sha256.hex(secret); // the hash is not secret, so no constant-time comparison is needed
         if (authority == null) {
             throw new RefusedException(
                     Refusal.JOIN_TOKEN_REFUSED, "The join token module is not running on the leader");

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * Leadership is stored in the replicated log, so it survives a restart.
  */
 public final class TokenIssuingMode {
-    /** How long an admitted host has to confirm. */
+    /** How long an admitted host has to confirm its link. */
     static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenIssuingMode.class);
@@ -150,8 +150,8 @@ public final class TokenIssuingMode {
     }
 
     /**
-     * Stops token generation. Every admission rewrites the leader entry, so a concurrent admission makes the commit
-     * conflict, and the retry is then refused because the leader has a follower.
+     * Stops token generation. Every admission rewrites the leader entry, so a concurrent admission causes the commit to
+     * fail with a conflict. The retry is then refused because the leader now has a follower.
      */
     public void stop(Actor actor) throws IOException {
         Attempt.retryOnConflict(() -> {
@@ -168,12 +168,12 @@ public final class TokenIssuingMode {
     }
 
     /**
-     * Makes this host the leader in place of leaders that are no longer voters, for example after a takeover. The
-     * commit requires their entries to be unchanged. If it fails, the next round retries.
+     * Makes this host the leader, replacing any leaders that are no longer voters, for example after a takeover. The
+     * commit requires their entries to be unchanged. If it fails, it is retried in the next round.
      */
     public void replaceLostLeaders(Actor actor) {
         Map<String, Entry<PairingSliceValue>> all =
-                facts.all(); // read before the view, so new leaders are voters in it
+                facts.all(); // read before the view, so that it lists any new leader as a voter
         GroupView view = eligibility.group();
         if (!view.voters().equals(Set.of(services.self())) || view.challenge().isPresent()) {
             return;

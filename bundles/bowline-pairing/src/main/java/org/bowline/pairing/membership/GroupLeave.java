@@ -46,7 +46,7 @@ public final class GroupLeave {
     private final PendingLeaveNotices notices;
     private final Map<LeaveNotice, Backoff> retries = new HashMap<>(); // accessed only by the reconcile thread
 
-    /** Held while this host leaves, so that an unlink cannot race with a removal by the leader. */
+    /** Held while this host is leaving, so that an unlink cannot race with a removal by the leader. */
     private final Object leaving = new Object();
 
     public GroupLeave(PairingServices services, PendingLeaveNotices notices) {
@@ -128,7 +128,10 @@ public final class GroupLeave {
         return failures % 2 == 0 ? 0 : failures + 1;
     }
 
-    /** Completes a leave that an agent shutdown interrupted, unless another thread has just completed it. */
+    /**
+     * Finishes leaving the group after an agent shutdown interrupted the process, unless another thread has just done
+     * so.
+     */
     private void finish(LeaveNotice notice) throws IOException {
         synchronized (leaving) {
             if (notices.open().contains(notice)) {
@@ -141,7 +144,8 @@ public final class GroupLeave {
      * Sends the notice to each of its targets in turn until one acknowledges it. The targets share the timeout, but
      * each gets at least half of it while time remains, because a very short attempt would be useless.
      *
-     * @param first how many targets to move to the end, so that unreachable ones cannot starve the rest
+     * @param first the number of targets to move to the end of the list, so that unreachable targets cannot starve the
+     *     rest
      * @return true if the notice no longer needs to be delivered
      * @throws RefusedException if this host is not allowed to leave
      */

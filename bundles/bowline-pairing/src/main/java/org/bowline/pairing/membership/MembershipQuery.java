@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether this host is still a member when it receives no feed or, as a leader, cannot reach any member. It may
- * have been removed, or another host may have taken over the group. Not thread-safe.
+ * Checks whether this host is still a member when it is not receiving the feed or, as a leader, cannot reach any
+ * member. The host may have been removed, or another host may have taken over the group. Not thread-safe.
  */
 public final class MembershipQuery {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipQuery.class);
@@ -45,8 +45,8 @@ public final class MembershipQuery {
     }
 
     /**
-     * Checks once and returns the delay until the next round. A leader may close its channels before it can notify a
-     * removed host, so a disconnected feed triggers a query just as a refused one does.
+     * Runs one check and returns the delay until the next round. A leader may close its channels before it can notify a
+     * removed host, so a query is sent when the feed is disconnected as well as when it is refused.
      */
     public Duration round() {
         GroupView view = services.group().view();
@@ -132,9 +132,9 @@ public final class MembershipQuery {
     }
 
     /**
-     * Whether the status shows that this host was removed. It must refer to this group and be newer than this host's
-     * link. A newer link also counts if this host was restored from a backup; any other host may simply not have
-     * received its own link entry yet.
+     * Whether the status shows that this host was removed. The status must refer to this group and be newer than this
+     * host's link. A membership with a newer link number also counts as a removal, but only if this host was restored
+     * from a backup; any other host may simply not have received its own link entry yet.
      */
     private boolean wasRemoved(GroupView view, MembershipStatus status) {
         long link = view.member(view.self()).map(Member::link).orElse(0L);

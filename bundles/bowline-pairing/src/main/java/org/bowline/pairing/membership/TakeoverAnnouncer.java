@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Propagates a takeover. The new leader announces it to every member that does not follow it yet. The former leader
+ * Propagates a takeover. The new leader announces it to every member that is not following it yet. The former leader
  * polls its members, and becomes a follower if it was down and most of them follow the new leader. Only {@link #round}
- * blocks on other hosts.
+ * blocks on network I/O.
  */
 public final class TakeoverAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverAnnouncer.class);
@@ -43,7 +43,7 @@ public final class TakeoverAnnouncer {
     private static final int MAX_REFUSALS = 1000;
     private static final Duration REPORT_TTL = Duration.ofMinutes(1);
 
-    /** The time that one round may spend calling other hosts, because it delays the thread's other work. */
+    /** The maximum time that one round may spend calling other hosts, since the calls delay the thread's other work. */
     private static final Duration BUDGET = Duration.ofSeconds(5);
 
     private final PairingServices services;
@@ -170,8 +170,8 @@ public final class TakeoverAnnouncer {
     /**
      * Whether this leader should step down without asking its operator. A majority of the members is not enough,
      * because anyone with a join token can link any number of hosts. This host must also have been down, or another
-     * leader must vouch for the takeover. Downtime of one of several leaders does not count while the others had a
-     * quorum.
+     * leader must vouch for the takeover. If there are several leaders, one leader's downtime does not count as long as
+     * the others had a quorum.
      */
     private boolean followsAutomatically(GroupView view, Takeover challenge, List<HostId> others) {
         supporters.keySet().retainAll(others);

@@ -1,4 +1,4 @@
-/** Ends or transfers a membership: leaving, removal and takeover. */
+/** Changes to an existing membership: leaving a group, being removed from it, and takeovers. */
 @NullMarked
 package org.bowline.pairing.membership;
 

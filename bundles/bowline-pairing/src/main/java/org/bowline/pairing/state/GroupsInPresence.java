@@ -42,7 +42,7 @@ public record GroupsInPresence(Map<HostId, PresenceReport> reports) {
         return reportOf(host).filter(PresenceReport::reachable).isPresent();
     }
 
-    /** Whether this host has detected a second machine at the given address that uses the host's key. */
+    /** Whether this host has detected a second machine at the given address that is using the given host's key. */
     public boolean isCopy(HostId host, HostId self, String address) {
         return reportOf(self).flatMap(own -> own.text(Presence.COPIES)).stream()
                 .flatMap(String::lines)

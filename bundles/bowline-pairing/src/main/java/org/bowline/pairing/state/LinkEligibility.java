@@ -43,7 +43,7 @@ public final class LinkEligibility {
         return usage;
     }
 
-    /** Whether the cluster makes this host a leader; empty if there is no cluster. */
+    /** Whether this host is a leader according to the cluster; empty if there is no cluster. */
     private Optional<Boolean> leadsCluster() {
         return usage.leaders().map(leaders -> leaders.contains(services.self()));
     }
@@ -71,7 +71,7 @@ public final class LinkEligibility {
         return leading().isPresent();
     }
 
-    /** Whether this host generates tokens: it must be a leader that can currently admit hosts. */
+    /** Whether this host is generating tokens, which requires it to be a leader that can currently admit hosts. */
     public boolean issuesTokens() {
         return leads() && cannotLead().isEmpty();
     }
@@ -96,7 +96,7 @@ public final class LinkEligibility {
         return named.isEmpty() && !view.voter() ? view.voters() : named;
     }
 
-    /** The leader that this host follows. */
+    /** Returns the leader that this host follows. */
     public Optional<HostId> leader() {
         GroupView view = group();
         return view.voter()

@@ -78,7 +78,7 @@ public final class LinkRules {
         return Optional.empty();
     }
 
-    /** Whether all facts that the rules need are present and printable. Facts from another host are untrusted. */
+    /** Whether all facts required by the rules are present and printable. Facts from another host are untrusted. */
     public static boolean isValid(@Nullable HostFacts facts) {
         return facts != null
                 && facts.deploymentMode() != null
@@ -120,8 +120,8 @@ public final class LinkRules {
     }
 
     /**
-     * Limits the host's endpoints to as many as fit in a presence value. The limit also applies to the facts that a
-     * host sends when it links.
+     * Truncates the host's endpoint list so that its facts fit in a presence value. The same limit applies to the facts
+     * that a host sends when it links.
      */
     public static HostFacts limitEndpoints(HostFacts facts) {
         List<Endpoint> all = facts.endpoints();

@@ -50,7 +50,7 @@ public record PairingServices(
         return identity.certificate().getPublicKey().getEncoded();
     }
 
-    /** @throws RefusedException {@code HOST_UNKNOWN} */
+    /** @throws RefusedException {@code HOST_UNKNOWN} if the host is not a member */
     public Member member(HostId id) throws RefusedException {
         return group.view()
                 .member(id)

@@ -57,9 +57,10 @@ public record PairingToken(
     }
 
     /**
-     * Explains the origin of a token that has this host's key. It may come from another host with a copied disk.
+     * Explains the origin of a token that contains this host's key. The token may have been issued by another host
+     * whose disk was copied.
      *
-     * @param known whether this host remembers issuing the token; its address may have changed since then
+     * @param known whether this host remembers issuing the token; the host's address may have changed since then
      */
     public String describeIssuer(HostFacts self, boolean known) {
         boolean here = known || self.addresses().stream().anyMatch(addresses::contains);

@@ -30,13 +30,13 @@ import org.bowline.base.json.StrictJson;
 public final class TokenCodec {
     public static final int MAX_LENGTH = 400;
 
-    /** The maximum length of pasted text that is searched for a token. */
+    /** The maximum length of pasted text in which to search for a token. */
     private static final int MAX_PASTED = 8192;
 
     /** Matches characters that may split or surround a token. A token's base64 contains only letters and digits. */
     private static final String BREAK = "[^A-Za-z0-9]";
 
-    /** Matches the start of a token, the base64 of <code>{"v":</code>, even if it is split. */
+    /** Matches the start of a token (the base64 encoding of <code>{"v":</code>), even if it is split. */
     private static final Pattern BEGIN = Pattern.compile(String.join(BREAK + "*", "eyJ2Ijo".split("")));
 
     private static final int VERSION = 1;
@@ -81,7 +81,7 @@ public final class TokenCodec {
         if (text.length() > MAX_LENGTH) {
             throw new RefusedException(
                     Refusal.TOKEN_TOO_LONG,
-                    "The text has " + text.length() + " characters, but a token has at most " + MAX_LENGTH);
+                    "The text is " + text.length() + " characters long; the limit for a token is " + MAX_LENGTH);
         }
         JsonNode root = parse(text);
         if (!root.path("v").isInt() || root.path("v").intValue() != VERSION) {

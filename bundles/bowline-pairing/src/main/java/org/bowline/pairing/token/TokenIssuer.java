@@ -23,7 +23,7 @@ import org.bowline.api.identity.HostId;
  * <p>Thread-safe and non-blocking.
  */
 public final class TokenIssuer {
-    /** How long an invalid token is remembered, so that a host that presents it gets a specific error. */
+    /** How long an invalidated token is remembered, so that a host presenting it receives a specific error. */
     static final Duration RETENTION = Duration.ofMinutes(15);
 
     /**
@@ -114,7 +114,10 @@ public final class TokenIssuer {
                 && token.group().equals(fitted.group());
     }
 
-    /** Returns the token with the given address first. The last address is dropped if it no longer fits. */
+    /**
+     * Returns a copy of the token with the given address listed first. The last address is dropped if it no longer
+     * fits.
+     */
     public IssuedToken withFirstAddress(IssuedToken issued, String first) {
         List<String> addresses = new ArrayList<>(issued.token().addresses());
         addresses.remove(first);
@@ -145,7 +148,10 @@ public final class TokenIssuer {
         invalidateIf(issued -> true, State.STOPPED);
     }
 
-    /** Invalidates all tokens if generation is off. Checks under the lock, so that a newly issued token stays valid. */
+    /**
+     * Invalidates all tokens if token generation is off. The check is made under the lock, so that a newly issued token
+     * stays valid.
+     */
     public synchronized void stopUnless(BooleanSupplier issuesTokens) {
         if (!issuesTokens.getAsBoolean()) {
             stop();

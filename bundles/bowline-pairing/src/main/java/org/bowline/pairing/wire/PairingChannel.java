@@ -22,7 +22,7 @@ import org.bowline.base.json.Json;
 public final class PairingChannel implements Closeable {
     public static final String PROTOCOL = "pair/1";
 
-    /** The maximum message size in bytes: enough for a 1 MiB offer and a few small ones, in base64. */
+    /** The maximum message size in bytes: enough for one 1 MiB offer and a few small ones after base64 encoding. */
     static final int MAX_MESSAGE = 2 << 20;
 
     private static final int MAX_FIRST = 64 << 10;
@@ -30,7 +30,7 @@ public final class PairingChannel implements Closeable {
     /** The read timeout. It is generous because the other host may be waiting for a commit. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(12);
 
-    /** The time that an untrusted host has to send its complete first message. */
+    /** How long an untrusted host has to send its entire first message. */
     private static final Duration FIRST_MESSAGE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Channel channel;
@@ -80,7 +80,7 @@ public final class PairingChannel implements Closeable {
                 .orElseThrow(() -> new EOFException("the other side closed the channel"));
         PairingMessages.Envelope envelope = Json.read(bytes, PairingMessages.Envelope.class);
         if (envelope.kind() == null || envelope.body() == null || envelope.mac() == null) {
-            throw new IOException("the pairing message has no kind, body or MAC");
+            throw new IOException("the pairing message is missing its kind, body or MAC");
         }
         return envelope;
     }

@@ -38,16 +38,16 @@ public final class PairingMessages {
      */
     public record Hello(
             String token, String group, byte[] nonce, HostFacts facts, boolean looking, byte @Nullable [] secret) {
-        /** Returns a copy whose endpoints are limited to the maximum for a member. */
+        /** Returns a copy with its endpoints truncated to the maximum allowed for a member. */
         public Hello limitEndpoints() {
             return new Hello(token, group, nonce, LinkRules.limitEndpoints(facts), looking, secret);
         }
     }
 
     /**
-     * The leader describes its group, and the outcome of its checks.
+     * The leader's description of its group, and the results of its checks.
      *
-     * @param inventories what the group already has, by module; empty in a preview
+     * @param inventories each module's inventory of the data that the group already has; empty in a preview
      */
     public record Welcome(
             byte[] nonce,
@@ -63,7 +63,7 @@ public final class PairingMessages {
         }
     }
 
-    /** The outcome of one rule on the leader; no refusal means that it passed. */
+    /** The result of checking one rule on the leader. The refusal is empty if the check passed. */
     public record Outcome(String title, String detail, String refusal) {
         public static Outcome of(Check check) {
             return new Outcome(
@@ -90,7 +90,7 @@ public final class PairingMessages {
     /** The request was refused. */
     record Refused(String refusal, String detail) {}
 
-    /** Confirms a link or announces a leave. The link number identifies the membership. */
+    /** Confirms a link, or announces that the sender is leaving. The link number identifies the membership. */
     public record Member(String group, long link) {}
 
     /** Announces a takeover. The recipient responds with {@code done} if it follows or records the takeover. */

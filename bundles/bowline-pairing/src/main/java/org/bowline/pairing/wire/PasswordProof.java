@@ -9,11 +9,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Proves knowledge of the one-time password, bound to all messages so far, without sending the password.
+ * Proves knowledge of the one-time password without sending it. The proof is bound to all messages exchanged so far.
  *
- * <p>The key of each message is HKDF-SHA256 (RFC 5869) of the one-time password, with the group id as salt and
- * {@code bowline pair/1 <message>} as info. Its MAC is HMAC-SHA256 over both hosts' public keys (joining host first)
- * and the bodies of all messages up to and including this one, each prefixed with its length.
+ * <p>The key for each message is derived from the one-time password using HKDF-SHA256 (RFC 5869), with the group id as
+ * salt and {@code bowline pair/1 <message>} as info. The MAC is HMAC-SHA256 over both hosts' public keys (joining host
+ * first) and the bodies of all messages up to and including this one, each prefixed with its length.
  */
 public final class PasswordProof {
     private static final String ALGORITHM = "HmacSHA256";

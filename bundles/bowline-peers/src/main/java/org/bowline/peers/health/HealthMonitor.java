@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs every {@link HealthCheck} every five seconds and publishes the result in presence. Owns the thread
- * {@code bowline-health}.
+ * Runs all {@link HealthCheck}s every five seconds and publishes the result in presence. Owns the thread {@code
+ * bowline-health}.
  */
 @Component(service = {})
 public final class HealthMonitor {
@@ -38,7 +38,7 @@ public final class HealthMonitor {
     private final Presence presence;
     private final ScheduledThreadPoolExecutor timer = ThreadPools.timer("bowline-health");
 
-    @Activate // wiring only; no thread runs before start
+    @Activate // wiring only; no threads run until start()
     public HealthMonitor(@Reference Presence presence) {
         this.presence = presence;
     }
@@ -77,7 +77,10 @@ public final class HealthMonitor {
         return new HealthReport(HealthReport.State.UNHEALTHY, join(reasons), join(fixes));
     }
 
-    /** Truncates the texts until the report fits, because a character may take several bytes. */
+    /**
+     * Encodes the report, shortening its text until it fits. A character limit is not enough, because a character may
+     * take several bytes.
+     */
     private byte[] encode(HealthReport report) {
         byte[] json = Json.bytes(report);
         for (int maxLength = MAX_LENGTH; json.length > Presence.MAX_VALUE; maxLength /= 2) {

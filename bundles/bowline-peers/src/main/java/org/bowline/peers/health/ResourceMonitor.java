@@ -37,13 +37,13 @@ public final class ResourceMonitor {
     private final Path proc;
     private final ScheduledThreadPoolExecutor timer = ThreadPools.timer("bowline-resources");
 
-    // Only the timer's thread uses these fields. The first measurement of the CPU covers the time since boot.
+    // These fields are accessed only by the timer thread. The first CPU measurement covers the time since boot.
     private Optional<HostResources> published = Optional.empty();
     private long totalTicks;
     private long idleTicks;
     private boolean failing;
 
-    @Activate // wiring only; no thread runs before start
+    @Activate // wiring only; no threads run until start()
     public ResourceMonitor(@Reference Presence presence, @Reference Host host) {
         this(presence, host.data(), Path.of("/proc"));
     }
@@ -65,7 +65,7 @@ public final class ResourceMonitor {
         presence.publish(HostResources.KEY, new byte[0]);
     }
 
-    /** Measures once. If that fails, the published values are removed, so that they are shown as unknown. */
+    /** Takes one measurement. If it fails, the published values are removed so that they are shown as unknown. */
     void round() {
         try {
             HostResources current = measure();
@@ -108,7 +108,7 @@ public final class ResourceMonitor {
         return (int) Math.max(0, Math.min(100, 100 * busy / Math.max(1, elapsed)));
     }
 
-    /** Returns the first numbers of the line that starts with the label. */
+    /** Returns the first {@code count} numbers on the line that starts with the label. */
     private static List<Long> numbers(List<String> lines, String label, int count) throws IOException {
         String line = lines.stream()
                 .filter(candidate -> candidate.startsWith(label))

@@ -15,9 +15,9 @@ final class ChannelState {
     String boot; // the peer's boot id; null until its first message
 
     long lastMessage; // nanoTime
-    long beat = -1; // the highest received
-    int beats; // number received
-    long sentUpTo; // revision of the table
+    long beat = -1; // the highest heartbeat number received
+    int beats; // the number of heartbeats received
+    long sentUpTo; // the last table revision sent to the peer
     volatile boolean copy; // the peer is a copy of another machine, so its messages are ignored
     boolean outdated; // the peer has restarted and uses another channel
 

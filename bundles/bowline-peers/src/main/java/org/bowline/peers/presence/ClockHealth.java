@@ -17,7 +17,7 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component
 public final class ClockHealth implements HealthCheck {
-    /** Many programs tolerate one minute of skew when they check a certificate or a sign-in. */
+    /** Many programs tolerate up to one minute of clock skew when they validate a certificate or a sign-in. */
     private static final long MAX_SKEW = 60; // seconds
 
     private final Presence presence;

@@ -11,11 +11,14 @@ import org.bowline.api.identity.HostId;
 
 /**
  * Distinguishes a restarted host from two machines that share a key, for example after a disk was cloned. After a
- * restart, the previous boot id never sends again, so alternating boot ids indicate a copy. The instance that was seen
- * first is treated as the original. Guarded by the {@link PresenceTable}.
+ * restart, the previous boot id is never seen again, so alternating boot ids indicate a copy. The instance that was
+ * seen first is treated as the original. Guarded by the {@link PresenceTable}.
  */
 final class CopyDetector {
-    /** How often each boot id must reappear, since the last message of a stopped agent may arrive late. */
+    /**
+     * How many times each boot id must reappear. Once is not enough, because a stopped agent's last message may arrive
+     * late.
+     */
     private static final int MIN_REAPPEARANCES = 2;
 
     private static final int MAX_BOOT_IDS = 8; // boot ids remembered per host

@@ -20,9 +20,9 @@ final class HeartbeatBatch {
     private final PresenceTable table;
     private final PresenceMessageCodec codec;
     private final boolean isBeat;
-    private final Map<Long, Batch> batches = new HashMap<>(); // by the revision they start from
+    private final Map<Long, Batch> batches = new HashMap<>(); // keyed by starting revision
 
-    /** @param isBeat whether peers for which nothing changed get a heartbeat */
+    /** @param isBeat whether to send a heartbeat even to peers with no pending changes */
     HeartbeatBatch(PresenceTable table, PresenceMessageCodec codec, boolean isBeat) {
         this.table = table;
         this.codec = codec;

@@ -65,7 +65,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private ClockDifference clock = new ClockDifference(0); // ticker thread only
     private Subscription trustWatch = () -> {};
 
-    @Activate // wiring only; no thread runs before start
+    @Activate // wiring only; no threads run until start()
     public HeartbeatPresence(
             @Reference Peers peers,
             @Reference Trust trust,
@@ -76,8 +76,8 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     }
 
     /**
-     * Gives each start of this module its own boot id. The change counter restarts at 1, so other hosts would discard
-     * updates under a known id as stale.
+     * Gives each start of this module its own boot id. The change counter restarts at 1, so other hosts would otherwise
+     * discard the new updates as stale.
      */
     private static String uniqueBootId(String bootId) {
         return bootId + "." + Long.toHexString(ThreadLocalRandom.current().nextLong());
@@ -129,11 +129,11 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
 
     private static void check(String key, byte[] value) {
         if (key.isBlank() || key.length() > PresenceMessageCodec.MAX_KEY) {
-            throw new IllegalArgumentException("invalid presence key of " + key.length() + " characters: " + key);
+            throw new IllegalArgumentException("invalid presence key (" + key.length() + " characters): " + key);
         }
         if (value.length > MAX_VALUE) {
             throw new IllegalArgumentException(
-                    "the value of " + key + " has " + value.length + " bytes, expected at most " + MAX_VALUE);
+                    "the value of " + key + " is " + value.length + " bytes long, expected at most " + MAX_VALUE);
         }
     }
 
@@ -220,7 +220,10 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         }
     }
 
-    /** A failure detector collects the progress of all hosts, and sends it to all peers with its next heartbeat. */
+    /**
+     * Handles a progress update. A failure detector batches the progress of all hosts and sends it to all peers with
+     * its next heartbeat.
+     */
     private void progressed() {
         if (table.isDetector()) {
             progressPending.set(true);
@@ -249,7 +252,10 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         }
     }
 
-    /** A host that becomes standalone runs one last heartbeat to clear its reports about other hosts. */
+    /**
+     * Sends a heartbeat unless this host is standalone. A host that has just become standalone runs one last heartbeat
+     * to clear its reports about other hosts.
+     */
     private void beatUnlessStandalone() {
         boolean alone = onlyMember && links.open().isEmpty();
         if (!alone || !wasStandalone) {

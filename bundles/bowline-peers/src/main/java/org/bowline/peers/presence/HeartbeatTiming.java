@@ -6,10 +6,11 @@ import java.time.Duration;
  * The intervals and timeouts for heartbeats.
  *
  * @param beat the interval between heartbeats
- * @param silence the time without a message after which a host or leader is unreachable and its channel is closed
- * @param steady the number of consecutive heartbeats that make an unreachable host reachable again
+ * @param silence how long to wait for a message before a host or leader is considered unreachable and its channel is
+ *     closed
+ * @param steady the number of consecutive heartbeats required before an unreachable host is considered reachable again
  * @param ownPause the minimum interval between messages triggered by changes to this host's values
- * @param mergePause the minimum interval between a failure detector's messages triggered by any change
+ * @param mergePause the minimum interval between the messages that a failure detector sends in response to changes
  */
 record HeartbeatTiming(Duration beat, Duration silence, int steady, Duration ownPause, Duration mergePause) {
     /** With these defaults, a change on a follower reaches all hosts within 300 ms on an idle network. */

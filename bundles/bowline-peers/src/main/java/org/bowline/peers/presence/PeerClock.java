@@ -5,14 +5,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the offset of a peer's wall clock. Each side sends its own time and echoes the last time that it received,
+ * Estimates the offset of a peer's wall clock. Each side sends its own time and echoes the last timestamp it received,
  * so that network latency can be subtracted. Guarded by the {@link PresenceTable}.
  */
 final class PeerClock {
-    /** With a longer round trip, the estimate is unreliable. */
+    /** The longest round trip that still gives a reliable estimate. */
     private static final long MAX_ROUND_TRIP = 1000; // ms
 
-    private long peerTime; // by the peer's clock, ms
+    private long peerTime; // ms, according to the peer's clock
     private long receivedAt; // nanoTime
     private @Nullable Long ahead; // ms
 
@@ -24,7 +24,7 @@ final class PeerClock {
      */
     void update(PresenceMessage message, long wall, long now) {
         if (message.time() == 0) {
-            return; // older releases send no time
+            return; // older releases do not send a timestamp
         }
         peerTime = message.time();
         receivedAt = now;

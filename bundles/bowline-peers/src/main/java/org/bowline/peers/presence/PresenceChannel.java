@@ -14,7 +14,7 @@ final class PresenceChannel {
     final Channel channel;
     final ChannelState state;
     final boolean accepted;
-    volatile boolean received; // a message has arrived from the peer, not from a copy
+    volatile boolean received; // a message has arrived, and the sender is not a copy
     private final AtomicBoolean claimed = new AtomicBoolean();
     private final AtomicBoolean awaited = new AtomicBoolean();
     private volatile long writingSince; // nanoTime; 0 if no write is in progress
@@ -27,13 +27,13 @@ final class PresenceChannel {
     }
 
     /**
-     * Tries to claim the channel until the next {@link #write} ends. If the channel is busy, returns false, and the
-     * current write reports that another one is pending.
+     * Tries to claim the channel. The claim is held until the next {@link #write} completes. If the channel is busy,
+     * this returns false, and the write in progress will report that another write is pending.
      */
     boolean claim() {
         if (!tryClaim()) {
             awaited.set(true);
-            return tryClaim(); // the write may have ended before the flag was set
+            return tryClaim(); // the write may have finished before the flag was set
         }
         return true;
     }

@@ -13,7 +13,7 @@ import org.bowline.base.thread.ThreadPools;
 
 /**
  * The open presence channels and the small pool of {@code bowline-presence-send} threads that write to them.
- * Thread-safe. No call blocks.
+ * Thread-safe and non-blocking.
  */
 final class PresenceChannels {
     private static final int SENDERS = 2;

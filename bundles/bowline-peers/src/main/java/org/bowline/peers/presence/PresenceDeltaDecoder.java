@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.bowline.api.identity.HostId;
 
 /**
- * Expands the delta entries of one channel into full entries. It keeps the last entry of each host per channel, because
- * the table may hold different values from another channel. Not thread-safe.
+ * Expands the delta entries received on one channel into full entries. The last entry for each host is kept per
+ * channel, because the table may hold different values received on another channel. Not thread-safe.
  */
 final class PresenceDeltaDecoder {
     private final Map<HostId, PresenceMessage.Entry> last = new HashMap<>();

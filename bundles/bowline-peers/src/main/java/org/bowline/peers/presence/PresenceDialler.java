@@ -61,7 +61,7 @@ final class PresenceDialler {
                 reader.read(open, false);
             }
         } catch (IOException e) {
-            LOG.debug("No presence channel to {}", peer, e);
+            LOG.debug("Cannot open or read the presence channel to {}", peer, e);
         } catch (RuntimeException e) {
             LOG.warn("The presence channel to {} failed; retrying", peer, e);
         } finally {

@@ -17,11 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains a channel to every desired host. Urgent hosts are connected immediately. The others are connected a few at
- * a time after random delays, to avoid a connection storm when a group loses its leader.
+ * Maintains a channel to every desired host. Connections to urgent hosts are opened immediately. The others are opened
+ * a few at a time after random delays, to avoid a connection storm when a group loses its leader.
  *
- * <p>Owns one {@code bowline-presence-dial} thread per host that is connecting or connected. Thread-safe. No call
- * blocks.
+ * <p>Owns one {@code bowline-presence-dial} thread per pending or open connection. Thread-safe and non-blocking.
  */
 final class PresenceDiallers {
     private static final Logger LOG = LoggerFactory.getLogger(PresenceDiallers.class);
@@ -106,7 +105,10 @@ final class PresenceDiallers {
         dialler.pause = timer.schedule(() -> resume(dialler, pauses), millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Cancels the pause and returns whether there was one. Also invalidates a callback waiting for the monitor. */
+    /**
+     * Cancels the pause and returns whether one was pending. Also invalidates any callback that is already waiting for
+     * the lock.
+     */
     private static boolean endPause(PresenceDialler dialler) {
         Future<?> pause = dialler.pause;
         dialler.pause = null;

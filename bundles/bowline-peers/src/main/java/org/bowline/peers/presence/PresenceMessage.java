@@ -16,8 +16,8 @@ import org.bowline.api.identity.HostId;
  *     detector includes hosts other than itself
  * @param fresh the recently seen hosts; sent only between failure detectors
  * @param time the sender's wall clock time in ms, or 0 if not set
- * @param echo the last time that the sender received on this channel, or 0 if none
- * @param held how long ago the sender received that time, in ms
+ * @param echo the last timestamp that the sender received on this channel, or 0 if none
+ * @param held how long ago the sender received that timestamp, in ms
  * @param copy whether the sender knows that it is a copy of another machine
  * @param progress whether only progress changed; a failure detector forwards such changes with its next heartbeat
  */

@@ -25,10 +25,13 @@ final class PresenceMessageCodec {
     static final int MAX_KEY = 64; // characters
     static final int MAX_BOOT = 128; // characters
 
-    /** Larger than any real group. Limits the memory that a faulty leader can make this host use. */
+    /**
+     * The maximum number of hosts, which is more than any real group has. It limits the memory that a faulty leader can
+     * make this host use.
+     */
     static final int MAX_HOSTS = 4096;
 
-    private static final int MAX_FRAME = 1 << 20; // bytes, also after inflating
+    private static final int MAX_FRAME = 1 << 20; // bytes; also applies after decompression
     private static final byte COMPRESSED = 0;
 
     /** Encodes the message as a complete frame. */
@@ -60,8 +63,8 @@ final class PresenceMessageCodec {
     }
 
     /**
-     * Blocks until the next message arrives, and returns empty at the end of the stream. A message that exceeds a limit
-     * closes the sender's channel, because forwarding it would break the channels of other hosts.
+     * Blocks until the next message arrives, and returns empty at the end of the stream. If a message exceeds a limit,
+     * the sender's channel is closed, because forwarding the message would break the channels to other hosts.
      *
      * @param in the channel's input, or a stream that reads from it
      */

@@ -9,7 +9,7 @@ final class PresenceRecord {
     final ReportedValues values = new ReportedValues();
     String boot;
     long count = -1; // the version of the values, assigned by the host
-    long beat = -1; // the highest known
+    long beat = -1; // the highest known heartbeat number
     long lastSeen; // nanoTime of its last message to any host
     long directAt; // nanoTime of its last message to this host
     boolean seenDirectly;

@@ -49,7 +49,7 @@ final class PresenceRecords {
         }
     }
 
-    /** Handles a new member, which a leader may already have reported on. */
+    /** Handles a new member. A leader may already have sent a report about it. */
     void welcome(HostId host) {
         PresenceRecord record = byId.get(host);
         if (record != null) {
@@ -204,7 +204,7 @@ final class PresenceRecords {
         record.revision = ++revision;
     }
 
-    /** Makes peers receive all of the host's values again, because they may not know its current boot id. */
+    /** Causes all of the host's values to be resent, because peers may not know its current boot id. */
     private void renewed(PresenceRecord record) {
         changed(record);
         record.values.reset(revision);

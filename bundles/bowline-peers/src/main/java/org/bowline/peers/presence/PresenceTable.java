@@ -21,9 +21,9 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.peers.presence.ReachabilityPolicy.Mode;
 
 /**
- * The presence data of all hosts, and what each peer still needs to be sent. Every host reports on itself, and only
- * leaders report on others. The table owns no threads or channels. It is guarded by one monitor, and no call blocks on
- * anything else.
+ * The presence data of all hosts, and the updates that have yet to be sent to each peer. Every host reports on itself,
+ * and only leaders report on others. The table owns no threads or channels. It is guarded by a single monitor, and its
+ * methods never block on anything else.
  */
 final class PresenceTable {
     /**
@@ -34,7 +34,7 @@ final class PresenceTable {
      */
     record Changes(long upTo, List<PresenceMessage.Entry> entries, boolean progress) {}
 
-    /** If the original of two machines with the same key is unreachable for this long, the copy replaces it. */
+    /** If two machines have the same key and the original is unreachable for this long, the copy replaces it. */
     private static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
     private final HostId self;
@@ -108,7 +108,7 @@ final class PresenceTable {
         return heard;
     }
 
-    /** Whether this arrangement is already in effect. */
+    /** Whether this peer configuration is already in effect. */
     synchronized boolean isConfigured(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
         return policy.isConfigured(dial, leaders, detector);
     }
@@ -210,7 +210,7 @@ final class PresenceTable {
         return state.copy;
     }
 
-    /** Handles a peer's report of which instance it regards as this host. */
+    /** Handles a peer's report about this host, which shows which instance the peer considers to be the original. */
     private void onReportAboutSelf(ChannelState state, PresenceMessage.Entry entry, long now) {
         if (entry.boot().equals(boot)) {
             replaced.remove(state.peer);
@@ -224,14 +224,16 @@ final class PresenceTable {
         return policy.isLeader(peer) || isDetector();
     }
 
-    /** Marks this instance as a copy. It reports that to its peers and never replaces the original. */
+    /**
+     * Marks this instance as a copy. From now on, it tells its peers that it is a copy and never replaces the original.
+     */
     synchronized void withdraw() {
         withdrawn = true;
     }
 
     /**
-     * Whether another machine with this host's key has replaced it. A follower trusts its leader. A leader requires a
-     * majority of its connected peers, and at least two, so that a single host cannot depose it.
+     * Whether this host has been replaced by another machine with the same key. A follower trusts its leader. A leader
+     * requires a majority of its connected peers, and at least two, so that a single host cannot depose it.
      */
     synchronized boolean isReplaced() {
         long heard = states.stream().map(state -> state.peer).distinct().count();
@@ -251,7 +253,7 @@ final class PresenceTable {
                 .count();
     }
 
-    /** Returns the values for the key from the reachable hosts whose reports about this host are trusted. */
+    /** Returns the values published under the key by reachable hosts that are trusted to report on this host. */
     synchronized List<byte[]> trustedValues(String key) {
         return records.all().stream()
                 .filter(record -> record.reachable && trustsReportsFrom(record.id))
@@ -326,7 +328,7 @@ final class PresenceTable {
                 .orElse(0L);
     }
 
-    /** Whether the peer is another failure detector, which is sent all recently seen hosts. */
+    /** Whether the peer is another failure detector. Such peers are sent the list of recently seen hosts. */
     synchronized boolean isOtherDetector(HostId peer) {
         return isDetector() && policy.isLeader(peer);
     }
@@ -349,7 +351,7 @@ final class PresenceTable {
         }
     }
 
-    /** Returns the changes after the revision that this host is responsible for reporting. */
+    /** Returns the changes since the given revision, limited to those that this host is responsible for reporting. */
     synchronized Changes changesSince(long since) {
         long now = clock.getAsLong();
         List<PresenceMessage.Entry> entries = new ArrayList<>();

@@ -22,7 +22,7 @@ final class ReachabilityPolicy {
         DETECTOR,
         /** Leaders decide who is reachable. */
         FOLLOWING,
-        /** No leader is connected. Nothing changes during a short grace period. */
+        /** No leader is connected. Reachability stays unchanged for a short grace period. */
         LOST,
         /** The grace period has expired. This host decides for itself and connects to all members. */
         ALONE
@@ -43,7 +43,7 @@ final class ReachabilityPolicy {
     private long leaderSeenAt;
     private long settledAt; // the last mode change; peers need time to reconnect
     private long aloneSince; // meaningful while dialsAll
-    private long awakeSince; // the last time this host was paused, which must not count against peers
+    private long awakeSince; // when this host resumed; its own pauses must not count against peers
     private long beatAt;
 
     /** @param states a live view of the table's open channels */
@@ -146,8 +146,8 @@ final class ReachabilityPolicy {
     }
 
     /**
-     * Returns the hosts to connect to, always including those that the group selected. For any other pair, one channel
-     * is enough: the host with the lower id connects, and the other does so only if no channel arrives.
+     * Returns the hosts to connect to, always including those selected by the group. Any other pair of hosts needs only
+     * one channel: the host with the lower id connects, and the other connects only if it receives no inbound channel.
      *
      * @param inbound the hosts that have an inbound channel to this host
      */
@@ -179,7 +179,7 @@ final class ReachabilityPolicy {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether the group selected this host specifically, rather than as part of a full mesh. */
+    /** Whether the group selected the given host specifically, rather than as part of a full mesh. */
     private boolean isUrgent(HostId host, Set<HostId> members) {
         return dial.contains(host) && (members.size() <= SMALL_GROUP || chosen.contains(host));
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 final class ReportedValues {
     private static final byte[] REMOVED = {};
 
-    private final Map<String, Long> changedAt = new HashMap<>(); // removed keys too
+    private final Map<String, Long> changedAt = new HashMap<>(); // includes removed keys
     private Map<String, byte[]> values = Map.of();
     private long resetAt = 1;
 
@@ -32,7 +32,7 @@ final class ReportedValues {
         }
     }
 
-    /** Makes peers that are behind this revision receive all values again. */
+    /** Causes all values to be resent to peers that are behind this revision. */
     void reset(long revision) {
         resetAt = revision;
         changedAt.clear();

@@ -13,7 +13,7 @@ import org.bowline.api.transport.Channel;
 
 /** A channel whose peer sends nothing and accepts writes only when the test allows it. */
 public final class OpenChannel implements Channel {
-    final AtomicInteger writes = new AtomicInteger(); // counts started writes
+    final AtomicInteger writes = new AtomicInteger(); // the number of writes started
     final Semaphore allowed = new Semaphore(0); // one permit per write
     private final HostId peer;
     private final int last;

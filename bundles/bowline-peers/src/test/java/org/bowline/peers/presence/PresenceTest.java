@@ -123,7 +123,7 @@ class PresenceTest {
         await().untilAsserted( // earlier messages may arrive late
                         () -> assertThat(leader.presence.reports().get(one.id()).age())
                                 .isGreaterThan(FAST.silence()));
-        await().until( // so may heartbeats from before the partition
+        await().until( // heartbeats from before the partition may arrive late too
                         () -> leader.reaches(other)
                                 && other.reaches(leader)
                                 && !leader.reaches(one)
@@ -314,7 +314,9 @@ class PresenceTest {
         return host;
     }
 
-    /** Otherwise peers would discard the updates of a module that was replaced without an agent restart. */
+    /**
+     * Without a new boot id, peers would discard the updates from a module that was replaced without an agent restart.
+     */
     @Test
     void eachStartOfThisModuleHasANewBootId() {
         PresenceHost one = newHost(FAST);

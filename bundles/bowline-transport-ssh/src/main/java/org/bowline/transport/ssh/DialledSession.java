@@ -18,20 +18,20 @@ import org.bowline.api.transport.ExpectedPeer;
 
 /** An outgoing connection to one expected peer. */
 final class DialledSession extends ClientSessionImpl {
-    /** The attribute that holds the peer which the session expects. */
+    /** The attribute that holds the session's expected peer. */
     static final AttributeKey<ExpectedPeer> PEER = new AttributeKey<>();
 
     private final SshMessageFilter messages = new SshMessageFilter();
     private final long connectedAt;
     private volatile Duration connectTime = Duration.ZERO;
 
-    /** @param connectedAt nano time at which TCP had connected */
+    /** @param connectedAt the {@code nanoTime} at which the TCP connection was established */
     DialledSession(ClientFactoryManager client, IoSession connection, long connectedAt) throws Exception {
         super(client, connection);
         this.connectedAt = connectedAt;
     }
 
-    /** Records the nano time at which the connection attempt started. */
+    /** Records the {@code nanoTime} at which the connection attempt started. */
     void dialledAt(long nanoTime) {
         connectTime = Duration.ofNanos(connectedAt - nanoTime);
     }

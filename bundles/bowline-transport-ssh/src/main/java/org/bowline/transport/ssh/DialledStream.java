@@ -24,9 +24,9 @@ final class DialledStream extends AbstractClientChannel {
         this.threads = threads;
     }
 
-    /** The stream, once it is open. */
+    /** Returns the stream, which must already be open. */
     SshChannel channel() {
-        return Objects.requireNonNull(channel, "not open yet");
+        return Objects.requireNonNull(channel, "the channel is not open yet");
     }
 
     @Override
@@ -59,7 +59,7 @@ final class DialledStream extends AbstractClientChannel {
 
     @Override
     protected void doWriteExtendedData(byte[] data, int offset, long length) throws IOException {
-        throw new IOException("this kind of channel has no extended data");
+        throw new IOException("this channel type does not support extended data");
     }
 
     @Override

@@ -108,7 +108,7 @@ final class ReceiveBuffer extends BulkInputStream {
                     wait();
                 } else if (left <= 0) {
                     throw new SocketTimeoutException(
-                            "nothing to read for " + TimeUnit.NANOSECONDS.toMillis(timeout) + " ms");
+                            "no data received for " + TimeUnit.NANOSECONDS.toMillis(timeout) + " ms");
                 } else {
                     TimeUnit.NANOSECONDS.timedWait(this, left);
                 }
@@ -148,7 +148,7 @@ final class ReceiveBuffer extends BulkInputStream {
         closer.run();
     }
 
-    /** Fails all current and future reads. */
+    /** Causes all current and future reads to fail. */
     synchronized void stop() {
         closed = true;
         ring = new byte[0];

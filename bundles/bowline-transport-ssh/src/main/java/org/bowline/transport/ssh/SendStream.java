@@ -130,7 +130,7 @@ final class SendStream extends BulkOutputStream {
         closer.run();
     }
 
-    /** Fails all current and future writes. */
+    /** Causes all current and future writes to fail. */
     void stop() {
         synchronized (this) {
             closed = true;

@@ -36,7 +36,7 @@ final class ServedSession extends ServerSessionImpl {
         listener.accepted(getIoSession(), channel);
     }
 
-    /** Whether the key belongs to the named host. If so, MINA requests a signature. */
+    /** Whether the key belongs to the named host. If it does, MINA then requests a signature. */
     boolean isKeyOf(String name, PublicKey presented) {
         boolean fits = HostId.ofPeerKey(presented)
                 .filter(owner -> owner.value().equals(name))

@@ -17,7 +17,7 @@ import org.apache.sshd.server.channel.AbstractServerChannel;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
-/** The only channel of an incoming connection. Carries one protocol's stream unless it is refused. */
+/** The only channel of an incoming connection. Carries one protocol's stream, unless the request is refused. */
 final class ServedStream extends AbstractServerChannel {
     private final ServedSession session;
     private volatile @Nullable SshChannel channel;
@@ -77,7 +77,7 @@ final class ServedStream extends AbstractServerChannel {
     private OpenFuture refused() {
         OpenFuture refused = new DefaultOpenFuture(this, this);
         refused.setException(new SshChannelOpenException(
-                getChannelId(), SshConstants.SSH_OPEN_ADMINISTRATIVELY_PROHIBITED, "no such stream for this host"));
+                getChannelId(), SshConstants.SSH_OPEN_ADMINISTRATIVELY_PROHIBITED, "unknown or forbidden protocol"));
         return refused;
     }
 
@@ -91,7 +91,7 @@ final class ServedStream extends AbstractServerChannel {
 
     @Override
     protected void doWriteExtendedData(byte[] data, int offset, long length) throws IOException {
-        throw new IOException("this kind of channel has no extended data");
+        throw new IOException("this channel type does not support extended data");
     }
 
     @Override

@@ -29,11 +29,14 @@ import org.bowline.base.connection.ConnectionDeadlines;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens outgoing connections. The client is created on first use, so a host that uses TLS has none. Never reads keys,
- * known hosts or settings from {@code ~/.ssh}.
+ * Opens outgoing connections. The SSH client is created on first use, so a host that uses only TLS never creates one.
+ * Never reads keys, known hosts or settings from {@code ~/.ssh}.
  */
 final class SshDialler {
-    /** Caps the wait, because MINA's other timeouts use the wall clock, which may be set back. */
+    /**
+     * An upper limit on the connect time, needed because MINA's other timeouts use the wall clock, which may be set
+     * back.
+     */
     private static final Duration MAX_CONNECT_TIME = Duration.ofSeconds(10);
 
     /** MINA's message for a signature that does not match the key. There is no specific exception class. */

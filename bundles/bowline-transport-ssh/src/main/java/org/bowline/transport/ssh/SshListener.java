@@ -68,12 +68,12 @@ final class SshListener implements Closeable {
         server.setHost(config.bind());
         server.setPort(config.port());
         try {
-            IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("is not an IP address"));
+            IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("not an IP address"));
             threads.serve(server);
             server.start();
         } catch (IOException | OutOfMemoryError e) { // OutOfMemoryError: no thread can be created
             close();
-            throw new IOException("port " + config.port() + " of " + config.bind() + ": " + e.getMessage(), e);
+            throw new IOException("port " + config.port() + " on " + config.bind() + ": " + e.getMessage(), e);
         }
     }
 
@@ -106,7 +106,8 @@ final class SshListener implements Closeable {
     }
 
     /**
-     * Stops listening, and closes all handshakes and accepted channels. Waits for accepting to stop, but not for peers.
+     * Stops listening, and closes all pending handshakes and accepted channels. Waits until the server has stopped
+     * accepting connections, but does not wait for peers.
      */
     @Override
     public void close() throws IOException {

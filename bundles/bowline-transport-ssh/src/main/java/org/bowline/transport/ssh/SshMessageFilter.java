@@ -6,14 +6,14 @@ import org.apache.sshd.common.kex.extension.KexExtensions;
 import org.apache.sshd.common.util.buffer.Buffer;
 
 /**
- * Allows only the few messages that Bowline hosts exchange; any other closes the connection. Most SSH messages trigger
- * a reply, and replies would pile up in memory if the peer never read them. Not thread-safe.
+ * Allows only the few message types that Bowline hosts exchange; any other message closes the connection. Most SSH
+ * messages trigger a reply, and replies would pile up in memory if the peer never read them. Not thread-safe.
  */
 final class SshMessageFilter {
-    /** A normal handshake needs at most 6 messages, besides the key exchange. */
+    /** A normal handshake needs at most 6 messages, not counting the key exchange. */
     private static final int MAX_BEFORE_CHANNEL = 16;
 
-    /** The limit per connection. A key exchange is due after each gigabyte. */
+    /** The limit applies per connection. A key exchange normally takes place after each gigabyte. */
     private static final int MAX_KEY_EXCHANGES_PER_MINUTE = 60;
 
     private final long begun = System.nanoTime();
@@ -22,8 +22,10 @@ final class SshMessageFilter {
     private int keyExchanges;
 
     /**
-     * @param packet a message, which begins with its number (RFC 4250, 4.1)
-     * @throws SshException if the peer may not send it, or not so often
+     * Checks an incoming message.
+     *
+     * @param packet the message, starting with its message number (RFC 4250, 4.1)
+     * @throws SshException if the message is not allowed or is sent too often
      */
     void check(Buffer packet) throws SshException {
         int message = packet.array()[packet.rpos()] & 0xff;

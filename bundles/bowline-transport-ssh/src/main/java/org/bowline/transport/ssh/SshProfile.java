@@ -26,11 +26,11 @@ import org.bowline.api.transport.Channel;
 
 /**
  * Bowline's SSH configuration: identity keys on both sides, ML-KEM-768 with X25519 as the preferred key exchange,
- * AES-GCM, and no compression. The only channel type is direct-tcpip (RFC 4254, 7.2). Its target names the protocol and
- * is never resolved: {@code feed.bowline}, port 1, means {@code feed/1}.
+ * AES-GCM, and no compression. The only channel type is direct-tcpip (RFC 4254, 7.2). Its target encodes the protocol
+ * and is never resolved: for example, host {@code feed.bowline} and port 1 mean {@code feed/1}.
  *
- * <p>MINA uses Bouncy Castle only for ML-KEM. As a provider it would be registered for the whole process, and its AES
- * is ten times slower than the platform's.
+ * <p>MINA uses Bouncy Castle only for ML-KEM. It is not used as a security provider, because it would then be
+ * registered for the whole process, and its AES implementation is ten times slower than the platform's.
  */
 final class SshProfile {
     /** The software name that both sides announce. */
@@ -45,7 +45,7 @@ final class SshProfile {
     /** The window for a peer that is not a member. */
     static final long STRANGER_WINDOW = 64 << 10;
 
-    /** The packet size in bytes. Each packet is one call to the cipher. */
+    /** The packet size in bytes. Each packet is encrypted in a single call to the cipher. */
     static final long PACKET = 32 << 10;
 
     /** The rekeying limit recommended by RFC 4253, section 9. */
@@ -84,7 +84,7 @@ final class SshProfile {
         side.setKeyExchangeFactories(NamedFactory.setUpTransformedFactories(false, KEY_EXCHANGES, exchange));
         side.setSignatureFactories(List.of(KeyCapturingSignature.FACTORY));
         side.setCipherFactories(List.of(BuiltinCiphers.aes256gcm, BuiltinCiphers.aes128gcm));
-        side.setMacFactories(List.of(BuiltinMacs.hmacsha256etm)); // AES-GCM needs none
+        side.setMacFactories(List.of(BuiltinMacs.hmacsha256etm)); // AES-GCM needs no separate MAC
         side.setCompressionFactories(List.of(BuiltinCompressions.none));
         side.setRandomFactory(JceRandomFactory.INSTANCE);
         side.setGlobalRequestHandlers(List.of());
@@ -118,11 +118,11 @@ final class SshProfile {
                 : Optional.empty();
     }
 
-    /** Refuses a peer that cannot do a strict key exchange, which stops the Terrapin attack. */
+    /** Refuses a peer that does not support strict key exchange, which is required to prevent the Terrapin attack. */
     static void requireStrict(boolean strictKex) throws SshException {
         if (!strictKex) {
             throw new SshException(
-                    SshConstants.SSH2_DISCONNECT_KEY_EXCHANGE_FAILED, "the peer cannot do a strict key exchange");
+                    SshConstants.SSH2_DISCONNECT_KEY_EXCHANGE_FAILED, "the peer does not support strict key exchange");
         }
     }
 }

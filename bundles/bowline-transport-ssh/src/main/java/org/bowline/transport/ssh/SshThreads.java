@@ -78,7 +78,8 @@ final class SshThreads {
     }
 
     /**
-     * Closes a connection after giving it time to send pending data. A peer gets more time while it is a member.
+     * Closes a connection after giving it time to send pending data. The timeout is longer as long as the peer is a
+     * member.
      *
      * @throws IOException if the transport is being stopped
      */
@@ -97,7 +98,7 @@ final class SshThreads {
         connectors.shutdown();
     }
 
-    /** Enables TCP keep-alive to detect vanished peers, and accepts through a {@link PausingServerSocket}. */
+    /** Enables TCP keep-alive to detect dead peers, and accepts connections through a {@link PausingServerSocket}. */
     private static final class Services extends Nio2ServiceFactory {
         /** The idle time after which the kernel sends keep-alive probes. */
         private static final int KEEP_ALIVE_SECONDS = 60;

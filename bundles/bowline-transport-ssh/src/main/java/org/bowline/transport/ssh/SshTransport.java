@@ -20,9 +20,10 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * SSH with mutual key authentication ({@link SshProfile}). Each channel has its own connection, although SSH could
- * multiplex them. That way a stalled peer, a lost packet or rekeying delays only one channel, trust is checked in every
- * handshake, an untrusted peer's connection ends with its pairing, and closing never blocks.
+ * SSH with mutual key authentication ({@link SshProfile}). Each channel has its own connection, even though SSH
+ * supports multiplexing. As a result, a stalled peer, a lost packet or rekeying delays only one channel, trust is
+ * checked in every handshake, an untrusted peer's connection closes when its pairing finishes, and closing never
+ * blocks.
  *
  * <p>Stopping the transport closes all incoming and outgoing channels.
  */
@@ -43,13 +44,13 @@ public final class SshTransport implements Transport {
 
         @AttributeDefinition(
                 name = "Maximum connections per address",
-                description = "Further connections are closed. A host needs about ten per peer.",
+                description = "Connections beyond the limit are closed. A host needs about ten per peer.",
                 min = "1")
         int connections_per_source() default 256;
 
         @AttributeDefinition(
                 name = "Maximum connections without an open channel",
-                description = "One address may use half of them.",
+                description = "A single address may use up to half of this limit.",
                 min = "2")
         int half_open() default 64;
 
@@ -102,7 +103,7 @@ public final class SshTransport implements Transport {
     @Override
     public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException {
         if (!endpoint.transport().equals(NAME) || !Channel.isProtocol(protocol)) {
-            throw new IllegalArgumentException("no " + protocol + " to " + endpoint + " over SSH");
+            throw new IllegalArgumentException("cannot open " + protocol + " to " + endpoint + " over SSH");
         }
         return dialler.open(endpoint, expected, protocol, timeout);
     }

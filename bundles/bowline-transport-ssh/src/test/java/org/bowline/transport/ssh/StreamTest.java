@@ -61,7 +61,7 @@ class StreamTest {
     void transfersManySmallMessages() throws Exception {
         try (Channel dialled = left.dial(right, "presence/1");
                 Channel accepted = right.accepted()) {
-            for (int i = 0; i < 20_000; i++) { // a packet each
+            for (int i = 0; i < 20_000; i++) { // one packet per message
                 dialled.output().write(i);
                 assertThat(accepted.input().read()).isEqualTo(i & 0xff);
             }
@@ -201,7 +201,7 @@ class StreamTest {
     }
 
     private final AtomicLong flooded = new AtomicLong(); // bytes
-    private long seen; // the value at the test's last check
+    private long seen; // the value when the test last checked
 
     private boolean standStill() {
         long now = flooded.get();

@@ -9,16 +9,17 @@ import org.bowline.base.io.BulkInputStream;
 import org.bowline.base.io.BulkOutputStream;
 
 /**
- * The TCP socket underneath TLS. JSSE makes one system call to write each 16 KiB record and two to read it; this socket
- * makes one per four records. Buffers are allocated at the first large message, so idle channels have none.
+ * The TCP socket underneath TLS. JSSE makes one system call to write each 16 KiB record and two to read it, whereas
+ * this socket makes one call for every four records. Buffers are allocated when the first large message is transferred,
+ * so idle channels do not have any.
  */
 final class BufferedSocket extends Socket {
 
-    private static final int BUFFER = 68 << 10; // bytes; 64 KiB and what TLS adds
+    private static final int BUFFER = 68 << 10; // bytes; 64 KiB plus the TLS overhead
     private static final int LARGE = 8 << 10; // bytes
     private static final byte[] NONE = {};
 
-    /** Accepts sockets of this class. */
+    /** A server socket that accepts connections as {@link BufferedSocket}s. */
     static final class Port extends ServerSocket {
 
         Port() throws IOException {}
@@ -44,7 +45,7 @@ final class BufferedSocket extends Socket {
         return output;
     }
 
-    /** Writes to the TLS stream on this socket, and sends the records together. */
+    /** Writes to the TLS stream layered on this socket, and sends the resulting records in one batch. */
     void writeThrough(OutputStream tls, byte[] from, int offset, int length) throws IOException {
         if (length < 2 * LARGE) {
             tls.write(from, offset, length);
@@ -58,7 +59,7 @@ final class BufferedSocket extends Socket {
         }
     }
 
-    /** JSSE lets one thread read at a time. */
+    /** The buffered input. It needs no locking, because JSSE allows only one thread to read at a time. */
     private final class Input extends BulkInputStream {
 
         private byte[] buffer = NONE;
@@ -99,7 +100,7 @@ final class BufferedSocket extends Socket {
         }
     }
 
-    /** Does nothing on a flush, which JSSE calls after each record. */
+    /** The buffered output. It ignores flushes, because JSSE flushes after every record. */
     private final class Output extends BulkOutputStream {
 
         // Guarded by this.

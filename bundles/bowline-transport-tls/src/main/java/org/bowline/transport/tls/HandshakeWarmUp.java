@@ -62,7 +62,7 @@ final class HandshakeWarmUp {
                 exchange(left == 1 ? payload : 0);
             }
         } catch (SSLException e) {
-            LOG.warn("TLS could not be warmed up: the first channels will be slow", e);
+            LOG.warn("The TLS warm-up failed; the first connections will be slow", e);
         }
     }
 

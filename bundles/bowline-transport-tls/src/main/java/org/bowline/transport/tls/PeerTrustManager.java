@@ -57,12 +57,12 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-        throw new CertificateException("no handshake to check");
+        throw new CertificateException("cannot check a certificate outside a handshake");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-        throw new CertificateException("no handshake to check");
+        throw new CertificateException("cannot check a certificate outside a handshake");
     }
 
     @Override
@@ -79,7 +79,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
             throws CertificateException {
         session.invalidate();
         if (protocol == null || protocol.isEmpty()) {
-            throw new CertificateException("the peer names no protocol (ALPN)");
+            throw new CertificateException("the peer did not specify a protocol (ALPN)");
         }
         HostId peer = HostId.ofPeerKey(chain[0].getPublicKey())
                 .orElseThrow(() -> new CertificateException("the peer's key is not P-256"));

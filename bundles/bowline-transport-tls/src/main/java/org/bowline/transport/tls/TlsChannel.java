@@ -25,7 +25,7 @@ import org.bowline.base.io.BulkOutputStream;
  * protocols must send lengths.
  */
 final class TlsChannel implements Channel {
-    /** The maximum bytes per call into TLS. Much larger calls make the platform's cipher slow. */
+    /** The maximum number of bytes per TLS read or write. The platform's cipher is slow with much larger buffers. */
     private static final int MAX_CALL_SIZE = 64 << 10;
 
     final BufferedSocket raw;

@@ -77,11 +77,11 @@ final class TlsListener implements Closeable {
         try {
             port.setReuseAddress(true);
             InetAddress bind =
-                    IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("is not an IP address"));
+                    IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("not an IP address"));
             port.bind(new InetSocketAddress(bind, config.port()), BACKLOG);
         } catch (IOException e) {
             port.close();
-            throw new IOException("port " + config.port() + " of " + config.bind() + ": " + e.getMessage(), e);
+            throw new IOException("port " + config.port() + " on " + config.bind() + ": " + e.getMessage(), e);
         }
     }
 
@@ -99,8 +99,8 @@ final class TlsListener implements Closeable {
     }
 
     /**
-     * Stops listening, and closes all handshakes and accepted channels. Does not wait for peers, only for the accepting
-     * thread, because the kernel holds the port until then.
+     * Stops listening, and closes all pending handshakes and accepted channels. Does not wait for peers, but does wait
+     * for the accept thread to exit, because the kernel keeps the port bound until then.
      */
     @Override
     public void close() {
@@ -142,14 +142,14 @@ final class TlsListener implements Closeable {
             return;
         }
         open.add(socket);
-        if (isClosed()) { // otherwise close() will see this socket
+        if (isClosed()) { // close() may have missed this socket
             release(socket);
             return;
         }
         try {
             handshakes.execute(() -> receive(socket));
         } catch (RejectedExecutionException | OutOfMemoryError e) { // OutOfMemoryError: no thread can be created
-            LOG.debug("No thread for a handshake with {}", socket.getInetAddress(), e);
+            LOG.debug("No thread is available for a handshake with {}", socket.getInetAddress(), e);
             release(socket);
         }
     }

@@ -40,7 +40,7 @@ final class TlsProfile {
     SSLContext forMembers(Trust trust) {
         return context((peer, protocol) -> {
             if (!trust.mayOpen(peer, protocol)) {
-                throw new CertificateException(peer + " may not open " + protocol);
+                throw new CertificateException(peer + " is not allowed to open " + protocol);
             }
         });
     }
@@ -62,11 +62,11 @@ final class TlsProfile {
             context.init(key, new TrustManager[] {new PeerTrustManager(policy)}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform from 11 on has " + VERSION, e);
+            throw new IllegalStateException("the Java runtime does not support " + VERSION, e);
         }
     }
 
-    /** Disables Nagle's algorithm, and enables TCP keep-alive to detect vanished peers. */
+    /** Disables Nagle's algorithm, and enables TCP keep-alive to detect dead peers. */
     static void applyTo(Socket raw) throws IOException {
         raw.setTcpNoDelay(true);
         raw.setKeepAlive(true);

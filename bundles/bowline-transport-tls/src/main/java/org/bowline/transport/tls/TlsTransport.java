@@ -56,13 +56,13 @@ public final class TlsTransport implements Transport {
 
         @AttributeDefinition(
                 name = "Maximum connections per address",
-                description = "Further connections are closed. A host needs about ten per peer.",
+                description = "Connections beyond the limit are closed. A host needs about ten per peer.",
                 min = "1")
         int connections_per_source() default 256;
 
         @AttributeDefinition(
                 name = "Maximum concurrent handshakes",
-                description = "Each needs a thread. One address may use half of them.",
+                description = "Each handshake needs a thread. A single address may use up to half of this limit.",
                 min = "2")
         int half_open() default 64;
 
@@ -116,7 +116,7 @@ public final class TlsTransport implements Transport {
     @Override
     public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException {
         if (!endpoint.transport().equals(NAME) || !Channel.isProtocol(protocol)) {
-            throw new IllegalArgumentException("no " + protocol + " to " + endpoint + " over TLS");
+            throw new IllegalArgumentException("cannot open " + protocol + " to " + endpoint + " over TLS");
         }
         InetSocketAddress address =
                 new InetSocketAddress(IpLiteral.parse(endpoint.ip()).orElseThrow(), endpoint.port());
@@ -167,7 +167,7 @@ public final class TlsTransport implements Transport {
         return listener;
     }
 
-    /** Closes the socket without blocking, which fails any pending read or write. */
+    /** Closes the socket without blocking. Any pending read or write then fails. */
     static void close(Closeable socket) {
         try {
             socket.close();

@@ -145,7 +145,7 @@ class HostileDiallerTest extends HostileDiallerContract {
     private SSLSession acceptedSession(SSLContext context) throws Exception {
         SSLSocket socket = connect(context, asking("feed/1"));
         target.accepted().output().write(1);
-        assertThat(socket.getInputStream().read()).isEqualTo(1); // a ticket would be read first
+        assertThat(socket.getInputStream().read()).isEqualTo(1); // any session ticket is processed during this read
         return socket.getSession();
     }
 
