@@ -64,6 +64,7 @@ class ArchitectureTest {
     private static final Map<String, String> ALLOWED = Map.of(
             "content -> pairing", "LinkParticipant: pairing asks the modules what data a joining host has",
             "content -> settings", "SettingsForm: the transfer limit is a setting",
+            "update -> settings", "SettingsForm: the allowed publishers are a setting",
             "pairing -> cluster", "Cluster: the host table shows which hosts are in use, and their roles",
             "pairing -> content", "ContentReport: the host table shows each host's sync state",
             "rest -> shell", "RemoteShell: REST authenticates users who run remote commands",

@@ -212,7 +212,7 @@ class ContentIT {
         Site.await("gamma reports the space it needs", TIMEOUT, () -> {
             JsonNode cell = Site.row(a, "gamma").path("content");
             return cell.path("state").asText().equals("not-synced")
-                    && cell.path("reason").asText().contains("needs");
+                    && cell.path("reason").asText().contains("MiB needed");
         });
         for (JsonNode item : a.rest().get("/content").path("items")) {
             if (item.path("name").asText().equals("second.bin")) {

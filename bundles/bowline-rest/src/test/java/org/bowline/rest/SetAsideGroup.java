@@ -19,8 +19,8 @@ final class SetAsideGroup {
         InvocationHandler handler = (self, method, args) -> {
             try {
                 return switch (method.getName()) {
-                    case "aside" -> List.copyOf(asides);
-                    case "dropAside" -> drop((String) args[0]);
+                    case "setAsideChanges" -> List.copyOf(asides);
+                    case "deleteSetAsideChanges" -> drop((String) args[0]);
                     case "watch" -> watch((Runnable) args[0]);
                     default -> method.invoke(other, args);
                 };

@@ -57,7 +57,7 @@ class ContentSourcesTest {
     private Presence counting(Presence presence) {
         return (Presence) Proxy.newProxyInstance(
                 Presence.class.getClassLoader(), new Class<?>[] {Presence.class}, (proxy, method, args) -> {
-                    reads.addAndGet(method.getName().equals("heard") ? 1 : 0);
+                    reads.addAndGet(method.getName().equals("reports") ? 1 : 0);
                     return method.invoke(presence, args);
                 });
     }

@@ -114,7 +114,7 @@ class OperationCommandsTest {
         assertThat(first.cancelled).containsExactly("b by local");
         Ran ended = run("op:cancel c -y");
         assertThat(ended.code()).isEqualTo(4);
-        assertThat(ended.error()).contains("has ended");
+        assertThat(ended.error()).contains("finished");
     }
 
     @Test
