@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files that the user wants to upload: each argument of the form {@code @FILE}, and the arguments of {@code
- * content:add}. If the agent cannot read one of these files, it requests the file from the client. The client never
- * sends any other file, because it often runs as root and the agent may be hostile.
+ * The files that the user wants to upload: each argument of the form {@code @FILE}, and the arguments of
+ * {@code content:add}. If the agent cannot read one of these files, it requests the file from the client. The client
+ * never sends any other file, because it often runs as root and the agent may be hostile.
  */
 final class NamedFiles {
     private NamedFiles() {}

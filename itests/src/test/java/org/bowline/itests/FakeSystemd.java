@@ -7,8 +7,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * A script that simulates {@code systemd-run}. An agent that uses this directory as its {@code system.root} cannot
- * call the real program.
+ * A script that simulates {@code systemd-run}. An agent that uses this directory as its {@code system.root} cannot call
+ * the real program.
  */
 public final class FakeSystemd {
     private final Path script;

@@ -30,9 +30,9 @@ import org.bowline.base.json.Json;
  * Members that were in contact when the outage began are <em>stranded</em>, and remain so until they report being in
  * this group again.
  *
- * <p>Two files in {@code group/} preserve this information across restarts: {@code contacts} contains a {@link
- * Contacts} record as JSON, and {@code alive} contains the time of the last update in epoch milliseconds (8 bytes). The
- * {@code alive} file is not synced, so a power failure can make an outage appear up to 30 seconds longer.
+ * <p>Two files in {@code group/} preserve this information across restarts: {@code contacts} contains a
+ * {@link Contacts} record as JSON, and {@code alive} contains the time of the last update in epoch milliseconds (8
+ * bytes). The {@code alive} file is not synced, so a power failure can make an outage appear up to 30 seconds longer.
  *
  * <p>Only one thread at a time may update the tracker; any thread may call {@link #wasDownFor}.
  */

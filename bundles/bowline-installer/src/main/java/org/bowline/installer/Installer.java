@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Executes the install requests in {@code <data>/update}. Calling {@link #run} wakes the installer. The installer also
- * polls once a second, or less often when no service has changed for a minute. Owns two threads: {@code
- * bowline-installer-watch} runs the state machine, and {@code bowline-installer} calls the features service.
+ * polls once a second, or less often when no service has changed for a minute. Owns two threads:
+ * {@code bowline-installer-watch} runs the state machine, and {@code bowline-installer} calls the features service.
  *
  * <p>This OSGi bundle has start level 20, after the features service (15) and before all modules (30), so that it is
  * already running if a module hangs during startup.

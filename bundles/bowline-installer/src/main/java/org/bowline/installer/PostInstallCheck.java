@@ -31,8 +31,8 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
             }
             ComponentSnapshot.BundleStatus one = found.get(0);
             if (!one.version().equals(expected.getValue())) {
-                return Optional.of("%s is at version %s instead of %s"
-                        .formatted(one.name(), one.version(), expected.getValue()));
+                return Optional.of(
+                        "%s is at version %s instead of %s".formatted(one.name(), one.version(), expected.getValue()));
             }
             if (!one.active()) {
                 return Optional.of("%s %s is %s".formatted(one.name(), one.version(), one.state()));

@@ -24,9 +24,9 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Serves {@code /api/v1/content}, which provides the group's catalog and downloads from this host's store, and {@code
- * /api/v1/sync}, which reports the status of each content item on each host. As in {@link SetAsideRoutes}, only admins
- * can access set-aside content.
+ * Serves {@code /api/v1/content}, which provides the group's catalog and downloads from this host's store, and
+ * {@code /api/v1/sync}, which reports the status of each content item on each host. As in {@link SetAsideRoutes}, only
+ * admins can access set-aside content.
  */
 @Component
 @RoutePaths({"/content", "/sync"})

@@ -70,8 +70,8 @@ public final class Releases {
     }
 
     /**
-     * Builds a release that replaces a module with a differently named OSGi bundle and feature: {@code
-     * swap("bowline-content", "acme-content", "1.0.0", 2)}.
+     * Builds a release that replaces a module with a differently named OSGi bundle and feature:
+     * {@code swap("bowline-content", "acme-content", "1.0.0", 2)}.
      */
     public Path swap(String feature, String other, String version, long sequence) throws IOException {
         ReleaseDraft draft = draft(version, sequence);

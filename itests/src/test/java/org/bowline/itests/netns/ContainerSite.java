@@ -58,8 +58,8 @@ public final class ContainerSite implements AutoCloseable {
     }
 
     /**
-     * Writes the given version of an example file from {@code examples/providers/containers}. The extension is {@code
-     * tar} or {@code yaml}.
+     * Writes the given version of an example file from {@code examples/providers/containers}. The extension is
+     * {@code tar} or {@code yaml}.
      */
     public Path example(int version, String ending) throws IOException {
         Path file = folder.resolve("hello-" + version + "." + ending);

@@ -14,8 +14,8 @@ import org.bowline.api.UntrustedText;
  * @param reason why the host is not Synced; empty if it is
  * @param fix the suggested fix
  * @param missing the status of the first few items that are not Synced, by digest
- * @param upTo the host has every item up to this group revision, except those in {@code missing} and
- *     {@code others}; 0 if there are too many missing items to list
+ * @param upTo the host has every item up to this group revision, except those in {@code missing} and {@code others}; 0
+ *     if there are too many missing items to list
  * @param others the space-separated {@linkplain #prefix prefixes} of the remaining missing items
  */
 public record ContentReport(

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /**
  * Parses IPv4 and IPv6 addresses without ever resolving a host name. A DNS lookup would let anyone who controls DNS
- * redirect connections, and would block until it timed out at a site without a name server. {@link
- * InetAddress#getByName} cannot be used on its own, because it performs a lookup for any text that it cannot parse.
+ * redirect connections, and would block until it timed out at a site without a name server.
+ * {@link InetAddress#getByName} cannot be used on its own, because it performs a lookup for any text that it cannot
+ * parse.
  */
 public final class IpLiteral {
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";

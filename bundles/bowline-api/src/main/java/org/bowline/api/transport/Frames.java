@@ -50,8 +50,8 @@ public final class Frames {
 
     /**
      * Reads the next frame, which is a four-byte big-endian length followed by the payload. Memory is allocated as data
-     * arrives, regardless of the declared length. The memory is
-     * {@linkplain Channel#reportBufferedBytes charged to the channel} until the next frame is read.
+     * arrives, regardless of the declared length. The memory is {@linkplain Channel#reportBufferedBytes charged to the
+     * channel} until the next frame is read.
      *
      * @param in the channel's input stream, or a stream that wraps it
      * @param maxLength the maximum payload size in bytes

@@ -55,9 +55,8 @@ final class FileLogOutput implements LogOutput {
 
     private static ForeignException foreign(Path path, long expected) throws IOException {
         long found = found(path);
-        return new ForeignException(
-                path.getFileName()
-                        + (found < 0 ? " was deleted" : " is " + found + " bytes long instead of " + expected));
+        return new ForeignException(path.getFileName()
+                + (found < 0 ? " was deleted" : " is " + found + " bytes long instead of " + expected));
     }
 
     @Override

@@ -122,8 +122,7 @@ public final class LineCodec {
      */
     public static StoredLine read(byte[] raw) throws IOException {
         if (raw.length > MAX_LINE_SIZE) {
-            throw new IOException(
-                    "the audit line is " + raw.length + " bytes long, but the limit is " + MAX_LINE_SIZE);
+            throw new IOException("the audit line is " + raw.length + " bytes long, but the limit is " + MAX_LINE_SIZE);
         }
         Fields fields = READER.readValue(raw);
         if (fields == null

@@ -17,9 +17,9 @@ import java.util.function.Predicate;
  * while the process is short of file descriptors. At the limit, a new connection evicts an existing one, so an attacker
  * cannot lock others out with idle connections.
  *
- * <p>Connections from unknown addresses are evicted first, starting with the oldest one from the address that has
- * the most connections. The last remaining connection from an address is protected for one second, which is enough for
- * a legitimate handshake. A burst of connections, such as after a power cut, is therefore served in order of arrival.
+ * <p>Connections from unknown addresses are evicted first, starting with the oldest one from the address that has the
+ * most connections. The last remaining connection from an address is protected for one second, which is enough for a
+ * legitimate handshake. A burst of connections, such as after a power cut, is therefore served in order of arrival.
  *
  * <p>Thread-safe.
  *

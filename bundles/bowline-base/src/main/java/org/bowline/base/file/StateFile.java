@@ -211,8 +211,7 @@ public final class StateFile {
         FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(FILE_PERMISSIONS);
         AtomicFiles.replace(path, out -> out.write(bytes), mode);
         try {
-            AtomicFiles.write(
-                    copy, out -> out.write(bytes), false, mode); // not synced: only needed much later
+            AtomicFiles.write(copy, out -> out.write(bytes), false, mode); // not synced: only needed much later
         } catch (IOException e) {
             LOG.debug("Cannot write the backup copy of {}", path, e);
             Files.deleteIfExists(copy); // an outdated copy must never be restored

@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a reconciliation function repeatedly on a dedicated thread. A round runs after each wake-up, or
- * when the delay returned by the previous round has elapsed. Wake-ups during a round trigger one more round. A failed
- * round is logged and retried after ten seconds.
+ * Runs a reconciliation function repeatedly on a dedicated thread. A round runs after each wake-up, or when the delay
+ * returned by the previous round has elapsed. Wake-ups during a round trigger one more round. A failed round is logged
+ * and retried after ten seconds.
  *
  * <p>Thread-safe. The owner must close the loop.
  */

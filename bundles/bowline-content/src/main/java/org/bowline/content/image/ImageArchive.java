@@ -97,8 +97,8 @@ public final class ImageArchive {
 
     /**
      * Reads all layouts. Docker 25 writes both {@code index.json} and {@code manifest.json}, but leaves the former
-     * empty for an unnamed image. Because the paths are sorted, {@code index.json} is read before the {@code
-     * manifest.json} in the same directory.
+     * empty for an unnamed image. Because the paths are sorted, {@code index.json} is read before the
+     * {@code manifest.json} in the same directory.
      */
     private static Map<Digest, ImageParts> read(ArchiveFiles files, String name) throws IOException {
         Map<Digest, ImageParts> found = new LinkedHashMap<>();

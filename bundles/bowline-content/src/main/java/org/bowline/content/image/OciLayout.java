@@ -147,9 +147,8 @@ record OciLayout(ArchiveFiles files, String folder) {
         ArchiveFiles.File file = find(digest).orElseThrow(() -> new MissingBlobException(digest));
         long announced = descriptor.path("size").asLong(-1);
         if (file.size() != announced) {
-            throw files.invalid(
-                    "contains %d bytes for blob %s, but a manifest specifies %d"
-                            .formatted(file.size(), digest, announced));
+            throw files.invalid("contains %d bytes for blob %s, but a manifest specifies %d"
+                    .formatted(file.size(), digest, announced));
         }
         return file;
     }

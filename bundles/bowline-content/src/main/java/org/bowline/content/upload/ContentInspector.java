@@ -87,8 +87,7 @@ final class ContentInspector {
         if (layout.isEmpty()) {
             return Identified.withoutImages(name, size, Kind.FILE, providerNote(head, bytes));
         }
-        String reason =
-                name + " contains image layout files, but no index.json or manifest.json that lists an image";
+        String reason = name + " contains image layout files, but no index.json or manifest.json that lists an image";
         try {
             Identified found = OuterCompression.isCompressed(head)
                     ? decompress(name, head, size, bytes, target)

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the feed from any reachable voter, storing each entry and then publishing it. Owns the thread {@code
- * bowline-feed}.
+ * Follows the feed from any reachable voter, storing each entry and then publishing it. Owns the thread
+ * {@code bowline-feed}.
  */
 public final class FeedFollower implements Closeable {
     /**

@@ -17,9 +17,8 @@ public final class AlertsForm implements SettingsForm {
     @ObjectClassDefinition(
             id = PID,
             name = "Alerts",
-            description =
-                    "Sends alerts when a host is unreachable or unhealthy, a sync or rollout fails, or the leader"
-                            + " is lost. Send a test alert from the Diagnostics page.")
+            description = "Sends alerts when a host is unreachable or unhealthy, a sync or rollout fails, or the leader"
+                    + " is lost. Send a test alert from the Diagnostics page.")
     @interface Config {
         @AttributeDefinition(
                 name = "Webhook",
@@ -64,8 +63,8 @@ public final class AlertsForm implements SettingsForm {
     }
 
     /**
-     * Whether the text is an HTTP or HTTPS URL without credentials. Its path and query may contain
-     * <code>{token}</code>.
+     * Whether the text is an HTTP or HTTPS URL without credentials. Its path and query may contain <code>{token}</code>
+     * .
      */
     private static boolean isWebhook(String text) {
         try {

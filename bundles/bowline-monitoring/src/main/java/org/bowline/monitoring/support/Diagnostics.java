@@ -43,10 +43,9 @@ import org.osgi.service.component.annotations.Reference;
 public final class Diagnostics {
     private static final int MAX_CONCURRENT = 4; // hosts, each with one file in memory
     private static final int MAX_CURSOR = 64; // characters
-    private static final String PRIVACY =
-            "Private keys, passwords and their hashes, tokens, the setup code and secret"
-                    + " settings are removed, and no content is included. Host names, user names, content names"
-                    + " and IP addresses are included.";
+    private static final String PRIVACY = "Private keys, passwords and their hashes, tokens, the setup code and secret"
+            + " settings are removed, and no content is included. Host names, user names, content names"
+            + " and IP addresses are included.";
 
     private final Group group;
     private final Peers peers;

@@ -33,9 +33,8 @@ public final class SupportRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/logs/{id}", Role.OPERATOR, this::logs)
-                        .describedAs(
-                                "Shows a host's agent log, with secrets masked. Use self for this host."
-                                        + " A follower can show only its own log.")
+                        .describedAs("Shows a host's agent log, with secrets masked. Use self for this host."
+                                + " A follower can show only its own log.")
                         .withQuery("lines", "The number of lines, up to 1000. Default: 100.")
                         .withQuery("after", "The cursor from an earlier response, to get only newer lines.")
                         .returns(LogPage.class),

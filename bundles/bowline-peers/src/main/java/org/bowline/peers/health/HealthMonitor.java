@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs all {@link HealthCheck}s every five seconds and publishes the result in presence. Owns the thread {@code
- * bowline-health}.
+ * Runs all {@link HealthCheck}s every five seconds and publishes the result in presence. Owns the thread
+ * {@code bowline-health}.
  */
 @Component(service = {})
 public final class HealthMonitor {

@@ -17,8 +17,8 @@ public interface ImageRegistry {
      * Writes an engine's configuration file. Blocks on disk I/O.
      *
      * @param engine see {@link Mirror#engine}
-     * @throws org.bowline.api.RefusedException {@code NOT_FOUND}, or {@code MIRROR_NOT_WRITTEN} if
-     *     {@code system.apply} is off or the operator has created or edited the file
+     * @throws org.bowline.api.RefusedException {@code NOT_FOUND}, or {@code MIRROR_NOT_WRITTEN} if {@code system.apply}
+     *     is off or the operator has created or edited the file
      */
     Mirror write(String engine, Actor actor) throws IOException;
 

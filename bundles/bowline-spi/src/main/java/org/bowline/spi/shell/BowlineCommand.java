@@ -161,8 +161,8 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Resolves an argument to a path on the agent's machine, ignoring a leading {@code @}. Not allowed with {@code
-     * --host}.
+     * Resolves an argument to a path on the agent's machine, ignoring a leading {@code @}. Not allowed with
+     * {@code --host}.
      */
     protected final Path file(String word) throws UsageException {
         if (client().remote()) {
