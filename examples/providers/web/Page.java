@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Serves a page on port 8080 that shows this node and the others. Java runs this file without compiling it first. */
+/** Serves a page on port 8080 that lists this node and the others. Java runs this file directly from source. */
 public final class Page {
     private static final String TEMPLATE = """
             <!doctype html>

@@ -73,8 +73,9 @@ final class AgentOutput {
     }
 
     /**
-     * Whether standard output is a pipe. Writing to a pipe fails only if the reader (such as {@code head}) has exited,
-     * which is not worth reporting. The exception message cannot be used to detect this case, because it is localised.
+     * Returns whether standard output is a pipe. A write to a pipe fails only if the reader (such as {@code head}) has
+     * exited, and that is not worth reporting. The exception message is localised, so it cannot be used to detect this
+     * case.
      */
     private static boolean isPipe() {
         try {

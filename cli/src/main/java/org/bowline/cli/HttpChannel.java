@@ -72,7 +72,7 @@ final class HttpChannel implements ByteChannel {
         }
     }
 
-    /** @param problem the response body, which is an RFC 9457 problem if it came from an agent */
+    /** @param problem the response body; an agent sends RFC 9457 problem details */
     private static CliException refusal(URI url, String status, String problem) {
         String title = field(problem, "title");
         String reason =

@@ -23,7 +23,7 @@ import java.util.Properties;
 record KnownHost(Path file, URI url, String pin, String token) {
     private static final int DEFAULT_PORT = 5080;
 
-    /** Returns the host that was saved under the name. If there is none, the name is used as an address. */
+    /** Returns the host saved under the given name. If there is none, the name is treated as an address. */
     static KnownHost named(String name) throws IOException {
         Path file = fileOf(name);
         return Files.exists(file) ? read(file) : new KnownHost(file, url(name), "", "").at(name);

@@ -19,10 +19,10 @@ import java.util.List;
 import org.bowline.cli.release.Offline;
 
 /**
- * {@code bin/bowline}: runs an interactive session or a single command in the agent's shell, over its Unix domain
- * socket, and returns the exit code.
+ * {@code bin/bowline}: connects to the agent's shell over a Unix domain socket, runs an interactive session or a single
+ * command, and returns the exit code.
  *
- * <p>The code path of a single command avoids lambdas and regular expressions, because their first use takes longer
+ * <p>The code path for a single command avoids lambdas and regular expressions, because initialising them takes longer
  * than everything else combined.
  */
 public final class Main {

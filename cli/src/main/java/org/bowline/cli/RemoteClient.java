@@ -113,7 +113,7 @@ final class RemoteClient {
         }
         if (host.pin().isEmpty()) { // print this before sending the token, whatever the response
             System.err.println(
-                    "bowline: first connection to " + host.url() + "; the SHA-256 of its certificate is " + actual);
+                    "bowline: first connection to " + host.url() + "; its SHA-256 fingerprint is " + actual);
         }
         HttpChannel channel = HttpChannel.open(socket, host.url(), token);
         socket.setSoTimeout(0); // a command may produce no output for a long time
@@ -124,8 +124,7 @@ final class RemoteClient {
     }
 
     /**
-     * Accepts a changed certificate if it was issued for the host's name by a certificate authority that this machine
-     * trusts.
+     * Accepts a changed certificate if a certificate authority trusted by this machine issued it for the host's name.
      */
     private static SSLSocket connectByAuthority(KnownHost host, String actual) throws IOException {
         try {
@@ -135,7 +134,7 @@ final class RemoteClient {
                     ExitCode.NOT_ALLOWED,
                     "the certificate of " + host.url() + " has changed, so the token was not sent (" + e.getMessage()
                             + ")"
-                            + "\nThe SHA-256 of the new certificate is " + actual
+                            + "\nThe new SHA-256 fingerprint is " + actual
                             + "\nIf site:certificate on that host shows the same value, set it as the pin in "
                             + host.file());
         }
@@ -190,7 +189,7 @@ final class RemoteClient {
                 wire.send(ShellFrame.KEEP_ALIVE, new byte[0], 0);
             }
         } catch (IOException | InterruptedException e) {
-            // The thread that reads from the agent reports the error and exits the process.
+            // The reader thread will report the error and terminate the process.
             Thread.currentThread().interrupt();
         }
     }

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Explains why the agent's shell is unreachable, using the files in its base directory. */
+/** Inspects the files in the agent's base directory to explain why its shell is unreachable. */
 final class ShellDiagnosis {
     private static final long MIN_FREE_SPACE =
             64 << 10; // the minimum free space, in bytes, that the agent needs to start

@@ -60,7 +60,7 @@ final class StandardInput implements Runnable {
                 wire.send(ShellFrame.DATA, bytes, Math.max(count, 0));
             }
         } catch (IOException | InterruptedException e) {
-            // The command has finished. The thread that reads from the agent exits the process.
+            // The command has finished. The reader thread will terminate the process.
             Thread.currentThread().interrupt();
         }
     }

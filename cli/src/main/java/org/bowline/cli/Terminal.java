@@ -33,7 +33,10 @@ final class Terminal {
         return new Terminal(tty.indexOf('i') >= 0, tty.indexOf('o') >= 0);
     }
 
-    /** Switches to raw mode, which forwards every key including Ctrl-C, until {@link #restore} or process exit. */
+    /**
+     * Switches to raw mode until {@link #restore} is called or the process exits. Raw mode forwards every key,
+     * including Ctrl-C.
+     */
     void raw() throws IOException {
         change("raw", "-echo");
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A packaged agent: the launcher process and the JVM that it supervises. Several agents share one installation
- * directory, and each has its own base directory. Do not start or stop it from several threads at once.
+ * A packaged agent: the launcher process and the JVM that it supervises. Agents share one installation directory, but
+ * each has its own base directory. Do not start or stop an agent from several threads at once.
  */
 public final class Agent implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(10); // an agent that exits is reported immediately
@@ -121,13 +121,13 @@ public final class Agent implements AutoCloseable {
         return this;
     }
 
-    /** Skips this path in the readiness check, for an agent that does not include the module serving it. */
+    /** Skips this path in the readiness check. Use it if the agent lacks the module that serves the path. */
     public Agent without(String path) {
         modulePaths = modulePaths.stream().filter(other -> !other.equals(path)).toList();
         return this;
     }
 
-    /** Starts the process; does not wait. */
+    /** Starts the process without waiting for it to become ready. */
     public Agent start() throws IOException {
         Files.createDirectories(base.resolve("log"));
         List<String> command = new ArrayList<>(inside);

@@ -12,8 +12,8 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.identity.password.Argon2idPasswords;
 
 /**
- * Writes {@code etc/bowline.yaml} for a test agent that can be linked, listens on loopback, and has a provisioned admin
- * and an API token.
+ * Writes {@code etc/bowline.yaml} for a test agent. The agent can be linked, listens on loopback, and has a predefined
+ * admin and API token.
  *
  * @param name the host name
  * @param ip the loopback address to listen on

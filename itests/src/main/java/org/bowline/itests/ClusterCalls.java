@@ -28,7 +28,7 @@ public final class ClusterCalls {
     }
 
     /**
-     * Submits a request as soon as its preconditions are met. Until then, a host may still be syncing or briefly
+     * Submits a request as soon as its preconditions are met. At first, a host may still be syncing or briefly
      * unreachable.
      */
     public static void submit(Agent by, String path, Object order) throws IOException {

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 
 /**
  * The second part of the demo. Two linked hosts form a cluster that serves a page on each node, a third host joins, one
- * node is killed and removed, and the cluster is deleted. If this machine can run containers, a container serves the
- * page and is also upgraded; otherwise a plain process serves it.
+ * node is killed and removed, and the cluster is deleted. If this machine can run containers, the page is served by a
+ * container, which the demo also upgrades. Otherwise, it is served by a plain process.
  *
- * @param hosts three linked hosts, the leader first
+ * @param hosts three linked hosts, with the leader first
  * @param hostIds their IDs
  * @param providers the directory of the example providers
  * @param folder the directory for the provider archives

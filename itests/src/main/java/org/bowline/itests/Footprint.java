@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.bowline.itests.scale.ProcessUsage;
 
 /**
- * Measures an agent's footprint: the time and CPU it needs to start responding, and then its memory, threads and CPU
- * usage while idle. The agent is measured once with TLS only and once with both transports. The baseline is an empty
- * Karaf: the same distribution with only Karaf, SCR and Jetty.
+ * Measures an agent's footprint: the time and CPU it needs to start responding, and its memory, threads and CPU usage
+ * while idle. It is measured twice: with TLS only, and with both transports. The baseline is the same distribution
+ * stripped down to Karaf, SCR and Jetty.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.Footprint [rounds]}.
  */
@@ -27,7 +27,7 @@ public final class Footprint {
     /** The wall-clock and CPU seconds from start until the agent responds. */
     private record Start(double wall, double cpu) {}
 
-    /** A configuration under measurement. */
+    /** A configuration being measured. */
     private record Subject(String name, Path home, String settings, List<Start> first, List<Start> warm) {
         Subject(String name, Path home, String settings) {
             this(name, home, settings, new ArrayList<>(), new ArrayList<>());
@@ -65,7 +65,7 @@ public final class Footprint {
         }
     }
 
-    /** Measures a first start and, after a clean stop, a warm start that uses the class data archive. */
+    /** Measures the first start, then stops the agent cleanly and measures a warm start with the class data archive. */
     private void measure(Subject subject, int round, boolean atRest) throws Exception {
         int port = subject == emptyKaraf ? emptyPort : Ports.free(IP);
         AgentFiles files = new AgentFiles("edge", IP, port, Ports.free(IP), "", AgentFiles.secret(), subject.settings);

@@ -18,7 +18,7 @@ public final class Ports {
     private static final int FIRST = 16_384;
     private static final int FIRST_EPHEMERAL = 32_768; // the start of Linux's ephemeral port range
 
-    /** A lock file shared by all JVMs of this user. Each JVM locks one byte per port that it has allocated. */
+    /** A lock file shared by all of this user's JVMs. Each JVM locks one byte for each port that it allocates. */
     private static final FileChannel CLAIMS = claims();
 
     private static final Map<Integer, FileLock> ALLOCATED = new HashMap<>(); // guarded by this class
@@ -36,8 +36,8 @@ public final class Ports {
     }
 
     /**
-     * Returns a free port that has not been allocated before. It is outside the ephemeral range, so it is still free
-     * when a killed agent restarts.
+     * Returns a free port that has not been allocated before. The port is outside the ephemeral range, so it will still
+     * be free when a killed agent restarts.
      */
     public static synchronized int free(String ip) {
         return RANDOM.ints(FIRST, FIRST_EPHEMERAL)

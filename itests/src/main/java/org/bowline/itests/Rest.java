@@ -24,7 +24,7 @@ import org.bowline.base.json.Json;
  * A client for one agent's REST API that authenticates with an API token. It trusts any certificate, so use it only for
  * agents that this process started.
  *
- * <p>Thread-safe. Every call blocks until the response arrives, for at most two minutes by default.
+ * <p>Thread-safe. Every call blocks until the response arrives. The default timeout is two minutes.
  */
 public final class Rest {
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -43,7 +43,7 @@ public class Site implements AutoCloseable {
         void apply(Agent agent) throws IOException;
     }
 
-    /** Applies a setup to each agent that is added from now on. */
+    /** Applies the given setup to every agent added from now on. */
     public void beforeFirstStart(Setup setup) {
         setups.add(setup);
     }
@@ -113,9 +113,9 @@ public class Site implements AutoCloseable {
     }
 
     /**
-     * Links a host and waits until the link is Completed. If the hosts fail to reach each other in time, this method
-     * retries with the same token, as an operator would. It tolerates the pairing module being replaced while the host
-     * updates itself to the group's release.
+     * Links a host and waits until the link status is Completed. If the hosts fail to reach each other in time, this
+     * method retries with the same token, as an operator would. It tolerates a replacement of the pairing module, which
+     * can happen when the host updates itself to the group's release.
      */
     public static void link(Agent follower, String token, Duration limit) throws IOException {
         follower.rest().post("/link", Map.of("token", token));

@@ -9,7 +9,7 @@ import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator unpacks a newer agent over the old installation directory and restarts it. */
+/** An operator unpacks a newer version over the old installation directory and restarts the agent. */
 class AgentUpgradeSlowIT {
     @TempDir
     private Path files;

@@ -29,9 +29,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /**
-     * Matches a package of bowline-api, or one that a module exports itself. The matching group is the owning module.
-     */
+    /** Matches a package exported by bowline-api or by a module itself. The capturing group names the owning module. */
     private static final Pattern API = Pattern.compile("org\\.bowline\\.(?:api\\.(\\w+).*|(\\w+)\\.api)");
 
     private static final int MAX_FILE_LINES = 400;
@@ -324,7 +322,8 @@ class ArchitectureTest {
     }
 
     /**
-     * All modules except bowline-base, which is not an OSGi bundle: each module embeds the classes it needs from it.
+     * All modules except bowline-base, which is not an OSGi bundle. Its classes are embedded in the modules that need
+     * them.
      */
     private static List<Path> bundles() {
         try (Stream<Path> all = Files.list(ROOT.resolve("bundles"))) {

@@ -60,7 +60,7 @@ class BackupSlowIT {
                 .output()
                 .strip();
 
-        ofBeta = files.resolve("beta.tar.gz"); // taken before beta is a voter
+        ofBeta = files.resolve("beta.tar.gz"); // taken before beta becomes a voter
         assertThat(Shell.run(b, "", "host:backup", "--no-content", "-o", ofBeta.toString())
                         .exitCode())
                 .isZero();

@@ -101,7 +101,7 @@ class ChainKillLongIT {
         }
     }
 
-    /** The chunks of an upload that never reached the catalog must be deleted too, which takes a minute. */
+    /** Deletes all content and waits until the stores are empty. Chunks of failed uploads linger for a minute. */
     private static void clear(Site site) throws IOException {
         Rest leader = site.agents().get(0).rest();
         for (JsonNode upload : leader.get("/uploads").path("items")) {

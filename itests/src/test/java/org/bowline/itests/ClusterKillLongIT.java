@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Cuts the power to the host that is creating or deleting a cluster, after each change that the operation makes to the
- * replicated state. Afterwards the cluster must be either complete, or deleted with exactly one leader left. The test
+ * replicated state. Afterwards the cluster must be either fully created, or deleted with only one leader left. The test
  * takes about a minute per change; use {@code -Dkill.from=5} to start at the fifth change.
  *
  * <p>A second test cuts the power to random hosts at random times during both operations. Use {@code -Dkill.cuts=40}

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A cluster scenario with five hosts and a sixth that joins later. All control-plane nodes, and no other hosts, must be
- * leaders.
+ * A cluster scenario with five hosts and a sixth that joins later. A host must be a leader if and only if it is a
+ * control-plane node.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterSlowIT {

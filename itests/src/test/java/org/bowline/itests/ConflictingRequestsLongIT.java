@@ -51,7 +51,7 @@ class ConflictingRequestsLongIT {
         String refusal() throws IOException;
     }
 
-    /** Sends both requests, the second after the given delay, and returns their refusal codes. */
+    /** Sends two requests, separated by the given delay, and returns their refusal codes. */
     private static List<String> atOnce(Action first, Action second, int milliseconds) throws Exception {
         Executor later = CompletableFuture.delayedExecutor(milliseconds, TimeUnit.MILLISECONDS);
         CompletableFuture<String> other = CompletableFuture.supplyAsync(

@@ -110,7 +110,9 @@ class ContentIT {
         a.rest().delete("/content/" + digest + "?name=same.bin");
     }
 
-    /** Gamma is off when the content arrives, beta is killed while fetching it, and alpha is killed last. */
+    /**
+     * Gamma is powered off when the content is uploaded, beta is killed while fetching it, and alpha is killed last.
+     */
     @Test
     @Order(3)
     void aPowerCutDuringATransferLosesNothing() throws Exception {
@@ -275,7 +277,7 @@ class ContentIT {
         assertThat(a.rest().get("/content").findValuesAsText("name")).doesNotContain("bad.tar");
     }
 
-    /** A named pipe in place of the archive's only chunk blocks the parser until the JVM aborts. */
+    /** The archive's only chunk is replaced with a named pipe, which blocks the parser until the JVM aborts. */
     @Test
     @Order(10)
     void contentThatWasBeingParsedDuringACrashIsQuarantinedAndCanBeRemoved() throws Exception {

@@ -19,7 +19,7 @@ class DamagedFilesSlowIT {
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rw-------");
     private static final String[] AS_NOBODY = {"setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"};
 
-    /** Simulates a disk that lost flushed writes, and files left behind after the agent was once run as root. */
+    /** Simulates a disk that lost flushed writes, as well as files left over from running the agent as root. */
     @Test
     void anAgentStartsWithDamagedFilesAndReportsTheOneItNeeds() throws Exception {
         try (Site site = TestAgents.site("start")) {

@@ -22,7 +22,7 @@ final class GroupAccess {
         new Rest(host.url(), "").post("/session", Map.of("name", name, "password", PASSWORD));
     }
 
-    /** Creates a join token that is valid for two hosts, and returns it including its secret. */
+    /** Creates a join token that is valid for two hosts, and returns the full token with its secret. */
     static String joinToken(Agent leader, String name) throws IOException {
         return leader.rest()
                 .post("/join-tokens", Map.of("name", name, "hours", 1, "uses", 2))

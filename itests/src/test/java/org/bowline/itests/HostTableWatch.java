@@ -20,7 +20,7 @@ final class HostTableWatch implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "host-table-watch");
     private volatile boolean closed;
 
-    /** @param agents all members of one group, the leader first */
+    /** @param agents all members of one group, with the leader first */
     HostTableWatch(List<Agent> agents) {
         this.agents = agents;
         thread.start();

@@ -113,7 +113,10 @@ class LinkRefusalSlowIT {
         host.start().awaitReady();
     }
 
-    /** Asserts that preview and link are refused with the given code on both hosts, and that neither host changes. */
+    /**
+     * Asserts that both the preview and the link are refused with the given code on both hosts, and that neither host
+     * changes.
+     */
     private static JsonNode assertRefused(String cause) throws IOException {
         String token = Site.token(leader);
         long shown = System.nanoTime();

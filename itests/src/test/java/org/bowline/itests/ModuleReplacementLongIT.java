@@ -116,7 +116,7 @@ class ModuleReplacementLongIT {
         assertThat(shell("update:history")).contains("Rolled back", "rollback of " + swap.title());
     }
 
-    /** Returns the digest that identifies a release in commands, after the host has verified the release. */
+    /** Waits for the host to verify a release, and returns the digest that identifies the release in commands. */
     private static String digest(String version) throws Exception {
         String[] digest = {""};
         Site.await("a release " + version + " in update:list", ROLLOUT, () -> {

@@ -232,7 +232,7 @@ class PluginSlowIT {
         return TinyPlugin.build(files, "com.example.motto.Motto", version, source, exports);
     }
 
-    /** Uses the individual commands to upload an earlier release with the given name, without rolling it out. */
+    /** Builds, signs and uploads an earlier release with the given name, but does not roll it out. */
     private static void addEarlier(String name) throws Exception {
         String release = files.resolve(name + ".release").toString();
         run("release", "--name", name, "--version", "0.9.0", "--sequence", "4", "-o", release, JAR.toString());

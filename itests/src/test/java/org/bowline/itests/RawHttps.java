@@ -9,7 +9,7 @@ import javax.net.ssl.SSLSocket;
 final class RawHttps {
     private RawHttps() {}
 
-    /** Sends fewer bytes than announced, then drops the connection. */
+    /** Sends fewer bytes than the declared length, then drops the connection. */
     static void sendHalf(Agent agent, String path, long announced, byte[] sent) throws IOException {
         String head = "PUT %s HTTP/1.1\r\nHost: %s:%d\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n"
                 .formatted(path, agent.files().ip(), agent.files().ui(), agent.token(), announced);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Freezes, pauses and resumes rollouts with shell commands in a group with three leaders, one of which is lost along
- * the way. The tests run in order.
+ * Uses shell commands to freeze, pause and resume rollouts in a group with three leaders. One leader is lost along the
+ * way. The tests run in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RolloutLongIT {
@@ -92,7 +92,7 @@ class RolloutLongIT {
         assertThat(site.versionMismatch(BUNDLE, "0.1.1")).isEmpty();
     }
 
-    /** With one leader down, restarting a second one would lose the quorum. */
+    /** With one leader down, restarting a second one would cause a loss of quorum. */
     @Test
     @Order(3)
     void aRolloutContinuesWithoutItsLeaderAndPreservesTheQuorum() throws Exception {

@@ -192,7 +192,7 @@ class SshLongIT {
         assertThat(response.body().path("preferred").asText()).isEqualTo(transport);
     }
 
-    /** The transports over which an agent currently has channels to another host. */
+    /** The transports that an agent is currently using for its channels to another host. */
     private static Set<String> over(Agent agent, Agent other) throws IOException {
         return transportsTo(agent, id(other));
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The leader of a group without a cluster is lost, and returns after a takeover. The tests run in order. */
+/** A group without a cluster loses its leader, which comes back after a takeover. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TakeoverSlowIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;

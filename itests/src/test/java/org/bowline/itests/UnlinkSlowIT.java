@@ -129,7 +129,7 @@ class UnlinkSlowIT {
     }
 
     /**
-     * Lists the unlinked host's files that mention the old leader. It may still be mentioned only in logs and as the
+     * Lists the unlinked host's files that mention the old leader. The only mentions allowed are in logs and as the
      * author of content.
      */
     private static List<Path> filesNaming(String id) throws IOException {

@@ -190,7 +190,7 @@ class UpdateSlowIT {
         site.uploadReachesAll("after-all-modules.bin");
     }
 
-    /** @param version empty if no host may run the bundle */
+    /** @param version empty if no host should be running the bundle */
     private static void everywhere(String bundle, String version) throws IOException {
         assertThat(site.versionMismatch(bundle, version)).isEmpty();
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A step in a host's update, as indicated by the files in its {@code data/update} directory. */
 enum UpdateStep {
-    /** The release is verified and staged. */
+    /** The release is being verified and staged. */
     STAGING,
     /** The install request has been written, and the installer may already have read it. */
     ORDERED,

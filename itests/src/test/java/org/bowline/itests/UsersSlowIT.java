@@ -159,7 +159,10 @@ class UsersSlowIT {
         Site.await("a sign-in afterwards", TIMEOUT, () -> attempt.get().join() == 200);
     }
 
-    /** Each address may have up to 100 unauthenticated connections, and any more are closed. No request may hang. */
+    /**
+     * Each address may have up to 100 unauthenticated connections; additional ones are closed. Requests must never
+     * hang.
+     */
     private static int closed(Throwable failure) {
         assertThat(failure.getCause()).isInstanceOf(IOException.class).isNotInstanceOf(HttpTimeoutException.class);
         return 0;

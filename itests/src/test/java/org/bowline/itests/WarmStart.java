@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A class data archive and a pre-populated Karaf cache, shared by all test agents. Together they halve the CPU time
- * needed for startup. The first test that needs them creates them by starting an agent without them.
+ * needed for startup. Both are created on first use by cold-starting an agent.
  */
 final class WarmStart {
     /**

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * of proportion to the input, on excessive CPU time, and on text that cannot be encoded.
  *
  * <p>Each run uses the same 1000 messages. {@code -Dfuzz.seed=5} selects different ones and
- * {@code -Dfuzz.rounds=10000000} increases their number. A failure prints the values that reproduce it.
+ * {@code -Dfuzz.rounds=10000000} increases their number. A failure prints the values needed to reproduce it.
  */
 public final class Fuzz {
     private static final long SEED = Long.getLong("fuzz.seed", 1);
@@ -75,7 +75,7 @@ public final class Fuzz {
     /** Parses one message, as the agent does. */
     public interface Reader {
         /**
-         * Returns the parsed message, whose text is then checked, or null if there is no result.
+         * Returns the parsed message, or null if there is no result. The fuzzer then checks the text in the message.
          *
          * @throws IOException if the message is rejected
          */
@@ -108,7 +108,7 @@ public final class Fuzz {
     }
 
     /**
-     * Passes deliberately expensive inputs to the reader, one for every 100 rounds.
+     * Passes deliberately expensive inputs to the reader, at a rate of one input per 100 rounds.
      *
      * @param inputs generates an input from a seed
      * @param budget the number of bytes that the reader may allocate for one input, including garbage

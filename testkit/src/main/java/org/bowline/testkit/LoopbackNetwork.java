@@ -19,8 +19,8 @@ import org.bowline.api.transport.Transport;
 import org.bowline.api.transport.WrongKeyException;
 
 /**
- * An in-memory network between the hosts of one test, which can be partitioned. As with TLS, {@code open} succeeds even
- * if the peer does not trust the caller, and the first read then fails. Cutting a link breaks its open channels
+ * An in-memory network that connects the hosts of one test and can be partitioned. As with TLS, {@code open} succeeds
+ * even if the peer does not trust the caller; the first read fails instead. Cutting a link breaks its open channels
  * immediately.
  */
 public final class LoopbackNetwork {

@@ -74,7 +74,7 @@ public final class LoopbackPeers implements Peers, Closeable {
     public Channel open(Endpoint endpoint, HostId expected, String protocol, Duration timeout) throws IOException {
         Channel channel = transport.open(endpoint, expected, protocol, timeout);
         try {
-            channel.readTimeout(AwaitDefaults.LIMIT); // the byte arrives or the channel closes
+            channel.readTimeout(AwaitDefaults.LIMIT); // either the byte arrives or the channel closes
             int greeting = channel.input().read();
             if (greeting != ACCEPTED) {
                 throw new IOException(expected + " is not currently serving " + protocol);

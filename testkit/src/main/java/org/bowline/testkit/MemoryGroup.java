@@ -37,7 +37,7 @@ import org.bowline.base.json.Json;
 
 /**
  * An in-memory group. Linked hosts in the same {@link World} see each entry immediately. The founder is the only voter
- * until others are requested. Callbacks run on the committing thread.
+ * until more voters are added. Callbacks run on the committing thread.
  */
 public final class MemoryGroup implements Group {
     /** The groups that the hosts of one test can reach. */
@@ -158,22 +158,24 @@ public final class MemoryGroup implements Group {
     }
 
     /**
-     * Simulates having lost the leader (or, for a voter, the quorum) for the given time. Pass empty to end the
-     * simulation.
+     * Simulates the loss of the leader (or, for a voter, of the quorum) for the given duration. Pass an empty value to
+     * end the simulation.
      */
     public void loseLeader(Optional<Duration> since) {
         leaderLost = since;
         changed();
     }
 
-    /** Simulates this host going offline, so that another voter becomes the leader, or coming back online. */
+    /** Takes this host offline or brings it back online. While it is offline, another voter acts as the leader. */
     public void setOffline(boolean off) {
         MemoryReplicatedState now = state;
         now.setOffline(self.id(), off);
         now.watchers.forEach(Runnable::run);
     }
 
-    /** Simulates a host that reports the given revision but has empty slices. Pass empty to end the simulation. */
+    /**
+     * Simulates a host that reports the given revision but has empty slices. Pass an empty value to end the simulation.
+     */
     public void simulateMissingState(OptionalLong revision) {
         fedUpTo = revision;
         changed();
@@ -327,7 +329,7 @@ public final class MemoryGroup implements Group {
         return aside;
     }
 
-    /** Sets the set-aside changes that this host reports, newest first. */
+    /** Sets the list of set-aside changes that this host reports, newest first. */
     public void setAside(List<SetAsideChanges> now) {
         aside = List.copyOf(now);
         changed();

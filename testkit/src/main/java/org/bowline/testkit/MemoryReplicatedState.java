@@ -42,7 +42,7 @@ final class MemoryReplicatedState {
         members.put(founder.id(), linked(founder, revision));
     }
 
-    /** Copies another group's state after a takeover, and makes the host that took over the leader. */
+    /** Copies another group's state after a takeover. The host that took over becomes the leader. */
     MemoryReplicatedState(Takeover takeover, MemoryReplicatedState old) {
         this.id = takeover.group();
         this.founder = takeover.by();
@@ -118,7 +118,7 @@ final class MemoryReplicatedState {
         return Optional.ofNullable(slices.get(slice)).map(values -> values.get(key));
     }
 
-    /** Applies all changes and returns the revision, or applies none and returns 0 if a precondition fails. */
+    /** Applies all changes and returns the revision. If a precondition fails, applies nothing and returns 0. */
     synchronized long commit(Commit commit, HostId host) {
         if (!commit.preconditions().stream().allMatch(this::isSatisfied)) {
             return 0;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tracks a module's threads, so that a test can wait for them before deleting a directory that they may still write to.
- * Not thread-safe.
+ * Tracks a module's threads, so that a test can wait for them to exit before it deletes a directory they write to. Not
+ * thread-safe.
  */
 public final class ModuleThreads {
     private final String name;

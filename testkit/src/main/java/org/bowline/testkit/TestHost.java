@@ -26,7 +26,8 @@ public final class TestHost implements Host {
     }
 
     /**
-     * Returns a host that is eligible for linking: it runs Debian 12 in agent mode, with multi-node and airgap enabled.
+     * Returns a host that is eligible for linking. It runs Debian 12 and is in agent mode, with multi-node and airgap
+     * enabled.
      */
     public static TestHost linkable(String name, Path data, Endpoint... endpoints) {
         return new TestHost(data, linkableFacts(name, endpoints));

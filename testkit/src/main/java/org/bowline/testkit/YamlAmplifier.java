@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.regex.Pattern;
 
 /**
- * Turns a valid YAML document into inputs that are small but expensive to interpret: one word becomes very long, and
- * one block is repeated many times, referring to that word by name or by alias.
+ * Turns a valid YAML document into inputs that are small but expensive to interpret. One word is made very long, and a
+ * block that refers to it by name or by alias is repeated many times.
  */
 public final class YamlAmplifier {
     private static final int LONG_WORD = 10_000; // characters

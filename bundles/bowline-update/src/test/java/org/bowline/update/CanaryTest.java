@@ -146,10 +146,7 @@ class CanaryTest {
         leader.updates().start(fleet.share(release), 0, ADMIN);
     }
 
-    /**
-     * Keeps advancing the clock, because the leader may not notice that the canary has finished until after the test
-     * does.
-     */
+    /** Keeps advancing the clock, because the test may see the canary finish before the leader does. */
     private void awaitCompletion() {
         soon(() -> {
             fleet.skip(CANARY);

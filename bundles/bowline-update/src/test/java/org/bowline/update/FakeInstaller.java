@@ -96,7 +96,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         thread.execute(() -> rollBack(reason));
     }
 
-    /** Simulates a restart with Karaf's cache cleared after a hang. The committed features are not restored yet. */
+    /** Simulates the restart after a hang, which clears Karaf's cache. The committed features are not restored yet. */
     void restartClean(String reason, String installed) {
         thread.execute(() -> {
             phase = "returned";

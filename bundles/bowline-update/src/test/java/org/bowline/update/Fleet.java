@@ -58,7 +58,7 @@ final class Fleet implements AutoCloseable {
     private final RolloutTiming timing;
     private final List<Node> nodes = new ArrayList<>();
 
-    /** Creates a fleet with no canary period, in which eight followers install concurrently. */
+    /** Creates a fleet that has no canary period and lets eight followers install concurrently. */
     Fleet(Path base) {
         this(base, Duration.ZERO);
     }
@@ -102,7 +102,7 @@ final class Fleet implements AutoCloseable {
         return node;
     }
 
-    /** Creates a group with a leader and followers of the given names. */
+    /** Creates a group whose leader and followers have the given names. */
     List<Node> group(String leader, String... followers) throws IOException {
         List<Node> all = new ArrayList<>(List.of(host(leader)));
         for (String name : followers) {
@@ -145,8 +145,8 @@ final class Fleet implements AutoCloseable {
     }
 
     /**
-     * Like {@link #soon}, but advances the clock by one second per poll. It stops advancing after two minutes, so that
-     * a slow leader does not reach the four-minute limit after which a host counts as lost.
+     * Like {@link #soon}, but advances the clock by one second per poll. The clock stops after two minutes, so that a
+     * slow leader does not hit the four-minute timeout and mark a host as lost.
      */
     void whileTimePasses(Runnable assertion) {
         long end = skipped.get() + Duration.ofMinutes(2).toNanos();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a change of publisher while the group still runs a module that the previous publisher signed. */
+/** Tests switching publishers while the group is still running a module signed by the previous publisher. */
 class OtherPublisherTest {
     private static final String UNTRUSTED =
             "Roll out bowline-content again from a trusted publisher, because release bowline 0.1.1 is no longer"

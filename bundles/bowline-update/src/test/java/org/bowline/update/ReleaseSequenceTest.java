@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the ordering rules for successive releases, and the rollout history. */
+/** Tests the rollout history and the ordering rules for successive releases. */
 class ReleaseSequenceTest {
     @TempDir
     Path base;

@@ -263,7 +263,7 @@ class RollBackTest {
         }
 
         for (Fleet.Node node : all) {
-            await().ignoreExceptions() // files may be deleted while they are listed
+            await().ignoreExceptions() // files may be deleted during the listing
                     .until(() -> files(node.folder.resolve("releases")).size() == 2);
             assertThat(files(node.folder.resolve("repository")))
                     .allMatch(file -> !file.toString().contains("0.1.1"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests rollouts from the request to the last host, using the complete update module. */
+/** Tests rollouts end to end, using the complete update module. */
 class RolloutTest {
     @TempDir
     Path base;

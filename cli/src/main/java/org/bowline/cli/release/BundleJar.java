@@ -47,11 +47,12 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
     private static BundleJar of(Path file, Attributes headers) throws CliException {
         String name = value(headers, "Bundle-SymbolicName", "");
         if (name.isEmpty()) {
-            throw CliException.preconditionFailed(file + " is not an OSGi bundle: it has no Bundle-SymbolicName", FIX);
+            throw CliException.preconditionFailed(
+                    file + " is not an OSGi bundle: its manifest lacks the header 'Bundle-SymbolicName'", FIX);
         }
         if (!value(headers, "Bundle-ManifestVersion", "").equals("2")) {
             throw CliException.preconditionFailed(
-                    file + " is not an OSGi bundle: it has no Bundle-ManifestVersion: 2", FIX);
+                    file + " is not an OSGi bundle: its manifest lacks the header 'Bundle-ManifestVersion: 2'", FIX);
         }
         if (headers.getValue("Fragment-Host") != null) {
             throw CliException.preconditionFailed(
@@ -72,8 +73,8 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
     }
 
     /**
-     * Returns the features whose packages the bundle imports, lowest layer first. Unless they are declared as
-     * dependencies, these features could be removed while the module is running.
+     * Returns the features whose packages the bundle imports, lowest layer first. They must be declared as
+     * dependencies, or they could be removed while the module is running.
      */
     private static List<String> needs(@Nullable String imports) {
         List<PackageClause> required = PackageClause.parse(imports).stream()

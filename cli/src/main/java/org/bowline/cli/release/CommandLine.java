@@ -19,7 +19,7 @@ final class CommandLine {
         this.arguments = arguments.iterator();
     }
 
-    /** Whether another argument follows. */
+    /** Returns whether there are more arguments. */
     boolean more() throws CliException {
         if (value != null) {
             throw usageError("unexpected value \"" + value + "\" for an option that takes no value");

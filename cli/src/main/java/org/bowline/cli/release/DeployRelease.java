@@ -43,7 +43,7 @@ final class DeployRelease implements OfflineCommand {
               --version V            The release version (default: the first feature's version)
               --sequence N           The sequence number (default: this version's number in update:list,
                                      or the next free number)
-              --wait SECONDS         How long to wait for the rollout (default: 600; 0 does not wait)
+              --wait SECONDS         How long to wait for the rollout (default: 600; use 0 to skip waiting)
               -y, --yes              Skip the confirmation prompt
 
             Also accepts --first and --max-failures (see update:apply), and all options of bowline release
@@ -91,9 +91,9 @@ final class DeployRelease implements OfflineCommand {
     }
 
     /**
-     * Chooses the sequence number. A known version keeps its number, so a retry produces the same release and an old
-     * jar is refused as outdated. Releases without a trusted signature are ignored, because anyone with permission to
-     * upload could otherwise use up all sequence numbers.
+     * Chooses the sequence number. A known version keeps its number, so a retry produces the same release, and an old
+     * jar is refused as outdated. Releases without a trusted signature are ignored; otherwise, anyone with permission
+     * to upload could exhaust the sequence numbers.
      */
     private long sequence(String name, String version) throws IOException {
         ByteArrayOutputStream rows = new ByteArrayOutputStream();

@@ -41,7 +41,7 @@ record PackedFile(ReleaseManifest.Entry entry, Source bytes) {
             if (!Sha256.copy(in, entry.size(), out).equals(entry.sha256())) {
                 throw CliException.preconditionFailed(
                         entry.path() + " changed while it was being packed",
-                        "Try again when the file is no longer being written");
+                        "Wait until the file is fully written, then try again");
             }
         }
         out.write(new byte[TarHeader.padding(entry.size())]);

@@ -55,7 +55,7 @@ public final class ReleaseDraft {
         return this;
     }
 
-    /** Adds a feature that consists of one jar, and takes its name and version from the jar. */
+    /** Adds a single-jar feature, whose name and version are taken from the jar. */
     public ReleaseDraft feature(Path jar) throws IOException {
         return feature("", "", "", List.of(jar));
     }

@@ -24,8 +24,8 @@ abstract class LauncherFixture {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
-     * The fake JVM. It waits until the launcher has written its process id, writes the files of a filled Karaf cache,
-     * and adds its arguments to {@code starts}. Then it does what the next line of {@code steps} says:
+     * The fake JVM. It waits for the launcher to write its process id, creates a populated Karaf cache,
+     * and appends its arguments to {@code starts}. It then acts on the next line of {@code steps}:
      *
      * <ul>
      *   <li>a number: exit with this code
@@ -66,8 +66,8 @@ abstract class LauncherFixture {
             """;
 
     /**
-     * Guards writing scripts and starting processes. A child process that is started while another test is writing a
-     * script briefly inherits the open file, and Linux refuses to execute a file that is open for writing.
+     * Prevents a process from starting while a script is being written. Otherwise, the child would briefly inherit
+     * another test's open script, and Linux refuses to execute a file that is open for writing.
      */
     private static final Object SCRIPT_LOCK = new Object();
 
@@ -142,7 +142,7 @@ abstract class LauncherFixture {
         }
     }
 
-    /** Sets the behaviour of the fake JVM for its next starts, with one step per start. */
+    /** Sets the behaviour of the fake JVM for subsequent runs, one step per run. */
     final void scriptJvm(String... steps) throws IOException {
         Files.write(folder.resolve("steps"), List.of(steps));
     }

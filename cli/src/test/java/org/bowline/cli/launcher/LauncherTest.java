@@ -136,7 +136,7 @@ class LauncherTest extends LauncherFixture {
         assertThat(left).doesNotExist();
     }
 
-    /** Karaf rewrites both files at each stop, and its features service cannot start if either is truncated. */
+    /** Karaf rewrites both files whenever it stops, and its features service cannot start if either is truncated. */
     @ParameterizedTest
     @ValueSource(strings = {"state.json", "digraph.json"})
     void aTruncatedStateFileDeletesTheCache(String file) throws Exception {

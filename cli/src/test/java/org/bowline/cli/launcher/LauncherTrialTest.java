@@ -293,7 +293,7 @@ class LauncherTrialTest extends LauncherFixture {
         }
     }
 
-    /** Returns all starts, each as {@code RELEASE REQUEST_ID}. */
+    /** Returns one {@code RELEASE REQUEST_ID} line for each time the JVM was started. */
     private List<String> started() throws IOException {
         return lines("starts").stream()
                 .map(line -> line.replaceFirst(".*-Dbowline.release=(\\S+) -Dbowline.trial=(\\S*).*", "$1 $2"))

@@ -90,7 +90,7 @@ class RefusalsTest {
         refused(build(folder.resolve("gone.jar")), 4, "File not found");
         refused(build(text), 5, "text.jar is not a readable jar");
         refused(build(plain), 5, "plain.jar is not an OSGi bundle");
-        refused(build(old), 5, "old.jar is not an OSGi bundle: it has no Bundle-ManifestVersion");
+        refused(build(old), 5, "old.jar is not an OSGi bundle: its manifest lacks the header");
         refused(build(broken), 5, "broken.jar is not a readable jar: invalid header");
         refused(build(fragment), 5, "is a fragment");
         refused(build("--agent-dir", folder), 5, "is not an installation directory");

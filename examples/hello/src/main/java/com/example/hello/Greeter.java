@@ -50,7 +50,7 @@ public final class Greeter implements ProtocolHandler, MetricSource {
         greeting = config.greeting();
     }
 
-    /** Greets another host of the group, and blocks until it replies. */
+    /** Greets another host in the group and blocks until it replies. */
     public Greeting greet(String name) throws RefusedException {
         GroupView view = group.view();
         Member host = view.members().stream()

@@ -16,7 +16,7 @@ public final class Benchmark {
 
     private Benchmark() {}
 
-    /** Requires the namespaces that {@code itests/benchmark} creates; the network is removed together with them. */
+    /** Must run in the namespaces created by {@code itests/benchmark}. Removing them also removes the network. */
     public static void main(String[] args) throws IOException {
         if (List.of(args).contains("--help")) {
             System.out.println(Options.USAGE);

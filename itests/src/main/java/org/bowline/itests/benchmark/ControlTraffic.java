@@ -21,7 +21,7 @@ final class ControlTraffic {
     private static final List<String> SS =
             List.of("ss", "-tinOH", "state", "established", "( sport = :5082 or dport = :5082 )");
 
-    /** A connection's byte counters at a {@code nanoTime} instant. */
+    /** A connection's byte counters, with the {@code nanoTime} at which they were read. */
     private record Counters(long sent, long received, long at) {}
 
     private final List<Node> followers;

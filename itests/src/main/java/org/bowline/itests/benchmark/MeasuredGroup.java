@@ -26,7 +26,7 @@ final class MeasuredGroup implements AutoCloseable {
         site = new Site(Path.of(options.text("home")).toAbsolutePath(), folder);
     }
 
-    /** Starts an agent behind each link, and waits until all other agents follow the first one. */
+    /** Starts one agent behind each link, and waits until the first agent is leading all the others. */
     void start(List<VirtualNetwork.Host> links) throws IOException {
         for (VirtualNetwork.Host link : links) {
             if (!options.text("congestion").isEmpty()) {
@@ -67,14 +67,14 @@ final class MeasuredGroup implements AutoCloseable {
         return nodes().subList(1, nodes.size());
     }
 
-    /** Applies the case's rate, delay and loss to all links. */
+    /** Applies the rate, delay and loss of the benchmark case to all links. */
     void shape(Options caseOptions) throws IOException {
         for (Node node : nodes) {
             shape(node, caseOptions, caseOptions.number("rate"));
         }
     }
 
-    /** Applies the given rate in Mbit/s, and the case's delay and loss, to one link. */
+    /** Shapes one link, using the given rate in Mbit/s and the delay and loss of the benchmark case. */
     static void shape(Node node, Options caseOptions, double mbits) throws IOException {
         node.link().shape(mbits);
         if (caseOptions.isImpaired()) {

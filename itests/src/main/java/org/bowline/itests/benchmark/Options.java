@@ -65,7 +65,7 @@ record Options(String name, Map<String, String> values) {
             Map.entry("transport", "tls"),
             Map.entry("congestion", ""));
 
-    /** The benchmark cases, each with its overrides of the default options. */
+    /** The benchmark cases and the default options that each one overrides. */
     private static final Map<String, Map<String, String>> CASES = Map.of(
             "fanout", Map.of(),
             "slow", Map.of(),

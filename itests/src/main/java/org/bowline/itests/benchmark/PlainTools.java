@@ -71,8 +71,8 @@ final class PlainTools {
     }
 
     /**
-     * Returns the CPU time that OpenSSL needs to compute the file's SHA-256. This varies up to fivefold between
-     * processors.
+     * Returns the CPU time that OpenSSL needs to compute the file's SHA-256. This varies by up to a factor of five
+     * between processors.
      */
     double sha256(Node node, Payload payload) throws IOException {
         return awaitCpuSeconds(shell(node, "openssl dgst -sha256 \"$2\" > /dev/null", payload));

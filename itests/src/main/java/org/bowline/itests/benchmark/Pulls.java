@@ -110,7 +110,7 @@ final class Pulls {
         return pulls;
     }
 
-    /** The download fails if the response is shorter than announced. */
+    /** The download fails if the response is shorter than its declared length. */
     private Process curl(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("curl", "-fsS", "--noproxy", "*"));
         command.addAll(List.of(arguments));

@@ -22,7 +22,7 @@ final class StatusWatch implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private volatile int polls; // written only by the polling thread
 
-    /** @param nodes the hosts that must appear healthy, the leader first */
+    /** @param nodes the hosts that must appear healthy, with the leader first */
     StatusWatch(List<Node> nodes) {
         agents = nodes.stream().map(Node::agent).toList();
         thread.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);

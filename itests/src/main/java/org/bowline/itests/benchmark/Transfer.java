@@ -31,7 +31,7 @@ final class Transfer implements AutoCloseable {
     /**
      * Starts the upload.
      *
-     * @param measured the hosts that the case does not disturb, the leader first
+     * @param measured the hosts that the benchmark case leaves undisturbed, with the leader first
      */
     Transfer(MeasuredGroup group, List<Node> measured, Payload payload) throws IOException {
         this(group, measured, payload, List.of(payload), leader -> leader.upload(payload));
@@ -60,7 +60,7 @@ final class Transfer implements AutoCloseable {
         watch = new StatusWatch(measured);
     }
 
-    /** Waits until one of the given hosts has received an amount of data equal to half the content's size. */
+    /** Waits until one of the given hosts has received half as many bytes as the content contains. */
     void awaitHalf(List<Node> nodes) throws IOException {
         await("half of the content has arrived", () -> {
             for (Node node : nodes) {

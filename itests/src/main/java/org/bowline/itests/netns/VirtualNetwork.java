@@ -20,7 +20,7 @@ public final class VirtualNetwork implements AutoCloseable {
 
     static final String SELF = address(1);
 
-    /** A second address of this process, in another subnet of the same LAN. */
+    /** A second address for this process, in a different subnet on the same LAN. */
     private static final String SELF_ELSEWHERE = addressElsewhere(1);
 
     private static final String BRIDGE = "bowline" + LAN;
@@ -138,8 +138,8 @@ public final class VirtualNetwork implements AutoCloseable {
         }
 
         /**
-         * Limits the rate in both directions with a token bucket. The burst size fits a full 64 KiB frame, which is
-         * what the kernel passes to an interface. The queue holds 50 ms of traffic.
+         * Limits the rate in both directions with a token bucket. The burst size is large enough for the 64 KiB frames
+         * that the kernel passes to an interface. The queue holds 50 ms of traffic.
          *
          * @param mbits the rate in Mbit/s; 0 removes the limit, together with any delay and loss
          */
@@ -204,7 +204,7 @@ public final class VirtualNetwork implements AutoCloseable {
         }
     }
 
-    /** Partitions the network: blocks all traffic between the two sides. */
+    /** Partitions the network by blocking all traffic between the two sides. */
     static void split(Collection<Host> one, Collection<Host> other) throws IOException {
         for (Host host : one) {
             host.dropPacketsFrom(other);

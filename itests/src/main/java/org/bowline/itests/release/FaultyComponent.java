@@ -6,8 +6,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 
 /**
- * A component that {@link Releases} injects into a module's jar, with a hand-written descriptor, to make a faulty
- * release. It depends only on the framework, so it resolves in any module.
+ * A component that makes a release faulty. {@link Releases} injects it into a module's jar, along with a hand-written
+ * descriptor. It depends only on the framework, so it resolves in any module.
  */
 public final class FaultyComponent {
     /** Called by Declarative Services, on the thread that starts the bundle. */

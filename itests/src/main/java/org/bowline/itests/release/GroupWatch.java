@@ -52,7 +52,7 @@ final class GroupWatch implements AutoCloseable {
     /**
      * Starts polling.
      *
-     * @param agents the ready agents of one group, the leader first
+     * @param agents the ready agents of one group, with the leader first
      */
     GroupWatch(List<Agent> agents) throws IOException {
         this.agents = List.copyOf(agents);

@@ -128,8 +128,8 @@ public final class JarCopy {
     }
 
     /**
-     * Sets a header. If the name starts with a plus, the value is appended unless it is already present; if it starts
-     * with a caret, the value is prepended.
+     * Sets a header. If the name starts with {@code +}, the value is appended unless it is already present. If the name
+     * starts with {@code ^}, the value is prepended.
      */
     private static void change(Attributes attributes, String name, String value) {
         String header = name.replaceFirst("^[+^]", "");

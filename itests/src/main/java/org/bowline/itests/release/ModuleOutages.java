@@ -17,22 +17,22 @@ import org.bowline.itests.Site;
 
 /**
  * Replaces each module in turn on five packaged agents, and then the whole agent, while large content items sync.
- * Measures from outside how long REST and the links were unavailable. Fails if a release does not reach all hosts, if
- * content arrives with the wrong digest, if a host shows another as missing or unlinked, or if it shows one as
- * {@code Unreachable} for longer than the module's grade allows.
+ * Measures how long REST and the links were unavailable, as seen from outside. The run fails if a release does not
+ * reach all hosts or if content arrives with the wrong digest. It also fails if a host is shown as missing or unlinked,
+ * or as {@code Unreachable} for longer than the module's grade allows.
  *
- * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.release.ModuleOutages [feature]...}. Without
- * arguments it replaces all modules except the unused transport. Each host fetches content at 100 Mbit/s, because the
- * five hosts share the processors; {@code -Drate} sets another rate in MiB/s, or 0 for no limit. {@code -Dload=0}
- * disables syncing, and {@code -Dbowline.transport=ssh} links over SSH.
+ * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.release.ModuleOutages [feature]...}. By
+ * default, all modules except the unused transport are replaced. Each host is limited to 100 Mbit/s, because the five
+ * hosts share the same CPUs. Use {@code -Drate} to set a different rate in MiB/s (0 for no limit), {@code -Dload=0} to
+ * disable syncing, and {@code -Dbowline.transport=ssh} to link over SSH.
  */
 public final class ModuleOutages {
     private static final int HOSTS = 5;
     private static final int LOAD = Integer.getInteger("load", 400); // MB
-    private static final int RATE = Integer.getInteger("rate", 11); // MiB per second and host
+    private static final int RATE = Integer.getInteger("rate", 11); // MiB/s per host
     private static final Duration ROLLOUT = Duration.ofMinutes(5);
 
-    /** The feature of a release that replaces the whole agent. */
+    /** The feature name used by a release that replaces the whole agent. */
     private static final String AGENT = "bowline-agent";
 
     /** The maximum outage in seconds for each module grade. */

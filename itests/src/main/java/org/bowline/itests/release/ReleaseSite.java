@@ -53,7 +53,7 @@ public final class ReleaseSite extends Site {
         return group.get(0);
     }
 
-    /** The agents that are linked, the leader first. */
+    /** The linked agents, with the leader first. */
     public List<Agent> group() {
         return List.copyOf(group);
     }
@@ -113,7 +113,7 @@ public final class ReleaseSite extends Site {
     /**
      * Checks which version of an OSGi bundle runs on the hosts of the group.
      *
-     * @param version the version that all hosts must run; empty if none may run the OSGi bundle
+     * @param version the version that all hosts must run; empty if no host should be running the OSGi bundle
      * @return the mismatches; empty if there are none
      */
     public String versionMismatch(String bundle, String version) throws IOException {

@@ -10,8 +10,7 @@ import org.bowline.cli.release.ReleaseDraft;
 import org.bowline.cli.release.SigningKey;
 
 /**
- * Builds signed releases from the packaged agent's own modules, with a different version or name, or with an injected
- * fault.
+ * Builds signed releases from the packaged agent's own modules, changing their version or name or injecting a fault.
  */
 public final class Releases {
     /** The release line of all releases built here. */
@@ -59,7 +58,7 @@ public final class Releases {
         return next(List.of(feature), version, sequence);
     }
 
-    /** Builds a single release that contains a new version of several modules. */
+    /** Builds a single release that contains new versions of several modules. */
     public Path next(List<String> features, String version, long sequence) throws IOException {
         ReleaseDraft draft = draft(version, sequence);
         for (String feature : features) {

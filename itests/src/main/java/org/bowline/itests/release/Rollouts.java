@@ -120,7 +120,7 @@ public final class Rollouts {
         return done(ended(start(upload(release))));
     }
 
-    /** Returns the given rollout; fails if it is not done. */
+    /** Returns the given rollout, or fails if it did not complete. */
     public static JsonNode done(JsonNode rollout) throws IOException {
         if (!rollout.path("state").asText().equals("done")) {
             throw new IOException("the rollout did not complete: " + rollout);
@@ -158,7 +158,10 @@ public final class Rollouts {
         return bundles;
     }
 
-    /** Returns the agent's OSGi bundles. The result is empty while a module needed to list them is being replaced. */
+    /**
+     * Returns the agent's OSGi bundles. The result is empty while any module that the listing depends on is being
+     * replaced.
+     */
     private static JsonNode inventory(Agent agent) throws IOException {
         for (JsonNode host : get(agent, "/hosts").path("items")) {
             if (host.path("self").asBoolean()) {

@@ -34,7 +34,7 @@ final class SyncLoad implements AutoCloseable {
     private volatile @Nullable Exception failure;
 
     /**
-     * @param agents the agents, the leader first
+     * @param agents the agents, with the leader first
      * @param file the file that is rewritten for each upload
      * @param megabytes the size of each upload
      */

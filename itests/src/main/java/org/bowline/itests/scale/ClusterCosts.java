@@ -15,9 +15,9 @@ import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Site;
 
 /**
- * Measures the idle resource usage of five packaged agents, first without a cluster, then as three control-plane nodes
- * and two workers without a workload. Then kills the control-plane nodes in turn, and measures how long it takes until
- * another one accepts a change.
+ * Measures the idle resource usage of five packaged agents, first without a cluster and then as a cluster with three
+ * control-plane nodes, two workers and no workload. It then kills each control-plane node in turn and measures how long
+ * another one takes to accept a change.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.scale.ClusterCosts [seconds] [kills]}.
  */

@@ -19,7 +19,7 @@ import org.bowline.itests.Site;
 
 /**
  * Measures the idle CPU usage of packaged agents per thread, for a standalone host, a leader with two followers, and
- * three control-plane nodes. It also counts thread wake-ups, which depend little on the machine.
+ * three control-plane nodes. It also counts thread wake-ups, which vary little between machines.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.scale.IdleCpu [settle seconds] [seconds]}.
  */

@@ -156,7 +156,7 @@ final class InProcessAgent implements AutoCloseable {
         return threadList().length;
     }
 
-    /** The CPU time in nanoseconds of each live thread, by thread ID. */
+    /** The CPU time of each live thread in nanoseconds, keyed by thread ID. */
     Map<Long, Long> cpuTimes() {
         Map<Long, Long> times = new HashMap<>();
         for (Thread thread : threadList()) {

@@ -15,9 +15,9 @@ import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 
 /**
- * Measures, with packaged agents, how long a link takes from pasting the token to Completed, and how long a change on
- * the leader takes to appear on an open page of each follower. To break that time down, it also observes the change by
- * polling one follower's REST API.
+ * Measures two latencies with packaged agents: the time from pasting a token until the link is Completed, and the time
+ * for a change on the leader to appear on each follower's open page. To break down the second figure, it also polls one
+ * follower's REST API for the change.
  *
  * <p>Run on demand: {@code java -Dbowline.home=… -cp … org.bowline.itests.scale.Latency [followers]}.
  */
@@ -63,7 +63,7 @@ public final class Latency {
         for (Agent follower : followers) {
             pages.add(Events.of(follower));
         }
-        pages(leader, pages, CHANGES / 4); // warms up
+        pages(leader, pages, CHANGES / 4); // warm-up
         pages(leader, pages, CHANGES);
         System.out.println("by polling GET /content on one follower, from the response to the"
                 + " leader: "

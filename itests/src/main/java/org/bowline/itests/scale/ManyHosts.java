@@ -53,8 +53,8 @@ final class ManyHosts implements AutoCloseable {
 
     /**
      * @param leaders the number of hosts that may become leaders. Their threads get the highest priority, because on
-     *     real hardware they would not compete with hundreds of hosts for the CPU. The JVM honours priorities for root
-     *     with {@code -XX:ThreadPriorityPolicy=1}.
+     *     real hardware they would not compete with hundreds of hosts for the CPU. The JVM honours priorities when it
+     *     runs as root with {@code -XX:ThreadPriorityPolicy=1}.
      */
     ManyHosts(Path folder, int leaders) throws IOException {
         this.folder = folder;
@@ -135,8 +135,8 @@ final class ManyHosts implements AutoCloseable {
     }
 
     /**
-     * Creates a cluster with the given number of control-plane nodes, including the leader, and waits until it is
-     * running.
+     * Creates a cluster with the given number of control-plane nodes (including the leader) and waits until the cluster
+     * is running.
      */
     void cluster(int nodes) throws IOException {
         Map<HostId, NodeRole> roles = hosts.subList(0, nodes).stream()
@@ -181,7 +181,7 @@ final class ManyHosts implements AutoCloseable {
         return host;
     }
 
-    /** Stops all hosts, the leader last. */
+    /** Stops all hosts, ending with the leader. */
     @Override
     public void close() throws IOException {
         IOException failed = new IOException("hosts did not stop cleanly");

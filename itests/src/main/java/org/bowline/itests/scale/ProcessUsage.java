@@ -64,7 +64,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
         return threads.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** Returns the increase in thread count for each thread name whose count has grown. */
+    /** Returns the number of additional threads, keyed by thread name. Names without an increase are omitted. */
     public Map<String, Integer> extraThreads(ProcessUsage before) {
         Map<String, Integer> more = new TreeMap<>();
         threads.forEach((name, count) -> {

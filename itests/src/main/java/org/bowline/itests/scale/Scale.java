@@ -59,7 +59,7 @@ public final class Scale {
         }
     }
 
-    /** Reports failures immediately, because stopping this many hosts takes minutes. */
+    /** Reports failures immediately, because stopping all the hosts takes minutes. */
     private Row measured(int count) throws Exception {
         try {
             return measure(count);
@@ -83,7 +83,7 @@ public final class Scale {
                 (System.nanoTime() - began) / 1e9);
         InProcessAgent leader = hosts.leader();
         List<InProcessAgent> all = hosts.followers();
-        latency.commits(leader, all, CHANGES / 4); // warms up
+        latency.commits(leader, all, CHANGES / 4); // warm-up
         Timings commit = latency.commits(leader, all, CHANGES);
         Timings presence = latency.presence(all.get(0), all, CHANGES);
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);

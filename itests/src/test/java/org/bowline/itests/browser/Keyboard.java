@@ -11,7 +11,7 @@ final class Keyboard {
     private static final int MAX_TABS = 80; // enough to cycle through any page
     private static final String FOCUSED = "(element) => element === document.activeElement";
 
-    /** When tabbing from the page's last element to its first, the focus passes through the browser's own UI. */
+    /** Tabbing from the page's last element to its first takes the focus through the browser's own UI. */
     private static final String UNSEEN_FOCUS = """
             () => {
               const element = document.activeElement;

@@ -124,7 +124,7 @@ final class LocalUi {
         button(name).click();
     }
 
-    /** Waits for the page after a host restart, and signs in again if necessary. */
+    /** Waits for the page to come back after a host restart, and signs in again if necessary. */
     void signInAgain(String password) {
         page.getByRole(AriaRole.HEADING)
                 .filter(new Locator.FilterOptions().setHasNotText("Waiting for this host"))
@@ -238,7 +238,10 @@ final class LocalUi {
         page.keyboard().press(key);
     }
 
-    /** Runs the action while the page can load its files but REST does not respond, as during agent startup. */
+    /**
+     * Runs the action while REST is unresponsive but the page can still load its files, as happens during agent
+     * startup.
+     */
     void withoutRest(Runnable action) {
         page.route("**/api/**", Route::abort);
         action.run();
@@ -278,7 +281,7 @@ final class LocalUi {
         new PageCheck(page).telephone(name);
     }
 
-    /** Waits until the open dialog shows the texts, checks it, and closes it with Escape. */
+    /** Waits until the open dialog shows the texts, then checks the dialog and closes it with Escape. */
     void checkAndDismiss(String name, String... texts) {
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         for (String text : texts) {

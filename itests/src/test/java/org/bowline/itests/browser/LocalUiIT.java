@@ -152,7 +152,7 @@ class LocalUiIT {
         b.keys().seeFocusOn(b.named(AriaRole.HEADING, "Linked Edge Hosts")); // the focused button no longer exists
     }
 
-    /** Copies the current token and links with it, because the page checks use up much of a token's lifetime. */
+    /** Links with a freshly copied token, because the page checks use up much of a token's lifetime. */
     private static void link() {
         copyAndPaste();
         b.keys().press(b.button("Confirm"));

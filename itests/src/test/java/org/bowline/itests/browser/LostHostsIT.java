@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Tests Activity, Run check, Forget and Take over in the browser, with three packaged agents, two of which are lost.
+ * Tests the "Activity" page and the "Run check", "Forget" and "Take over" actions in the browser. Two of the three
+ * packaged agents are lost during the test.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostHostsIT {

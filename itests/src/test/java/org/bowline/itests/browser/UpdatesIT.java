@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A user rolls out a release to two packaged agents and rolls it back, on the Updates page. */
+/** On the Updates page, a user rolls out a release to two packaged agents and then rolls it back. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpdatesIT {
     private static final String PASSWORD = "correct horse battery";

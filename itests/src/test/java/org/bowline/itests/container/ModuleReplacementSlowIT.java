@@ -139,7 +139,7 @@ public class ModuleReplacementSlowIT {
         }
     }
 
-    /** The IDs and states of all of Bowline's OSGi bundles except the given feature's. */
+    /** The IDs and states of all Bowline OSGi bundles that do not belong to the given feature. */
     private Map<String, String> othersThan(String feature) {
         Map<String, String> found = new TreeMap<>();
         for (Bundle bundle : context.getBundles()) {

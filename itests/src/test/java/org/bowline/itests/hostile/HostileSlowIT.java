@@ -301,7 +301,7 @@ class HostileSlowIT {
         assertThat(files).isGreaterThan(30);
     }
 
-    /** The position of each message on the wire, taken from an undisturbed link. */
+    /** The position of each message on the wire, recorded during a normal link. */
     private static Map<String, Position> spots() throws IOException {
         Map<String, Position> spots = new LinkedHashMap<>();
         try (RelayedLink detour = trio.detour(b, TlsRecord::bytes)) {

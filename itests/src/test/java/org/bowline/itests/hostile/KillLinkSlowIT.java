@@ -186,7 +186,7 @@ class KillLinkSlowIT {
                 leader, follower, port -> StolenToken.of(Site.token(leader)).at(port), attack);
     }
 
-    /** A relay that kills a host right after forwarding a chosen record, and forwards all other records. */
+    /** A relay that forwards all records, and kills a host right after forwarding the chosen one. */
     private static final class PowerCut implements AutoCloseable {
         private final Position spot;
         private final Agent victim;

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 
 /**
- * Runs Debian's {@code ssh} against an agent's SSH port with one key and user name. It never prompts, and ignores
- * configuration files and other keys.
+ * Runs Debian's {@code ssh} against an agent's SSH port with a given key and user name. It never prompts, and it
+ * ignores configuration files and other keys.
  */
 final class OpenSsh {
     /** The exit code of {@code ssh} when the connection or the request fails. */
@@ -71,7 +71,7 @@ final class OpenSsh {
         return new OpenSsh(agent, user, key);
     }
 
-    /** Derives the host ID from a key: its SHA-256 in base32, truncated. */
+    /** Derives the host ID from a key by truncating its base32-encoded SHA-256 hash. */
     static String nameOf(HostKey owner) throws GeneralSecurityException {
         byte[] digest = MessageDigest.getInstance("SHA-256")
                 .digest(owner.certificate().getPublicKey().getEncoded());

@@ -186,7 +186,7 @@ class RandomOperationsLongIT {
     private boolean upload() throws IOException {
         if (acknowledged.size() >= MAX_CONTENT_ITEMS) {
             String oldest = acknowledged.keySet().iterator().next();
-            acknowledged.remove(oldest); // even if the response is lost, because the outcome is then unknown
+            acknowledged.remove(oldest); // do this first: a lost response leaves the outcome unknown
             leader.rest().delete("/content/" + oldest);
         }
         String name = "content-" + number++;
@@ -208,7 +208,7 @@ class RandomOperationsLongIT {
         return response.status() == 200;
     }
 
-    /** Unlinks a follower and links it again. After an interrupted operation it may already be standalone. */
+    /** Unlinks a follower and links it again. The host may already be standalone after an interrupted operation. */
     private boolean unlinkAndRelink() throws IOException {
         Agent follower = followers.get(random.nextInt(followers.size()));
         if (!follower.rest().get("/link").path("follower").asBoolean()) {

@@ -30,7 +30,7 @@ final class RawTlsConnection implements AutoCloseable {
     }
 
     /**
-     * Connects. Success does not mean that the key was accepted: a TLS 1.3 client finds out only when it reads.
+     * Connects to the agent. The key may still be rejected, which a TLS 1.3 client discovers only on its first read.
      *
      * @param from the loopback source address
      */
@@ -95,7 +95,7 @@ final class RawTlsConnection implements AutoCloseable {
         return Json.MAPPER.readTree(in.readNBytes(in.readInt()));
     }
 
-    /** Reads until the connection closes, and completes with the {@link System#nanoTime} of that moment. */
+    /** Reads until the connection closes. The future completes with the {@link System#nanoTime} at which it closed. */
     CompletableFuture<Long> end() {
         return CompletableFuture.supplyAsync(() -> {
             try {

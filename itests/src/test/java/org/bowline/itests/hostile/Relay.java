@@ -19,8 +19,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A relay between a joining host and its leader that forwards TLS records (RFC 8446, section 5.1) one at a time; all
- * other records wait while one is handled. It has no key, so it sees only what an eavesdropper would.
+ * A relay between a joining host and its leader. It forwards TLS records (RFC 8446, section 5.1) strictly one at a
+ * time. It has no key, so it sees only what an eavesdropper would.
  */
 final class Relay implements AutoCloseable {
     private static final int HEAD = 5; // bytes: type, version, length
@@ -70,7 +70,7 @@ final class Relay implements AutoCloseable {
         /** Returns the bytes to forward instead of the record. */
         byte[] before(TlsRecord sight) throws IOException;
 
-        /** Called after the record was forwarded. */
+        /** Called after the record has been forwarded. */
         default void after(TlsRecord sight) throws IOException {}
     }
 

@@ -51,7 +51,7 @@ final class RelayedLink implements AutoCloseable {
         return isMissed(last());
     }
 
-    /** Runs the link, and returns the refusal code, or an empty string if it is Completed. */
+    /** Runs the link and returns the refusal code, or an empty string on success. */
     String outcome() throws IOException {
         begin();
         JsonNode[] last = new JsonNode[1];

@@ -196,7 +196,7 @@ class SshScanSlowIT {
         return isRejected(outcome) && outcome.errors().contains("Permission denied");
     }
 
-    /** Requests the agent's REST API through its SSH port, and returns the response. */
+    /** Calls the agent's REST API through its SSH port and returns the response. */
     private static String throughLocalForward(OpenSsh ssh, String target) throws Exception {
         int port = Ports.free("127.0.0.1");
         String forward = "127.0.0.1:" + port + ":" + target;

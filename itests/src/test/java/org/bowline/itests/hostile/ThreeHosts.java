@@ -11,7 +11,7 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 
-/** A leader and two joining hosts. Records every token that the leader showed, and every token derived from those. */
+/** A leader and two joining hosts. Records every token that the leader displays, and every variant derived from it. */
 final class ThreeHosts implements AutoCloseable {
     private static final Duration TIMEOUT = Site.TIMEOUT;
 

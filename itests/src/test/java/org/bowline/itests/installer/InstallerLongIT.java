@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests packaged agents that are killed or hang during an installation, or lose Karaf's cache. */
+/** Tests packaged agents that are killed during an installation, hang during one, or lose Karaf's cache. */
 class InstallerLongIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final StagedModule NEXT = new StagedModule("bowline-content", "0.1.99");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A script runs a manifest with real podman, upgrades it and deletes it, while agents and containers are killed. */
+/** A script deploys, upgrades and deletes a manifest with real podman, while agents and containers are being killed. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContainersNetnsIT {
     private static final String HOSTS = " --control-plane alpha --worker beta,gamma";

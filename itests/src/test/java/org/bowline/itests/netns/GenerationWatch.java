@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 
 /**
- * Polls every host's group and generation twice a second and records the history. This shows afterwards whether a host
- * ever returned to an older generation, or followed two groups of the same generation.
+ * Polls every host's group and generation twice a second. The recorded history shows whether a host ever returned to an
+ * older generation, or followed two groups of the same generation.
  */
 final class GenerationWatch implements AutoCloseable {
     private final List<Agent> agents;

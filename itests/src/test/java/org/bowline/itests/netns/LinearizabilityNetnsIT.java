@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Test;
 class LinearizabilityNetnsIT {
     private static final String BANNER = "/config/bowline.banner";
 
-    /** Refusals after which the request may still be committed. All other refusals guarantee that nothing changed. */
+    /**
+     * Refusals that leave the outcome unknown, because the request may still be committed. All other refusals guarantee
+     * that nothing changed.
+     */
     private static final Set<String> UNKNOWN = Set.of("no-quorum", "internal");
 
     /** The role of the fourth host. Removing this host is idempotent. */
@@ -145,7 +148,7 @@ class LinearizabilityNetnsIT {
         awaitChanges(12);
     }
 
-    /** Waits until the given number of additional requests have been accepted. */
+    /** Waits until {@code more} additional requests have been accepted. */
     private void awaitChanges(int more) throws IOException {
         int target = accepted() + more;
         Site.await(target + " accepted requests", Site.TIMEOUT, () -> accepted() >= target);

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs two agents of the previous release and one of the current release together, in every role. The tests run in
- * order.
+ * Runs two agents from the previous release alongside one from the current release, with each version in every role.
+ * The tests run in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SideBySideIT {
@@ -200,8 +200,8 @@ class SideBySideIT {
     }
 
     /**
-     * Kills the leader and has the successor take over. The third host must follow it, and so must the old leader when
-     * it returns.
+     * Kills the leader and makes the successor take over. The third host must follow the successor, and so must the old
+     * leader when it returns.
      */
     private static void takeOver(Agent successor, Agent leader, Agent other) throws Exception {
         JsonNode wanted = successor.rest().get("/updates").path("wanted");
@@ -259,7 +259,10 @@ class SideBySideIT {
         return digest;
     }
 
-    /** Asserts that exactly these hosts form the group, are Synced in every table, and serve the same content. */
+    /**
+     * Asserts that the group consists of exactly these hosts, and that they are Synced in every table and serve the
+     * same content.
+     */
     private static void assertAllHave(List<Agent> agents, String... digests) throws IOException {
         for (Agent agent : agents) {
             for (String digest : digests) {

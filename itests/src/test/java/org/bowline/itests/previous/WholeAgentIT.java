@@ -22,9 +22,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Updates a cluster from the previous release to the current agent, including the API and the group module, and rolls
- * it back. The previous release performs the update, its launcher starts the new agent, and each version must read the
- * other's data.
+ * Updates a cluster from the previous release to the current agent, including the API and the group module, and then
+ * rolls it back. The previous release performs the update, and its launcher starts the new agent. Each version must be
+ * able to read the other's data.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeAgentIT {

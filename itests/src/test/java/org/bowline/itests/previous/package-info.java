@@ -1,6 +1,6 @@
 /**
- * Tests the current and the previous release in one group. Run by the {@code previous} profile, which builds the
- * previous release from its commit.
+ * Tests the current and previous releases together in one group. These tests run in the {@code previous} profile, which
+ * builds the previous release from its commit.
  */
 @NullMarked
 package org.bowline.itests.previous;

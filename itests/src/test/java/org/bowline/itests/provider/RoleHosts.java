@@ -73,7 +73,7 @@ final class RoleHosts implements AutoCloseable {
         return node;
     }
 
-    /** Removes a host. If the host's process is dead, the host takes no part in its removal. */
+    /** Removes a host. A host whose process has died takes no part in its own removal. */
     void leave(Node node) throws IOException {
         Node other = nodes.stream().filter(one -> one != node).findFirst().orElseThrow();
         other.driver().expel(assignment(other), node.peer());

@@ -103,8 +103,8 @@ final class Handshakes implements Closeable {
     }
 
     /**
-     * Performs an inbound handshake, in which the peer proves its key and selects a protocol. Authorisation happens
-     * afterwards.
+     * Performs an inbound handshake, in which the peer proves possession of its key and selects a protocol.
+     * Authorisation happens afterwards.
      */
     SSLSocket accept(Socket raw) throws IOException {
         Future<?> deadline = closeAfter(HANDSHAKE_TIMEOUT, raw);

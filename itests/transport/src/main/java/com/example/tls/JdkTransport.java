@@ -28,8 +28,8 @@ import org.osgi.service.component.annotations.Reference;
  * A TLS 1.3 transport that uses only the Java platform. It has the same name, port and wire protocol as the built-in
  * {@code tls} transport, so that hosts can communicate during the rollout.
  *
- * <p>The built-in transport is more robust and reports better errors. Here, one address can exhaust all handshake
- * slots, and a rejected peer is disconnected without a reason.
+ * <p>The built-in transport is more robust and reports better errors. In this one, a single address can exhaust all
+ * handshake slots, and a rejected peer is disconnected without being told why.
  */
 @Component(configurationPid = "bowline.transport.tls", configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class JdkTransport implements Transport {

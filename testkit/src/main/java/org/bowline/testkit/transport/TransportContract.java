@@ -42,7 +42,7 @@ public abstract class TransportContract {
         this.factory = factory;
     }
 
-    /** Returns part of the stack trace of a thread that is blocked in this transport while waiting for the peer. */
+    /** Returns a fragment of the stack trace that a thread shows while this transport is blocked on the peer. */
     protected abstract String blockingStackFrame();
 
     /** Call this from the tests of transports that implement the optional {@link Channel#connectTime}. */

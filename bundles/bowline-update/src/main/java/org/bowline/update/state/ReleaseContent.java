@@ -12,8 +12,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Prevents a release from being removed while the group is running it or a rollout is using it. Newly linked hosts also
- * need these releases.
+ * Prevents a release from being removed while the group is running it or a rollout is using it. Hosts that are linked
+ * later also need these releases.
  */
 @Component
 public final class ReleaseContent implements ContentUser {

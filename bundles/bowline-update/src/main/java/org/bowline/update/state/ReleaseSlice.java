@@ -42,7 +42,7 @@ public final class ReleaseSlice {
     /**
      * A consistent snapshot of the slice.
      *
-     * @param known whether the group's state has been loaded; if false, an empty value may simply not be loaded yet
+     * @param known whether the group's state has been loaded; if false, empty values may just mean "not loaded yet"
      * @param completed the rollouts that can be rolled back, including the newest one
      */
     public record Snapshot(

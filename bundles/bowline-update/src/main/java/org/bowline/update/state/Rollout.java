@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param id the unique ID
  * @param number the number of its history entry
  * @param release the release to install; null for a rollback or the removal of a plug-in
- * @param undoes the number of the rollout that is rolled back; 0 if this is not a rollback
+ * @param undoes the number of the rollout being rolled back; 0 if this is not a rollback
  * @param canGoBack whether this rollout can be rolled back
- * @param maxFailures the number of hosts that may roll back or refuse without stopping the rollout
+ * @param maxFailures the number of hosts that may roll back or refuse the release without stopping the rollout
  * @param set the desired releases after the rollout
  * @param before the desired releases before the rollout
  * @param reason why the rollout is not running; empty if it is

@@ -210,7 +210,7 @@ final class RolloutSimulation {
         }
     }
 
-    /** Sets whether the host is fetching the release. The report always shows another content item as syncing. */
+    /** Sets whether the host is fetching the release. Either way, its report shows another content item as syncing. */
     RolloutSimulation fetches(String name, boolean now) {
         String state = now ? "syncing" : "not-synced";
         String report = "{\"state\":\"syncing\",\"missing\":{\"%s\":{\"state\":\"%s\"},\"%s\":{\"state\":\"syncing\"}}}"
@@ -219,7 +219,7 @@ final class RolloutSimulation {
         return step();
     }
 
-    /** Reports that the host is fetching so many items that the release does not fit in its report. */
+    /** Reports that the host is fetching so many items that the release is left out of its report. */
     RolloutSimulation fetchesMuch(String name, String others) {
         String report = "{\"revision\":4,\"state\":\"syncing\",\"missing\":{}%s}".formatted(others);
         presence.get(name).publish(ContentReport.KEY, report.getBytes(StandardCharsets.UTF_8));
@@ -245,7 +245,7 @@ final class RolloutSimulation {
         return run.lane(id(name)).orElseThrow();
     }
 
-    /** Returns the hosts that have started and not finished. */
+    /** Returns the hosts that have started but not finished. */
     List<String> active() {
         List<String> active = new ArrayList<>();
         for (HostRolloutValue lane : run.lanes()) {

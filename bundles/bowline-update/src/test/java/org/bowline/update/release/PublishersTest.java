@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which keys are trusted while an operator is changing them. */
+/** Tests which keys are trusted while an operator is editing the key files. */
 class PublishersTest {
     @TempDir
     Path base;

@@ -145,7 +145,7 @@ public final class ReleaseBuilder {
         return this;
     }
 
-    /** Returns the agent's files, by path relative to the installation directory. */
+    /** Returns the agent's files, keyed by their paths relative to the installation directory. */
     public Map<String, byte[]> home() {
         Map<String, byte[]> home = new LinkedHashMap<>();
         files.forEach((path, bytes) -> {

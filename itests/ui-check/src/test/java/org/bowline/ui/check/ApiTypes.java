@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates the TypeScript types that the UI imports from {@code rest}, from the Java records with the same names. Each
- * record is looked up first in the importing module, and then in the {@link #SHARED} modules.
+ * Generates the TypeScript types that the UI imports from {@code rest}. Each type is derived from the Java record with
+ * the same name, which is looked up first in the importing module and then in the {@link #SHARED} modules.
  */
 final class ApiTypes {
     private static final List<String> SHARED = List.of("bowline-api", "bowline-spi", "bowline-rest");
@@ -126,7 +126,7 @@ final class ApiTypes {
         settings.customTypeNaming = names;
         settings.customTypeMappings = Map.of(
                 "com.fasterxml.jackson.databind.JsonNode", "unknown",
-                "java.time.Duration", "never", // fields of these two have @JsonIgnore, which the generator overlooks
+                "java.time.Duration", "never", // the generator misses @JsonIgnore on fields of these two types
                 "org.bowline.api.RefusalType", "never",
                 "java.time.Instant", "string",
                 "org.bowline.api.content.Digest", "string",

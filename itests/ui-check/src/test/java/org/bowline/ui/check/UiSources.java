@@ -28,7 +28,10 @@ final class UiSources {
         return files(module.resolve("src/main/ui"), ".*\\.tsx?");
     }
 
-    /** Returns the files under a directory whose paths match, or none if the directory does not exist. */
+    /**
+     * Returns the files under a directory whose paths match the regex, or an empty list if the directory does not
+     * exist.
+     */
     static List<Path> files(Path directory, String regex) throws IOException {
         try (Stream<Path> all = Files.isDirectory(directory) ? Files.walk(directory) : Stream.empty()) {
             return all.filter(file -> file.toString().matches(regex)).sorted().toList();
