@@ -43,7 +43,7 @@ final class ClusterHistory {
         return all;
     }
 
-    /** Whether there is an operation that a later update may change. */
+    /** Whether there is a current operation, which later updates may still change. */
     synchronized boolean hasCurrent() {
         return current.isPresent();
     }
@@ -55,7 +55,7 @@ final class ClusterHistory {
         boolean over = cluster.map(running -> progress.stream().noneMatch(c -> c.isOf(running)))
                 .orElse(groupChanged);
         if (over) {
-            // This host cannot know the outcome of an unfinished operation in a group that it has left.
+            // After leaving a group, this host cannot learn the outcome of the group's unfinished operation.
             (groupChanged ? current.filter(Operation::finished) : progress.map(before -> before.deleted(view)))
                     .ifPresent(past::addFirst);
             if (past.size() > MAX_PAST_OPERATIONS) {

@@ -249,8 +249,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     /**
-     * Plans and commits a change. The cluster is updated often while nodes join or leave, so the change is planned
-     * again if it conflicts with a concurrent update.
+     * Plans and commits a change, replanning it if it conflicts with a concurrent update. Such conflicts are common
+     * while nodes are joining or leaving.
      */
     @Override
     public void change(ClusterChange change, Actor actor, Guard guard) throws IOException {
@@ -317,7 +317,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         return history.update(snapshot.view(), view(snapshot));
     }
 
-    /** Cancels the creation of a cluster. Other changes cannot be cancelled; make the opposite change instead. */
+    /** Cancels the creation of a cluster. Other changes cannot be cancelled, only reversed by a further change. */
     @Override
     public void cancel(String id, Actor actor) throws IOException {
         change(new ClusterChange.Delete(), actor, view -> requireForming(id));

@@ -32,7 +32,7 @@ import org.bowline.testkit.Fuzz;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests upgrades of a cluster whose three control-plane nodes and worker {@code d} initially run version 1. */
+/** Tests upgrades of a cluster with three control-plane nodes and one worker, {@code d}. All start on version 1. */
 class ClusterUpgradeTest extends FiveHosts {
     private static final Digest ONE = new Digest(Digest.PREFIX + "1".repeat(64));
     private static final Digest TWO = new Digest(Digest.PREFIX + "2".repeat(64));

@@ -40,7 +40,7 @@ final class FakeDriver implements RoleDriver {
         return content.map(digest -> "fake " + digest.hex().charAt(0)).orElse("fake 1.0");
     }
 
-    /** Returns the digest of the only image that the given version uses. */
+    /** Returns the digest of the single image used by the given version. */
     static Digest image(Digest content) {
         return new Digest(Digest.PREFIX + "f" + content.hex().substring(1));
     }

@@ -95,7 +95,7 @@ class KilledAtEachStepTest {
          * @param killed the name of the host whose agent is killed
          * @param unreachable the name of another host that may be unreachable throughout
          * @param end asserts the final state
-         * @param endWithout performs an operator's recovery steps for the case where the killed agent never restarts
+         * @param endWithout performs the manual recovery steps needed if the killed agent never restarts
          */
         Scenario(String killed, String unreachable, Phase before, Phase given, Phase end, Phase endWithout) {
             this.killed = killed;
@@ -181,7 +181,7 @@ class KilledAtEachStepTest {
         });
     }
 
-    /** Takes over as an operator would when the only voter is lost. */
+    /** Performs a takeover, as an operator would after losing the only voter. */
     private static void takeOverFrom(TestAgent lost, Fleet fleet) throws IOException {
         if (lost.group.view().voters().equals(Set.of(lost.id()))) {
             TestAgent successor = fleet.get("b");

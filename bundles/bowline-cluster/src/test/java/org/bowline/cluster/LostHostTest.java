@@ -93,7 +93,7 @@ class LostHostTest extends FiveHosts {
         assertThat(a.driver.running.orElseThrow().first()).isFalse();
     }
 
-    /** Once it has started, the first node may hold data, and only an operator may decide to discard that data. */
+    /** Once started, the first node may hold data, which only an operator can decide to discard. */
     @Test
     void aClusterIsNotBootstrappedAgainOnceItsFirstNodeHasStarted() throws IOException {
         b.driver.broken = true;
@@ -102,8 +102,7 @@ class LostHostTest extends FiveHosts {
         String id = b.view().cluster().orElseThrow().id();
         a.stop();
 
-        // host b's join times out after 60 s, by which time host a has been unreachable for longer than the leader-lost
-        // timeout
+        // host b's join times out after 60 s; by then, the leader-lost timeout for host a has expired
         fleet.skipUntil(LONG, () -> reason(b).contains("must be running"));
         b.driver.broken = false;
 
@@ -120,7 +119,8 @@ class LostHostTest extends FiveHosts {
     }
 
     /**
-     * If the node ran its role, its data would be erased if the other nodes bootstrapped a new cluster in the meantime.
+     * The node must not run its role, because its data would be erased if the others bootstrapped a new cluster in the
+     * meantime.
      */
     @Test
     void theFirstNodeRunsNothingWhileItHasNoQuorum() throws IOException {

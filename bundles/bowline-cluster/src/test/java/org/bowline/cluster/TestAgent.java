@@ -154,12 +154,12 @@ final class TestAgent implements Closeable {
         change(new ClusterChange.Create("edge", FakeDriver.NAME, Optional.empty(), nodes));
     }
 
-    /** Arranges for the action to run while this host is planning the next change made by the calling thread. */
+    /** Schedules the action to run during the planning phase of the calling thread's next change. */
     void duringNextPlan(Action other) {
         duringNextPlan.set(other);
     }
 
-    /** Builds the table of linked hosts in place of the pairing module. */
+    /** Stands in for the pairing module by building the table of linked hosts. */
     private List<HostRow> rows() {
         Action other = duringNextPlan.get();
         duringNextPlan.remove();

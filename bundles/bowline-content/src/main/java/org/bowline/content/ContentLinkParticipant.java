@@ -135,8 +135,8 @@ public final class ContentLinkParticipant implements LinkParticipant {
     }
 
     /**
-     * Maps the offered precedences to values below all existing ones, preserving their order, so that an offered
-     * archive cannot take over one of the group's image tags.
+     * Lowers the offered precedences below all existing ones while preserving their order. This prevents an offered
+     * archive from taking over one of the group's image tags.
      */
     private Map<Long, Long> loweredPrecedences(List<CatalogItem> offered) {
         long lowest =

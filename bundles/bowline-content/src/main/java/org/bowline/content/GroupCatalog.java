@@ -95,7 +95,7 @@ public final class GroupCatalog implements Catalog {
 
     @Override
     public void remove(Digest digest, Optional<String> name, Actor actor) throws IOException {
-        sync.compare(); // otherwise a new item would seem never to have been in the catalog and be re-added
+        sync.compare(); // otherwise a new item would look as if it had never been listed, and be re-added
         audit.call(
                 actor,
                 "content.retire",

@@ -14,8 +14,8 @@ import org.bowline.base.hash.Sha256;
  */
 final class NameInventory {
     /**
-     * Limits the inventory to 1 MiB. Further names are omitted, so the joining host offers them as if they were
-     * missing.
+     * Limits the inventory to 1 MiB. Any names beyond the limit are omitted, so the joining host treats them as missing
+     * and offers them.
      */
     private static final int MAX_NAMES = (1 << 20) / Long.BYTES;
 
@@ -40,7 +40,7 @@ final class NameInventory {
         return encoded.array();
     }
 
-    /** Returns the items that have names not yet known to the group. Each returned item contains only those names. */
+    /** Returns the items that have names unknown to the group, with all other names removed. */
     List<CatalogItem> missing(List<CatalogItem> items) {
         return items.stream()
                 .map(item -> item.splitByName().stream()

@@ -37,7 +37,7 @@ public final class StoreHealth implements HealthCheck {
     public Optional<Problem> problem() {
         if (!store.isWritable()) {
             return Optional.of(new Problem(
-                    "The content store is not writable", "Check the disk and the owner of the data directory."));
+                    "The content store is not writable", "Check the disk and the ownership of the data directory."));
         }
         try {
             Space space = store.space();

@@ -109,7 +109,9 @@ class ChainSyncTest {
         assertThat(leadersLink.sent()).isLessThan(24L * MIB);
     }
 
-    /** Isolates all other followers, because their probes of the leader would also use bytes and channels. */
+    /**
+     * Isolates all but one follower, because the others' probes of the leader would add to the byte and channel counts.
+     */
     private Site.Node onlyFollower() {
         followers.subList(1, 3).forEach(host -> site.network.isolate(host.identity.id()));
         return followers.get(0);

@@ -20,7 +20,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads.Upload;
 import org.junit.jupiter.api.Test;
 
-/** Each action that users or other hosts perform on content is recorded in the audit log exactly once. */
+/** Tests that every action on content, whether by a user or another host, is audited exactly once. */
 class ContentAuditTest extends ContentSiteFixture {
     private static final Digest OTHER = Site.digest(new byte[] {9});
 

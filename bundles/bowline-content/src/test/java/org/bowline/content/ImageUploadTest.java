@@ -265,6 +265,6 @@ class ImageUploadTest extends ContentSiteFixture {
             out.write(archive.save("app:1", BASE).tar());
         }
 
-        assertRefused(compressed.toByteArray(), "--long above 27");
+        assertRefused(compressed.toByteArray(), "--long value above 27");
     }
 }

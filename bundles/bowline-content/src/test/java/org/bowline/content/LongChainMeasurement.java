@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures a chain of many hosts in one JVM, whose links are so slow that data takes 10 s to reach the last host.
+ * Measures a long chain of hosts in one JVM. The links are so slow that data takes 10 s to reach the last host.
  *
  * <p>Run on demand: {@code ./mvnw -o -pl bundles/bowline-content test -Dtest=LongChainMeasurement -Dchain.hosts=100}.
  */

@@ -27,7 +27,7 @@ class NeededContentTest extends ContentSiteFixture {
         }
     }
 
-    /** Uploads an archive with the same database image each time, and one version of an application. */
+    /** Uploads an archive that contains a fixed database image and the given version of an application. */
     private CatalogItem archive(String file, String databaseName, int version) throws IOException {
         TestImages archive = new TestImages();
         archive.list(databaseName, archive.image("amd64", TestImages.layer(100, 0)));

@@ -36,7 +36,7 @@ class UpdateMeasurement extends ContentSiteFixture {
         b.follow(a);
     }
 
-    /** {@code -Dupdates=OLD:NEW,OLD:NEW}, with absolute paths. */
+    /** Reads pairs of absolute paths from {@code -Dupdates=OLD:NEW,OLD:NEW}. */
     static Stream<String[]> updates() {
         return Stream.of(System.getProperty("updates").split(",")).map(pair -> pair.split(":"));
     }

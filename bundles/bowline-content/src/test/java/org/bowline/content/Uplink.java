@@ -59,14 +59,13 @@ final class Uplink implements ProtocolHandler {
         change = with;
     }
 
-    /** Makes each channel stay open but stop sending at its first large frame. */
+    /** Makes each channel go silent, without closing, when it reaches its first large frame. */
     void fallSilent() {
         silent = true;
     }
 
     /**
-     * If the condition is true when a large frame is sent, the channel sends only an occasional valid one-byte frame
-     * from then on.
+     * Makes a channel slow to a trickle of valid one-byte frames if the condition holds when it sends a large frame.
      */
     void trickleIf(BooleanSupplier condition) {
         trickles = condition;

@@ -118,7 +118,7 @@ class RefusalsTest {
 
         refused(build(jar, jar), 2, "the feature acme.probe is listed twice");
         refused(build(jar, "--feature", "Acme.Probe", other), 2, "is listed twice");
-        refused(build(jar, "--feature", "x", newer), 2, "acme.probe is included in two versions, 1.0.0 and 1.1.0");
+        refused(build(jar, "--feature", "x", newer), 2, "two versions of acme.probe are included: 1.0.0 and 1.1.0");
         refused(build(jar, "--feature", "x", same), 5, "Two different files");
         refused(build("--replaces", "x", jar, other), 2, "--replaces needs exactly one feature");
     }

@@ -25,7 +25,8 @@ public final class Names {
     public static String name(String label, String name) {
         if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "%s \"%s\" is not a valid name: use 1 to %d of A-Z a-z 0-9 . _ -, starting with a letter or digit"
+                    ("%s \"%s\" is not a valid name: use 1 to %d characters (A-Z a-z 0-9 . _ -), "
+                                    + "starting with a letter or digit")
                             .formatted(label, name, MAX_NAME_LENGTH));
         }
         return name;
@@ -60,14 +61,15 @@ public final class Names {
                 || !PATH.matcher(path).matches()
                 || DOTS.matcher(path).matches()) {
             throw new IllegalArgumentException(
-                    "\"%s\" is not a valid release path: use up to %d of A-Z a-z 0-9 . _ + - / and no . or .. segments"
+                    ("\"%s\" is not a valid release path: use up to %d characters (A-Z a-z 0-9 . _ + - /), "
+                                    + "with no . or .. segments")
                             .formatted(path, MAX_PATH_LENGTH));
         }
         return path;
     }
 
     /**
-     * Returns the path within a release of the artifact that an {@code mvn:} URL refers to.
+     * Converts an artifact's {@code mvn:} URL to its path within a release.
      *
      * @param url {@code mvn:group/artifact/version[/type[/classifier]]}
      * @throws IllegalArgumentException if the URL does not have that form

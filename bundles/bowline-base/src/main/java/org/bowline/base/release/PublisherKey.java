@@ -37,7 +37,7 @@ public record PublisherKey(PublicKey key, String id) {
         return Pem.text(LABEL, key.getEncoded());
     }
 
-    /** Returns whether the signature of the given bytes was made with this key. */
+    /** Returns whether the given bytes were signed with this publisher's key. */
     public boolean verify(byte[] bytes, byte[] signature) {
         try {
             Signature verifier = Signature.getInstance("Ed25519");

@@ -62,7 +62,7 @@ public record ReleaseManifest(
     private static final List<String> REQUIRED_AGENT_FILES =
             List.of(AGENT_PREFIX + START, AGENT_PREFIX + AgentDescriptor.FILE);
 
-    private static final int MAX_SUMMARY_FEATURES = 30; // exceeds the number of features in the agent
+    private static final int MAX_SUMMARY_FEATURES = 30; // more features than the agent has
 
     public ReleaseManifest {
         require(format == FORMAT, "its format is " + format + ", but only format " + FORMAT + " is supported");
@@ -166,7 +166,10 @@ public record ReleaseManifest(
         return ReleaseJson.write(this);
     }
 
-    /** Returns a small summary, with a limited number of features, no OSGi bundles, and only the required files. */
+    /**
+     * Returns a compact summary that omits OSGi bundles and lists only the required files and a limited number of
+     * features.
+     */
     public ReleaseManifest summary() {
         Set<String> needed = new HashSet<>(REQUIRED_AGENT_FILES);
         if (!features.isEmpty()) {
@@ -215,7 +218,7 @@ public record ReleaseManifest(
                 .findFirst();
     }
 
-    /** Checks that every OSGi bundle has a corresponding file and is included in only one version. */
+    /** Checks that every OSGi bundle has a corresponding file, and that only one version of each is included. */
     private static void requireBundles(List<Feature> features, Set<String> paths) {
         Map<String, String> versions = new HashMap<>();
         for (Feature feature : features) {
@@ -224,7 +227,7 @@ public record ReleaseManifest(
                 String other = versions.putIfAbsent(bundle.symbolicName(), bundle.version());
                 require(
                         other == null || other.equals(bundle.version()),
-                        "%s is included in two versions, %s and %s"
+                        "two versions of %s are included: %s and %s"
                                 .formatted(bundle.symbolicName(), other, bundle.version()));
             }
         }

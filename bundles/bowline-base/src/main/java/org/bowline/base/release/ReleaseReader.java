@@ -8,8 +8,8 @@ import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 
 /**
- * Reads a release file in a single pass. Only the size of the first member is taken from the archive. Every byte after
- * that member is verified against the manifest.
+ * Reads a release file in a single pass. The only archive metadata that is trusted is the size of the first member.
+ * Every byte after that member is verified against the manifest.
  */
 public final class ReleaseReader {
     /** The name of the first member, which contains the signed envelope. */

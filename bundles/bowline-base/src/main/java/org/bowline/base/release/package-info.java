@@ -12,7 +12,7 @@
  *   <li>Two blocks of zeros, followed by nothing else.
  * </ol>
  *
- * Each header is the one that {@link TarHeader} generates from the path and size. A path of more than 100 characters is
+ * {@link TarHeader} generates each header from the member's path and size. A path of more than 100 characters is
  * split at the first slash that leaves 100 or fewer, and the first part is stored in the {@code prefix} field. Contents
  * are padded with zeros to a multiple of 512 bytes.
  *

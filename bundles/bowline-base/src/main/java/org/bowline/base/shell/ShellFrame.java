@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param bytes the payload, which must not be modified
  */
 public record ShellFrame(char type, byte[] bytes) {
-    /** The client's first frame, which describes its terminal, files and command as JSON. */
+    /** The client's first frame: a JSON description of its terminal, files and command. */
     public static final char HELLO = 'H';
 
     /** Typed or piped input from the client. An empty payload marks the end of the input. */
@@ -42,7 +42,7 @@ public record ShellFrame(char type, byte[] bytes) {
     public static final char READ = 'R';
 
     /**
-     * Asks the client to answer subsequent {@link #READ} requests with data from a file that it offered in its hello
+     * Asks the client to answer subsequent {@link #READ} requests with data from one of the files listed in its hello
      * frame.
      */
     public static final char FILE = 'F';

@@ -11,7 +11,8 @@ import java.util.concurrent.ThreadFactory;
  */
 public record NamedThreads(String name, long stack) implements ThreadFactory {
     /**
-     * A stack size in bytes that is enough for a handshake and a JSON parser, yet small enough to allow 1000 threads.
+     * A stack size in bytes that is large enough for a handshake and JSON parsing, yet small enough to allow 1000
+     * threads.
      */
     public static final long SMALL_STACK = 512 << 10;
 

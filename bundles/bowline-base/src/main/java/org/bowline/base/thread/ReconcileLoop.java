@@ -85,7 +85,7 @@ public final class ReconcileLoop implements Closeable {
         return !closed;
     }
 
-    /** Stops the loop, and waits up to 2 s for the current round to finish. */
+    /** Stops the loop and waits up to two seconds for the current round to finish. */
     @Override
     public void close() {
         close(Duration.ofSeconds(2));

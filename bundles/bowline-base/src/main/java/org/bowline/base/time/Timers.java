@@ -2,12 +2,12 @@ package org.bowline.base.time;
 
 import java.time.Duration;
 
-/** Lets tests of packaged agents shorten long timers. {@code docs/testing.md} lists the timers. */
+/** Allows long timers to be shortened when testing a packaged agent. See {@code docs/testing.md} for the list. */
 public final class Timers {
     private Timers() {}
 
     /**
-     * Returns the duration that the system property {@code bowline.timer.<name>} specifies in seconds.
+     * Reads a duration, in seconds, from the system property {@code bowline.timer.<name>}.
      *
      * @param defaultValue returned if the property is missing or is not an integer
      */

@@ -66,7 +66,7 @@ public final class YamlParser {
         return text.toString();
     }
 
-    /** Checks the size before any of the document is kept in memory. */
+    /** Checks the document's size before loading it into memory. */
     private static void requireSmall(Iterable<Event> events) {
         Map<String, Integer> anchors = new HashMap<>();
         int count = 0;

@@ -16,8 +16,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * A YAML mapping that records which keys were read, because an unknown key is usually a typo. All methods throw a
- * {@link YamlException} for an invalid value. Messages never include values, which may be secret. Not thread-safe.
+ * A YAML mapping that tracks which keys have been read in order to detect unknown keys, which are usually typos. All
+ * methods throw a {@link YamlException} for an invalid value. Messages never include values, which may be secret. Not
+ * thread-safe.
  */
 public final class YamlSection {
     private static final int MAX_DEPTH = 4; // segments in a dotted key

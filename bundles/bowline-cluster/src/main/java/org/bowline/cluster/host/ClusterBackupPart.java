@@ -10,7 +10,7 @@ import org.osgi.service.component.annotations.Component;
 /** Backs up this host's cluster state. The role is excluded, because nothing is running on a restored host yet. */
 @Component
 public final class ClusterBackupPart implements BackupPart {
-    /** A marker file that signals to {@link RoleReconciler} that the role's data was lost in a restore. */
+    /** A marker file that tells {@link RoleReconciler} that the host was restored without the role's data. */
     static final String RESTORED = "restored";
 
     @Override

@@ -102,7 +102,7 @@ public final class RoleReconciler {
 
     /** Reconciles once and returns the delay until the next round. */
     public Duration round() {
-        boolean outdated = slices.isRestoring(); // check first, so that the snapshot is at least as recent
+        boolean outdated = slices.isRestoring(); // must be read before taking the snapshot
         Snapshot snapshot = slices.snapshot();
         if (outdated || !snapshot.view().hasState()) {
             return RUNNING_INTERVAL;
@@ -147,8 +147,8 @@ public final class RoleReconciler {
     }
 
     /**
-     * Whether the group deliberately removed this role. That is not the case after a takeover by a host that never knew
-     * about the cluster, so the role's data is then left for the operator.
+     * Whether the group deliberately removed this role. A role can also disappear after a takeover by a host that never
+     * knew about the cluster. In that case, the role's data is left for the operator to deal with.
      */
     private static boolean isRemovedByGroup(Snapshot snapshot, AssignedRole role) {
         return role.group().equals(snapshot.view().id())
@@ -206,9 +206,9 @@ public final class RoleReconciler {
     }
 
     /**
-     * Whether this host should bootstrap the cluster but has lost contact with the quorum. The other nodes bootstrap a
-     * new cluster without it after {@link org.bowline.api.group.Group#LEADER_LOST_TIMEOUT}, and its data is then
-     * erased.
+     * Whether this host is meant to bootstrap the cluster but has lost contact with the quorum. After {@link
+     * org.bowline.api.group.Group#LEADER_LOST_TIMEOUT}, the other nodes bootstrap a new cluster, and this host's
+     * cluster data is erased.
      */
     private static boolean isCutOff(Snapshot snapshot, Cluster cluster) {
         return snapshot.view().quorumLost().isPresent()
@@ -218,8 +218,8 @@ public final class RoleReconciler {
     }
 
     /**
-     * Whether this node has lost data that the other nodes expect it to have. If so, it must be admitted again.
-     * Otherwise it could bootstrap a second cluster, or vote in the existing cluster without its history.
+     * Whether this node has lost data that the other nodes expect it to have. Such a node must be readmitted, or it
+     * could bootstrap a second cluster or vote in the existing one without its history.
      */
     private boolean hasLostData(Snapshot snapshot, Cluster cluster) {
         HostId self = snapshot.view().self();
@@ -233,8 +233,8 @@ public final class RoleReconciler {
     }
 
     /**
-     * Returns the state to report while the driver is missing: starting at first, because the driver may be in the
-     * middle of an update, and failed after the grace period.
+     * Returns the state to report while the driver is missing. The role is reported as starting during the grace
+     * period, because the driver may be in the middle of an update, and as failed after that.
      */
     private RoleState withoutDriver(String driver) {
         long now = nanos.getAsLong();

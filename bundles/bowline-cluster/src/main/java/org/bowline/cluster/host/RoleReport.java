@@ -47,14 +47,12 @@ public record RoleReport(
                 && (version == 0 || version == version(desired.providerOf(node.host())));
     }
 
-    /**
-     * Returns a hash of the provider version. It is small enough for a presence report and is the same on every host.
-     */
+    /** Returns a hash of the provider version that is the same on every host and small enough for a presence report. */
     static int version(Cluster.Provider provider) {
         return (provider.content() + " " + new TreeMap<>(provider.images())).hashCode();
     }
 
-    /** Serialises the report. If it is too large, the last facts are dropped and replaced with a count. */
+    /** Serialises the report. If it is too large, facts are dropped from the end and replaced with a count. */
     public byte[] bytes() {
         if (role == null) {
             return write(null);

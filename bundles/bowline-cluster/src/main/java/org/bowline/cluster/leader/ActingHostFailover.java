@@ -28,7 +28,7 @@ public final class ActingHostFailover {
     private final Supplier<String> ids;
     private final LongSupplier nanos;
     private Optional<HostId> missingHost = Optional.empty();
-    private long since; // monotonic time at which the host was first found missing
+    private long since; // monotonic time at which the host was first seen to be missing
 
     /**
      * @param ids generates ids for new clusters
@@ -106,8 +106,8 @@ public final class ActingHostFailover {
     }
 
     /**
-     * Returns the cluster with a new first node, id and secret. When the original first node reconnects, it sees that
-     * its role belongs to a different cluster, removes that role and joins this cluster.
+     * Returns the cluster with a new first node, id and secret. When the original first node reconnects, it finds that
+     * its role belongs to a different cluster, so it removes the role and joins the new cluster.
      */
     private Cluster bootstrappedBy(HostId successor, Cluster cluster) {
         return new Cluster(

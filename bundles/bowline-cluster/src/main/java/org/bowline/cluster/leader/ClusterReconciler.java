@@ -172,8 +172,8 @@ public final class ClusterReconciler {
     }
 
     /**
-     * Puts a node back in the queue if it has not started in time, so that other nodes can join. A node that reports
-     * that it is still starting keeps its turn, because it would otherwise have to start over.
+     * Puts a node back in the queue if it has not started in time, so that other nodes can join. A node that is still
+     * reporting itself as starting keeps its turn, so that it does not have to start over.
      */
     private boolean requeueTimedOutNode(Snapshot snapshot, ClusterTransitions transitions, ClusterHosts hosts)
             throws IOException {
@@ -283,9 +283,7 @@ public final class ClusterReconciler {
         return begins == null || nanos.getAsLong() - begins >= 0;
     }
 
-    /**
-     * Schedules a retry for later so that other nodes can proceed. Returns whether a new failure reason was committed.
-     */
+    /** Schedules a retry so that other nodes can proceed. Returns whether a new failure reason was committed. */
     private boolean scheduleRetry(Snapshot snapshot, Node node, IOException cause) throws IOException {
         notBefore.put(node.host(), nanos.getAsLong() + RETRY_DELAY.toNanos());
         String reason = String.valueOf(cause.getMessage());

@@ -45,9 +45,9 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
     }
 
     /**
-     * Returns the desired voters. An unreachable host is included only if it is already a current or desired voter. It
-     * is not dropped, because this host may have just started and may not have received any heartbeats yet. A leaving
-     * node remains a voter until it has left, because it may be the last one running.
+     * Returns the desired voters. An unreachable host is never added, but is kept if it is already a current or desired
+     * voter, because this host may have only just started and not yet received any heartbeats. A departing node remains
+     * a voter until it has left, because it may be the last one running.
      */
     Set<HostId> voters(Set<HostId> before) {
         Set<HostId> voters = new TreeSet<>();
@@ -96,12 +96,12 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
     }
 
     /**
-     * Returns the nodes that may leave now, in order. A worker can always leave. A control-plane node leaves once no
-     * replacement is still joining, or immediately if it is unreachable. The last joined control-plane node never
+     * Returns the nodes that may leave now, in order. A worker can always leave. A control-plane node leaves once its
+     * replacements have finished joining, or immediately if it is unreachable. The last joined control-plane node never
      * leaves, because its data would be lost. Nodes that have already failed go last.
      *
-     * @param atOnce whether nodes start without being admitted. If so, another control-plane node only needs to be a
-     *     voter and to have started its role, because its pods may be waiting for those of the leaving node
+     * @param atOnce whether nodes start without being admitted. If so, it is enough for another control-plane node to
+     *     be a voter and to have started its role, because its pods may be waiting for the departing node's pods
      */
     List<Node> leaving(boolean atOnce) {
         List<Node> leaders = cluster.nodes().stream()

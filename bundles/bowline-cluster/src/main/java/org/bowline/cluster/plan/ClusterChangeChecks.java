@@ -66,8 +66,8 @@ public final class ClusterChangeChecks {
     }
 
     /**
-     * Returns the nodes that can admit and remove other nodes. These are the control-plane nodes that have joined or,
-     * if there are none, all leaders.
+     * Returns the nodes that can admit and remove other nodes: the control-plane nodes that have joined, or all leaders
+     * if none has joined yet.
      */
     private static Set<HostId> needed(Cluster cluster) {
         Set<HostId> up = cluster.nodes().stream()
@@ -125,7 +125,7 @@ public final class ClusterChangeChecks {
                 : reason(Refusal.HOST_NOT_SYNCED, syncStatus(row));
     }
 
-    /** Describes why a host is not synced. A host that is syncing normally reports no reason. */
+    /** Describes why a host is not synced. A host reports no reason if its sync is progressing normally. */
     private static String syncStatus(HostRow row) {
         HostRow.Cell content = row.content();
         String status = row.name()

@@ -316,7 +316,7 @@ public final class ClusterChangePlanner {
         return draft(next, leaving, texts.delete(next));
     }
 
-    /** Whether the node may be running. A node that timed out may still be running if it was only disconnected. */
+    /** Whether the node might be running. A node that timed out may merely have been disconnected. */
     private static boolean mayRun(Node node) {
         return node.stage() != Stage.WAITING || !node.why().isEmpty();
     }
@@ -328,8 +328,7 @@ public final class ClusterChangePlanner {
     }
 
     /**
-     * Removes the node immediately if it never started. Otherwise marks it as leaving, because it must be expelled
-     * first.
+     * Removes the node immediately if it never started. Otherwise, marks it as leaving so that it is expelled first.
      */
     private static Cluster without(Cluster cluster, HostId host) {
         List<Node> nodes = new ArrayList<>();

@@ -120,7 +120,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
                     name(node.host()),
                     checks.reachable(node.host())
                             ? "goes back to Ready; its cluster workload is stopped and its cluster data is erased"
-                            : "shows In-Use (deleting) until it reconnects and leaves the cluster"));
+                            : "is shown as In-Use (deleting) until it reconnects and leaves the cluster"));
         }
         return new Texts(changes, List.of("All hosts stay linked", CONTENT_UNCHANGED), List.of());
     }

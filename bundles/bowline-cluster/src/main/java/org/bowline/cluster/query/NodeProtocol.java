@@ -30,8 +30,8 @@ final class NodeProtocol {
     private NodeProtocol() {}
 
     /**
-     * A request to a driver for a preflight check or for logs. If {@code check} and {@code logs} are both null, it is a
-     * request for credentials.
+     * A request to a driver for a preflight check, logs or credentials. Credentials are requested by leaving both
+     * {@code check} and {@code logs} null.
      */
     record Request(
             String driver, @Nullable Check check, @Nullable Logs logs) {}

@@ -13,8 +13,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Reports which content and images the cluster is using: those of every version that a node is running, and those of
- * the version that a rollback would restore.
+ * Reports the content and images that the cluster is using. This covers every version currently running on a node, as
+ * well as the version that a rollback would restore.
  */
 @Component
 public final class ClusterContent implements ContentUser {

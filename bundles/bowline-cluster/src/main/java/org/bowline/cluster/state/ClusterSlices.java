@@ -63,7 +63,10 @@ public final class ClusterSlices {
                     Cluster.SLICE, Cluster.KEY, entry.map(Entry::revision).orElse(Precondition.ABSENT));
         }
 
-        /** Returns the host's first address, which other nodes connect to, or an empty string if it is not a member. */
+        /**
+         * Returns the address that other nodes use to connect to the host (its first address), or an empty string if
+         * the host is not a member.
+         */
         public String address(HostId host) {
             return view.member(host)
                     .flatMap(member -> member.facts().addresses().stream().findFirst())

@@ -22,8 +22,9 @@ public final class RollingUpgrade {
     private RollingUpgrade() {}
 
     /**
-     * Starts an upgrade or a rollback, even if another is in progress. A node that is currently being upgraded switches
-     * to the target immediately, because it may be down until then. So do nodes that have not joined yet.
+     * Starts an upgrade or a rollback, even if another is in progress. A node that is in the middle of an upgrade
+     * switches to the target version immediately, because it may be down until it does. Nodes that have not joined yet
+     * also switch immediately.
      */
     public static Cluster begin(Cluster cluster, Provider target, boolean workersFirst, Predicate<HostId> reachable) {
         Optional<HostId> interrupted = cluster.upgrading();

@@ -124,8 +124,9 @@ public final class ContentSlice {
     }
 
     /**
-     * Returns a consistent snapshot of the catalog and the group it belongs to. This host may switch groups between the
-     * two reads, and mistaking the new group's empty catalog for the old group's catalog would delete all content.
+     * Returns a consistent snapshot of the catalog and the group it belongs to. Consistency matters because this host
+     * may switch groups at any time: if the new group's empty catalog were attributed to the old group, all content
+     * would be deleted.
      */
     public DesiredContent desired() {
         while (true) {
@@ -148,7 +149,7 @@ public final class ContentSlice {
         return SetAsideContent.of(group.setAsideChanges());
     }
 
-    /** Builds the changes of one commit from the latest state. Adds no changes if there is nothing to do. */
+    /** Builds the changes for one commit from the latest state. Produces no changes if there is nothing to do. */
     private interface Draft<T> {
         T write(List<Change> changes, List<Precondition> preconditions) throws RefusedException;
     }
@@ -225,7 +226,7 @@ public final class ContentSlice {
         }
     }
 
-    /** Adds as many drafts as fit into one commit, and returns how many were added. */
+    /** Adds as many drafts as will fit in one commit, and returns the number added. */
     private int addFirst(List<CatalogItem> drafts, List<Change> changes, List<Precondition> preconditions) {
         Map<Digest, Entry<CatalogItem>> listed = all();
         int bytes = 0;
@@ -320,7 +321,7 @@ public final class ContentSlice {
         return removed;
     }
 
-    /** Checks that no item with the prefix is in use, and removes as many as fit into one commit. */
+    /** Checks that no item with the prefix is in use, then removes as many items as will fit in one commit. */
     private List<CatalogItem> removeFirst(
             String prefix, ContentUsers users, List<Change> changes, List<Precondition> preconditions)
             throws RefusedException {

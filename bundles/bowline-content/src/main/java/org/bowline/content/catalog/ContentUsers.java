@@ -10,7 +10,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** The whiteboard of {@link ContentUser} services. Thread-safe. */
+/** Tracks the registered {@link ContentUser} services (the OSGi whiteboard pattern). Thread-safe. */
 @Component(immediate = true, service = ContentUsers.class)
 public final class ContentUsers {
     /** Keyed by class name, which stays the same when a module is updated. */

@@ -75,7 +75,7 @@ public final class ImageBudget {
         if (size > MAX_CATALOG) {
             throw new RefusedException(
                     Refusal.IMAGES_TOO_MANY,
-                    "The list of all images and their names would take %d KiB; the limit is %d KiB"
+                    "The list of all images and their names would take up %d KiB; the limit is %d KiB"
                             .formatted(size >> 10, MAX_CATALOG >> 10));
         }
     }

@@ -29,8 +29,7 @@ final class Revisions {
     }
 
     /**
-     * Returns a copy of the item with a revision that is higher than any other revision of the same name, and no lower
-     * than its current revision.
+     * Returns a copy of the item with its revision raised, if necessary, above all other revisions of the same name.
      */
     CatalogItem next(CatalogItem item) {
         int revision = Math.max(item.revision(), newest.getOrDefault(item.name(), 0) + 1);

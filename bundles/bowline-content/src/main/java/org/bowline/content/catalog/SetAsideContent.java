@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Content that only this host had in its catalog at the time of a takeover, and that has not been discarded yet.
+ * Content that was listed only in this host's catalog at the time of a takeover and has not yet been discarded.
  *
  * @param ids the ids of all set-aside changes, whether or not they include content
  * @param complete false if some changes are currently unreadable and may contain more items

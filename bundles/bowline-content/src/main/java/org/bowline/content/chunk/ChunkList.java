@@ -26,9 +26,9 @@ public final class ChunkList implements Closeable {
     private final int maxLength;
     private final boolean local;
     private long left;
-    private long shortLeft; // how many more chunks may be below the minimum, not counting the last one
+    private long shortLeft; // number of undersized chunks still allowed, excluding the last chunk
 
-    /** @param local whether this host wrote the list, in which case a power failure may have left garbage at its end */
+    /** @param local whether this host wrote the list; if so, it may end in garbage after a power failure */
     private ChunkList(DataInputStream in, int minLength, int maxLength, boolean local, long left, long shortLeft) {
         this.local = local;
         this.in = in;
@@ -61,7 +61,10 @@ public final class ChunkList implements Closeable {
         }
     }
 
-    /** Opens a list without a header. A missing file is an empty list, and the list ends at the first invalid entry. */
+    /**
+     * Opens a list without a header. A missing file is treated as an empty list. Reading stops at the first invalid
+     * entry.
+     */
     public static ChunkList headerless(Path file) throws IOException {
         try {
             long chunks = Files.size(file) / Chunk.ENCODED;

@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Splits a stream into chunks, buffering at most 4 MiB. The stream may arrive in several parts, which does not affect
- * the chunk boundaries. Not thread-safe.
+ * Splits a stream into chunks, buffering at most 4 MiB. The chunk boundaries are the same whether the stream arrives
+ * whole or in several parts. Not thread-safe.
  */
 public final class Chunker {
     private static final int BUFFER = 4 << 20; // bytes

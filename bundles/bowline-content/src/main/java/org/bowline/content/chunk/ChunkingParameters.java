@@ -5,7 +5,7 @@ import org.bowline.base.archive.TarHeader;
 
 /**
  * Describes how a content item is split into chunks, as recorded in its manifest. Two items share chunks only if they
- * were split with the same parameters, so there are only three methods.
+ * were split with the same parameters, which is why only three methods are defined.
  *
  * @param method the chunking method: {@link #FIXED}, {@link #CONTENT_DEFINED} or {@link #BY_MEMBERS}
  * @param min the minimum chunk size in bytes; see {@link #maxShortChunks} for exceptions
@@ -79,8 +79,8 @@ public record ChunkingParameters(int method, int min, int average, int max) {
     }
 
     /**
-     * Returns how many chunks of an item of this size may be shorter than {@link #min}: the last chunk, and two per
-     * large member. A truncated archive may have one more, before its missing member.
+     * Returns the maximum number of chunks shorter than {@link #min} in an item of this size: the last chunk, plus two
+     * per large member. A truncated archive may have one more, just before the missing member.
      */
     public long maxShortChunks(long size) {
         return method == BY_MEMBERS ? 2 + 2 * Math.min(size / TarMemberScanner.LARGE, TarMemberScanner.MAX_MEMBERS) : 1;

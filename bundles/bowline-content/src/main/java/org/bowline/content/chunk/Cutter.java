@@ -24,7 +24,7 @@ public final class Cutter {
         advance(chunk, 0, chunk.length);
     }
 
-    /** Returns whether the most recent chunk was so short that it must be the final one. */
+    /** Returns whether the most recent chunk was too short to be anything but the final chunk. */
     public boolean hasEnded() {
         return ended;
     }

@@ -8,12 +8,12 @@ import org.bowline.base.hash.Sha256;
  * Content-defined chunking, which finds the same boundaries even after bytes are inserted or removed. Implements
  * FastCDC (Xia et al., USENIX ATC 2016) with a gear hash and normalised chunk sizes.
  *
- * <p>The rolling hash is {@code h = (h << 1) + gear[byte]}, starting from 0 at the minimum chunk size. A chunk ends
- * after the byte at which the top bits of {@code h} are zero. The mask has two bits more than the average size requires
- * while the chunk is shorter than the average, and two bits fewer after that.
+ * <p>The rolling hash is {@code h = (h << 1) + gear[byte]}, starting from 0 at the minimum chunk size. A chunk ends as
+ * soon as the top bits of {@code h} are all zero. Until the chunk reaches the average size, the mask is two bits wider
+ * than that size requires; after that, it is two bits narrower.
  */
 final class FastCdc {
-    private static final int NORMALISED = 2; // bits; level 2 of the paper
+    private static final int NORMALISED = 2; // bits; normalisation level 2 in the paper
     private static final long[] GEAR = gearTable();
 
     private FastCdc() {}

@@ -11,7 +11,7 @@ import org.bowline.api.content.Digest;
  *
  * <p>Format 1, big-endian: {@code BWLM}, version (1 byte, 1), chunking method (1 byte), minimum, average and maximum
  * chunk size (4 bytes each), content size (8), content SHA-256 (32), number of chunks (8); then each chunk in order:
- * SHA-256 (32) and length (4). The manifest of 100 GB in 256 KiB chunks takes 14 MB, so it is read as a stream.
+ * SHA-256 (32) and length (4). Manifests are streamed, because 100 GB in 256 KiB chunks needs a 14 MB manifest.
  *
  * @param content the digest of the whole item
  * @param size the size of the item in bytes

@@ -3,15 +3,15 @@ package org.bowline.content.chunk;
 import org.bowline.base.archive.TarHeader;
 
 /**
- * Scans the headers of a tar archive to locate the data of its large members. It never rejects input: after a header
- * without a readable size, such as the end-of-archive marker, it simply finds no more members. It reads only the size
- * fields in order to choose chunk boundaries, and ignores names and extended headers. Not thread-safe.
+ * Scans the headers of a tar archive to locate the data of its large members. It never rejects input, but simply stops
+ * finding members after a header with no readable size, such as the end-of-archive marker. Only the size fields are
+ * needed to choose chunk boundaries, so names and extended headers are ignored. Not thread-safe.
  */
 final class TarMemberScanner {
     /** The minimum size of a large member, in bytes. */
     static final int LARGE = 1 << 20;
 
-    /** The maximum number of large members per archive. It is limited because each one adds two short chunks. */
+    /** The maximum number of large members per archive. A limit is needed because each adds two short chunks. */
     static final int MAX_MEMBERS = 4096;
 
     private static final long NEVER = Long.MAX_VALUE;

@@ -181,7 +181,7 @@ final class ArchiveFiles {
         }
     }
 
-    /** Returns the number of references so far, which indicates how much heap the parsed archive retains. */
+    /** Returns the number of references counted so far, as a measure of the parsed archive's heap usage. */
     int references() {
         return references;
     }

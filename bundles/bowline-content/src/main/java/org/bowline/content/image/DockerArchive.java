@@ -12,9 +12,9 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 
 /**
- * Reads the format that {@code docker save} wrote before version 25, which k3s and RKE2 also ship. These archives
- * contain configurations and layers but no image manifests, so this class generates them. Every host must generate
- * identical bytes, so the output format must never change.
+ * Reads the format written by {@code docker save} before Docker 25, which k3s and RKE2 also use for their images. These
+ * archives contain configurations and layers but no image manifests, so this class generates the manifests. Every host
+ * must generate identical bytes, so the output format must never change.
  */
 record DockerArchive(ArchiveFiles files) {
 
@@ -68,7 +68,7 @@ record DockerArchive(ArchiveFiles files) {
         return DESCRIPTOR.formatted(type, digest, file.size());
     }
 
-    /** Returns the digest from the file's name, or hashes the file if the name contains none. */
+    /** Returns the digest in the file's name, or hashes the file if its name does not include a digest. */
     private Digest digest(ArchiveFiles.File file) throws IOException {
         Matcher name = DIGEST_IN_NAME.matcher(file.path());
         return name.matches() ? new Digest(Digest.PREFIX + name.group(1)) : files.hash(file);

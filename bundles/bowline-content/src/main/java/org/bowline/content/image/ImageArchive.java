@@ -46,7 +46,7 @@ public final class ImageArchive {
     /**
      * Reads an archive and verifies the digests of all blobs. Blocks on disk I/O.
      *
-     * @param name the file name, which is used to name unnamed images
+     * @param name the file name, used to derive a name for any image that lacks one
      * @return the images; empty if the archive lists none
      * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}
      */

@@ -16,7 +16,7 @@ public final class ImageDetector {
     private static final Pattern LAYOUT_FILE =
             Pattern.compile("(|.*/)(oci-layout|blobs/sha256/[0-9a-f]{64}|[0-9a-f]{64}/layer\\.tar)");
 
-    /** These names are so generic that they indicate an image only if the file is the first member of the archive. */
+    /** These names are too generic to indicate an image unless the file is the first member of the archive. */
     private static final Pattern FIRST_FILE =
             Pattern.compile("sha256:[0-9a-f]{64}|[0-9a-f]{64}(\\.json|\\.tar|\\.tar\\.gz|/VERSION|/json)");
 
@@ -56,7 +56,7 @@ public final class ImageDetector {
     }
 
     /**
-     * Returns whether a file is named like an image list and also starts like one. The name alone is not enough,
+     * Returns whether both the name and the first bytes of a file suggest an image list. The name alone is not enough,
      * because other programs use the same file names.
      */
     static boolean isList(String path, InputStream content) throws IOException {

@@ -77,7 +77,7 @@ final class ImageParts {
         parts.putAll(other.parts);
     }
 
-    /** Merges this image into an archive's images, and rejects the archive as soon as it has too many images. */
+    /** Merges this image into an archive's images, rejecting the archive as soon as it exceeds the image limit. */
     void addTo(Map<Digest, ImageParts> images, Digest digest, ArchiveFiles files) throws RefusedException {
         images.computeIfAbsent(digest, first -> new ImageParts()).addAll(this);
         if (images.size() > Image.MAX_PER_ARCHIVE) {

@@ -81,7 +81,7 @@ record OciLayout(ArchiveFiles files, String folder) {
         return type;
     }
 
-    /** A subject with a different digest algorithm is ignored, because it cannot be requested from the registry. */
+    /** Ignores a subject that uses another digest algorithm, because the registry cannot be queried for it. */
     private Optional<Images.Referrer> referrer(ImageJson json, ArchiveFiles.File file) throws IOException {
         JsonNode manifest = json.root();
         JsonNode subject = manifest.at("/subject/digest");

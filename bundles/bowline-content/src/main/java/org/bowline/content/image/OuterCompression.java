@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Removes the outer gzip or Zstandard compression from an archive. */
 public final class OuterCompression {
 
-    /** The maximum compression ratio. gzip can reach 1032, and Zstandard 30 000 or more. */
+    /** The maximum compression ratio. gzip can reach about 1032:1, while Zstandard can exceed 30 000:1. */
     public static final int MAX_RATIO = 1100;
 
     private static final Logger LOG = LoggerFactory.getLogger(OuterCompression.class);
@@ -79,7 +79,7 @@ public final class OuterCompression {
         return new Decompressed(name, compressed, decoder(head, compressed, WINDOW_LOG), limit);
     }
 
-    /** Skipping also goes through {@link #read(byte[], int, int)}, so the limit covers skipped bytes. */
+    /** Skipped bytes count towards the limit, because skipping also goes through {@link #read(byte[], int, int)}. */
     private static final class Decompressed extends BulkInputStream {
 
         private final String name;
@@ -117,7 +117,7 @@ public final class OuterCompression {
                 throw ArchiveFiles.invalid(
                         name,
                         window
-                                ? "was compressed with zstd --long above 27, which needs too much memory"
+                                ? "was compressed with a zstd --long value above 27, which needs too much memory"
                                 : "cannot be decompressed: " + e.getMessage());
             }
         }

@@ -70,7 +70,7 @@ public final class StoredImages implements Images {
         return archive(archive).open(blob.digest(), offset);
     }
 
-    /** Calls are serialised, because each one retains its parsed archive while the other archives are parsed. */
+    /** Calls are serialised because each call keeps one parsed archive in memory while it parses the others. */
     @Override
     public List<ImageSharing> sharing(CatalogItem archive) throws IOException {
         if (archive.images().isEmpty()) {
@@ -116,8 +116,8 @@ public final class StoredImages implements Images {
     }
 
     /**
-     * Parses one archive at a time, because parsing may take 50 MiB and container engines request several blobs at
-     * once.
+     * Parses one archive at a time, because parsing may use 50 MiB of heap and container engines request several blobs
+     * at once.
      */
     private synchronized ImageArchive read(CatalogItem item) throws IOException {
         ImageArchive archive = cache.get(item.digest());

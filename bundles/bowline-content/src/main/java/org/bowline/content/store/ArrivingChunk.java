@@ -37,7 +37,7 @@ public final class ArrivingChunk implements AutoCloseable {
         return encoding;
     }
 
-    /** Returns the internal buffer. Its first {@link #filled} bytes no longer change. */
+    /** Returns the internal buffer. Its first {@link #filled} bytes will not change. */
     public byte[] bytes() {
         return bytes;
     }
@@ -59,7 +59,7 @@ public final class ArrivingChunk implements AutoCloseable {
         return true;
     }
 
-    /** Marks the chunk as complete and matching its digest. */
+    /** Marks the chunk as complete and verified against its digest. */
     public synchronized void verified() {
         verified = true;
         ended = true;

@@ -59,7 +59,7 @@ public final class ChunkVerifier {
         return file(layout.object(digest));
     }
 
-    /** Verifies a file that is named by its digest. If it is intact, its modification time is set to now. */
+    /** Verifies a file that is named after its digest. If the file is intact, updates its modification time. */
     boolean file(Path file) throws IOException {
         Optional<Instant> change = lastChange(file);
         boolean intact = isIntact(file);

@@ -46,8 +46,8 @@ public final class ContentBackupPart implements BackupPart {
     }
 
     /**
-     * Adds the content to the backup. An item is included only if it stays complete from the start of the backup until
-     * its chunks have been copied.
+     * Adds the content to the backup. An item is included only if it is complete when the backup starts and remains so
+     * until its chunks have been copied.
      */
     @Override
     public void write(Path directory, Archive archive) throws IOException {

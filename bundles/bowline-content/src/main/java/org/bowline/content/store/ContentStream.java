@@ -10,8 +10,8 @@ import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
 
 /**
- * Reads the chunks of a content item as one stream, verifying each chunk before returning any of its bytes. Keeps one
- * chunk file open and none in memory, because there may be hundreds of concurrent readers.
+ * Reads the chunks of a content item as one stream, verifying each chunk before returning any of its bytes. Because
+ * there may be hundreds of concurrent readers, each keeps only one file open and holds no chunks in memory.
  */
 final class ContentStream extends BulkInputStream {
     private final ChunkFiles files;
@@ -28,8 +28,8 @@ final class ContentStream extends BulkInputStream {
     }
 
     /**
-     * Seeks to an offset past the current chunk. Returns the number of bytes by which the offset exceeds the end of the
-     * content.
+     * Seeks to an offset beyond the current chunk. Returns how far the offset lies past the end of the content, in
+     * bytes.
      */
     private long seek(long offset) throws IOException {
         long left = offset;

@@ -3,8 +3,8 @@ package org.bowline.content.store;
 import java.util.Arrays;
 
 /**
- * A set of digests that stores only their first 64 bits. Each takes 8 to 16 bytes, so a million chunks take at most 16
- * MB. A collision is harmless: the garbage collector just keeps one extra chunk.
+ * A set that stores only the first 64 bits of each digest. An entry uses 8 to 16 bytes, so a million chunks need at
+ * most 16 MB. A collision is harmless: the garbage collector just keeps one extra chunk.
  */
 final class DigestSet {
     private long[] marks = new long[1024];
@@ -18,7 +18,7 @@ final class DigestSet {
     void add(long digest) {
         if (count == marks.length) {
             sort();
-            if (count > marks.length / 4 * 3) { // grow only if removing duplicates did not free enough
+            if (count > marks.length / 4 * 3) { // grow only if deduplication freed too little space
                 marks = Arrays.copyOf(marks, marks.length / 2 * 3);
             }
         }

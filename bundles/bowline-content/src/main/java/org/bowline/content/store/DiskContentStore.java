@@ -140,7 +140,7 @@ public final class DiskContentStore implements ContentStore {
         quarantine.close();
         if (capacity.isCounted()) {
             long used = capacity.end();
-            if (sweeper.isDone()) { // otherwise the next start recounts and sweeps
+            if (sweeper.isDone()) { // otherwise recount and sweep at the next startup
                 layout.saveUsage(used);
             }
         }
@@ -264,8 +264,8 @@ public final class DiskContentStore implements ContentStore {
     }
 
     /**
-     * Returns the content that is being fetched, whose chunks the garbage collector keeps. Changes are not flushed: a
-     * power failure right after the start of a fetch loses only a few seconds of data.
+     * Returns the content that is being fetched. The garbage collector keeps its chunks. Changes are not flushed,
+     * because a power failure just after a fetch starts loses only a few seconds of data.
      */
     public ContentReferences<CatalogItem> fetches() {
         return fetches;

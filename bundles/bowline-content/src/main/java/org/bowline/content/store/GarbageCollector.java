@@ -44,7 +44,7 @@ final class GarbageCollector {
          */
         void chunks(Consumer<Chunk> visitor) throws IOException;
 
-        /** Returns the manifests to keep along with their chunks, mapped to the names of their content. */
+        /** Returns the manifests to keep (together with their chunks), each mapped to the name of its content item. */
         Map<Digest, String> manifests();
     }
 

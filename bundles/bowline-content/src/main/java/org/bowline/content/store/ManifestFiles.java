@@ -25,7 +25,7 @@ import org.bowline.content.chunk.Manifest;
 /** Stores manifests on disk. Thread-safe; calls block on disk I/O. */
 public final class ManifestFiles {
     private static final int BUFFER = 1 << 10; // bytes; a folder upload has thousands of drafts
-    private static final int SHORT = 1 << 10; // bytes; shorter manifests are read at once, so no file stays open
+    private static final int SHORT = 1 << 10; // bytes; shorter manifests are read whole, so no file stays open
 
     private final StoreLayout layout;
     private final StoreCapacity capacity;

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * parsing/&lt;hex&gt;       exists while the content is being parsed
- * interrupted/&lt;hex&gt;   contains one byte for each consecutive time the agent was killed while parsing it
+ * interrupted/&lt;hex&gt;   counts consecutive kills of the agent during parsing, as one byte per kill
  * quarantined/&lt;hex&gt;   the content is not parsed until an operator retries
  * </pre>
  *
@@ -96,7 +96,7 @@ public final class Quarantine {
         begin(content);
         try {
             return parser.parse();
-        } catch (StackOverflowError e) { // the JVM survives it, and the caller would retry forever
+        } catch (StackOverflowError e) { // not fatal to the JVM, so the caller would retry forever
             digests.add(content);
             log(content);
             throw new RefusedException(Refusal.CONTENT_QUARANTINED, "Parsing " + content + " overflowed the stack", e);

@@ -85,7 +85,7 @@ public final class Scrubber {
         store.verifier().alarm();
     }
 
-    /** Verifies the files in one directory that are due for a check. Returns false if scrubbing was stopped early. */
+    /** Verifies the files that are due for a check in one directory. Returns false if scrubbing was stopped early. */
     private boolean scrub(Path directory) throws IOException, InterruptedException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {

@@ -59,7 +59,7 @@ final class StoreCapacity {
         notifyAll();
     }
 
-    /** Records that the initial count failed, after which nothing can be stored. */
+    /** Records that the initial count failed. Nothing can be stored after this. */
     synchronized void countFailure(IOException cause) {
         countFailure = cause;
         notifyAll();
@@ -128,7 +128,7 @@ final class StoreCapacity {
         used += bytes;
     }
 
-    /** Returns the exception for callers that use the store after it was closed. */
+    /** Returns the exception to throw when the store is used after being closed. */
     static RefusedException closed(@Nullable Throwable cause) {
         return new RefusedException(
                 Refusal.BEING_UPDATED,

@@ -36,7 +36,7 @@ public final class UploadChunkIndex {
     // Guarded by this.
     private @Nullable Index index;
     private long count;
-    private long addedAt; // nano time
+    private long addedAt; // monotonic time in nanoseconds
 
     UploadChunkIndex(StoreLayout layout) {
         this.layout = layout;
@@ -105,7 +105,7 @@ public final class UploadChunkIndex {
     /**
      * Reads part of the list, in the format of {@link Chunk#ENCODED}. Waits briefly if there are no new entries.
      *
-     * @param from the number of chunks that the caller already knows
+     * @param from the number of entries that the caller has already read
      * @return the entries, or empty if the list is no longer available
      */
     public synchronized Optional<byte[]> read(long number, long from, int maxChunks) throws IOException {

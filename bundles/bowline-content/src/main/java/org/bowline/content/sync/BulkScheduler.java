@@ -57,7 +57,7 @@ final class BulkScheduler {
         jobs.add(job);
     }
 
-    /** Waits for the job's turn, at most for the given time, and returns whether the job may run. */
+    /** Waits up to the given time for the job's turn, and returns whether the job may run. */
     synchronized boolean awaitTurn(Job job, Duration limit) throws InterruptedException {
         if (!mayRun(job)) {
             TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());

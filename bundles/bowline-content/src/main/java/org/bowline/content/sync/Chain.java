@@ -37,8 +37,8 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
     }
 
     /**
-     * Returns a new source if this host shares its source with another host and has to switch, or empty if it can stay.
-     * The host that feeds the longest chain stays. In a tie, the host farthest from the source in the ring stays,
+     * Returns a new source if this host shares its source with another host and has to switch; otherwise returns empty.
+     * The host that feeds the longest chain keeps the source. Ties go to the host farthest from the source in the ring,
      * because it may have skipped the others.
      */
     Optional<HostId> endOfOtherChain(HostId source) {
@@ -55,7 +55,10 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
         return Optional.of(chain.get(chain.size() - 1)).filter(this::isUsable);
     }
 
-    /** Returns the host to try if the source is slow: the source's own source, or else another host with the item. */
+    /**
+     * Returns the host to try if the source is slow: the next host upstream or, failing that, another host that has the
+     * item.
+     */
     Optional<HostId> alternativeTo(HostId source) {
         return Optional.ofNullable(sources.get(source))
                 .filter(host -> !host.equals(source) && isUsable(host))
@@ -81,8 +84,8 @@ record Chain(HostId self, Set<HostId> hosts, Set<HostId> holders, Map<HostId, Ho
     }
 
     /**
-     * Returns the hosts that fetch from the source. An ineligible host counts only while it serves another host;
-     * otherwise it is down or about to change its source.
+     * Returns the hosts that fetch from the source. An ineligible host is counted only while it is serving another
+     * host, because otherwise it is either down or about to switch sources.
      */
     private List<HostId> fedBy(HostId source) {
         return sources.entrySet().stream()

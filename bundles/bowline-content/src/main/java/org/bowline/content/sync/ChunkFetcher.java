@@ -45,7 +45,7 @@ final class ChunkFetcher implements ContentClient.Sink {
     }
 
     /**
-     * Fetches chunks until the source has none left that this host needs, or until the download is stopped.
+     * Fetches chunks until this host needs nothing more from the source, or until the download is stopped.
      *
      * @return false if the source is a relay and did not receive a chunk in time
      */

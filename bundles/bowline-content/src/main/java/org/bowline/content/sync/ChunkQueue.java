@@ -85,7 +85,7 @@ final class ChunkQueue implements Closeable {
         return !complete && lists.isEmpty();
     }
 
-    /** Waits for unread chunks, at most for the given time. Returns false if no more chunks will be added. */
+    /** Waits up to the given time for unread chunks. Returns false if no more chunks will be added. */
     synchronized boolean awaitUnread(Duration limit) throws InterruptedIOException {
         if (waitsForUpload()) {
             ArrivingChunks.await(this, System.nanoTime() + limit.toNanos());
@@ -161,8 +161,8 @@ final class ChunkQueue implements Closeable {
     }
 
     /**
-     * Reads ahead if no missing chunks are known yet, for example before the first host responds. This provides chunks
-     * with which to probe another host.
+     * Reads ahead if no missing chunks are known yet, for example before the first host responds, so that there are
+     * chunks available for probing another host.
      */
     synchronized void lookAhead(ChunkBatch batch) throws IOException {
         int count = fetching.isEmpty() ? LOOK_AHEAD : 0;

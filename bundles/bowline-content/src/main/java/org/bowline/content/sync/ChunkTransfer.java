@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ChunkTransfer {
     /**
-     * The size in bytes up to which no chain is formed. Such transfers are limited by latency rather than bandwidth, so
+     * Transfers of up to this many bytes do not use a chain. They are limited by latency rather than bandwidth, so
      * forming a chain would cost more time than it saves.
      */
     static final long TINY = 1L << 20;
@@ -35,11 +35,11 @@ final class ChunkTransfer {
     private static final long LARGE = 8L << 20; // bytes; above this, extra channels may be worth their handshakes
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration MAX_IDLE_TIME = Duration.ofMillis(4500); // a well-behaved relay times out after 4 s
-    private static final Duration STALL = Duration.ofSeconds(1); // silence after which a source counts as stalled
+    private static final Duration STALL = Duration.ofSeconds(1); // a source that is silent this long has stalled
     private static final Duration MIN_WAIT = Duration.ofSeconds(3); // distinguishes a relay's timeout from a quick miss
     private static final Duration PER_RELAY = Duration.ofMillis(250); // the time to send one frame at 2 Mbit/s
     private static final Duration MIN_STAY = Duration.ofSeconds(1); // lets other hosts' reports reflect the last switch
-    private static final Duration MAX_FINISH = Duration.ofSeconds(2); // grace period before yielding its turn
+    private static final Duration MAX_FINISH = Duration.ofSeconds(2); // grace period before this job yields
     private static final Duration CHAIN_AGE_PER_HOST = Duration.ofMillis(10);
     private static final Duration MAX_CHAIN_AGE = Duration.ofSeconds(1);
     private static final int MIN_FORCED = 4; // chunks
@@ -194,7 +194,7 @@ final class ChunkTransfer {
     private void supervise(SourceDownload download, SlowSourceDetector detector, ChunkBatch batch)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
-        long lastFirst = began; // the last time that no other transfer was more urgent
+        long lastFirst = began; // when this was last the most urgent transfer
         long chainDue = began;
         Optional<Chain> chain = Optional.empty();
         while (!download.await(TICK) && !content.stopped().getAsBoolean()) {
@@ -231,8 +231,8 @@ final class ChunkTransfer {
     }
 
     /**
-     * Returns how long to cache a chain, in nanoseconds. The time is longer in larger groups, because reading all their
-     * reports is more expensive.
+     * Returns how long to cache a chain, in nanoseconds. Larger groups cache it for longer, because they have more
+     * reports to read.
      */
     private static long validFor(Chain chain) {
         return Math.min(
@@ -265,8 +265,8 @@ final class ChunkTransfer {
 
     /**
      * Returns whether to abandon a stalled source even though no other host has proven faster. The timeout grows with
-     * the length of the chain, because data takes longer to reach its end. It also grows with each stalled source,
-     * because that indicates overloaded hosts, and each switch costs another handshake.
+     * the length of the chain, because data takes longer to reach the end. It also grows with each stalled source,
+     * because repeated stalls suggest that the hosts are overloaded, and each switch costs another handshake.
      */
     private boolean isTooLong(Duration idleTime, Chain chain) {
         Duration left = idleTime.minus(MAX_IDLE_TIME.multipliedBy(1 + stalledSources));

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one content item, or many tiny ones: first the manifests, then the missing chunks. Finally it writes the
- * references that mark the items as complete. The items share round trips and disk flushes. If one item fails, the
- * others continue, and its partial data stays on disk. Not thread-safe.
+ * Fetches one content item or many tiny ones. It fetches the manifests, then the missing chunks, and finally writes the
+ * references that mark the items as complete. The items share round trips and disk flushes. If one item fails, its
+ * partial data stays on disk and the others continue. Not thread-safe.
  */
 final class ContentFetch {
     private static final Logger LOG = LoggerFactory.getLogger(ContentFetch.class);

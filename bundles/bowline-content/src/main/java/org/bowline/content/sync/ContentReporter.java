@@ -25,10 +25,13 @@ final class ContentReporter {
     private static final long MIN_INTERVAL = Duration.ofSeconds(1).toNanos();
     private static final long INTERVAL_PER_HOST = Duration.ofMillis(30).toNanos();
 
-    /** Presence adds up to 1.3 s of delay, and every change must reach all hosts within 5 s. */
+    /** Limited because every change must reach all hosts within 5 s, and presence adds up to 1.3 s of delay. */
     private static final long MAX_INTERVAL = Duration.ofSeconds(3).toNanos();
 
-    /** The polling interval while syncing. A fetch that recovers from a failure sends no notification. */
+    /**
+     * The polling interval while syncing. Polling is needed because a fetch sends no notification when it recovers from
+     * a failure.
+     */
     private static final Duration BUSY = Duration.ofMillis(500);
 
     private static final Duration IDLE = Duration.ofSeconds(10);

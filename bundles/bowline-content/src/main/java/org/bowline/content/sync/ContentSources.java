@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Selects the hosts to fetch content from, and pools the channels to them. A handshake takes longer than transferring a
- * small item, and changes come in bursts, so channels are reused, and one channel per host stays open for a few seconds
- * after the last transfer.
+ * Selects the hosts to fetch content from, and pools the channels to them. Channels are reused because a handshake
+ * takes longer than transferring a small item. Since changes come in bursts, one channel per host stays open for a few
+ * seconds after the last transfer.
  *
  * <p>Thread-safe. {@link #send} and {@link #open} block on network I/O.
  */
@@ -57,7 +57,7 @@ final class ContentSources {
     private final BulkScheduler scheduler = new BulkScheduler();
     private final Audit audit;
     private final TransferRateLimit rate;
-    private final Map<HostId, Long> avoidedUntil = new ConcurrentHashMap<>(); // nano time
+    private final Map<HostId, Long> avoidedUntil = new ConcurrentHashMap<>(); // monotonic time
     private final Set<HostId> busy = ConcurrentHashMap.newKeySet(); // hosts that closed the channel on the last attempt
     private final Map<HostId, AtomicInteger> uses = new ConcurrentHashMap<>();
     private final Map<HostId, Deque<Idle>> idle = new ConcurrentHashMap<>(); // newest first
@@ -67,10 +67,10 @@ final class ContentSources {
     /** A snapshot of a host for sorting, because its use count may change during the sort. */
     private record Choice(HostId host, boolean likely, int uses) {}
 
-    /** An idle channel and the nano time at which it was released. */
+    /** An idle channel and the monotonic time at which it was released. */
     private record Idle(ContentClient client, long since) {}
 
-    /** The rate of a probe in bytes per second, and the nano time at which it was measured. */
+    /** The rate measured by a probe, in bytes per second, and the monotonic time of the measurement. */
     private record Probe(double rate, long at) {}
 
     /** A request to one host. */
@@ -79,7 +79,10 @@ final class ContentSources {
         boolean send(ContentClient host) throws IOException;
     }
 
-    /** Thrown when a host sends data other than what was requested. The message is a noun phrase describing it. */
+    /**
+     * Thrown when a host sends data other than what was requested. The message is a noun phrase that describes the
+     * data.
+     */
     static final class WrongBytesException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -160,7 +163,7 @@ final class ContentSources {
                 .filter(host -> !avoided(host) && !unreachable.contains(host));
     }
 
-    /** Records that a probe found the host to be no faster than about this rate. */
+    /** Records an approximate upper bound on the host's transfer rate, as measured by a probe. */
     void recordSlowProbe(HostId host, double rate) {
         probes.put(host, new Probe(rate, System.nanoTime()));
     }
@@ -239,7 +242,10 @@ final class ContentSources {
         avoid(host, SLOW_PAUSE);
     }
 
-    /** Logs and audits that a source was abandoned because it sent little or no data for the given time. */
+    /**
+     * Records in the log and the audit log that a source was abandoned after sending little or no data for the given
+     * time.
+     */
     void stalled(HostId host, Duration time) {
         String what = "little or no data for " + time.toSeconds() + " s";
         LOG.warn("{} ({}) sent {}; fetching from another host", name(host), host, what);

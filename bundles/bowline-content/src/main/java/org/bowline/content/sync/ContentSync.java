@@ -65,7 +65,7 @@ public final class ContentSync {
     // Used only by the loop's thread.
     private boolean itemsChanged = true; // since the item listeners were last called
     private Set<Digest> held = Set.of();
-    private long comparedAt; // nano time
+    private long comparedAt; // monotonic time
     private long notifiedAt = System.nanoTime() - MIN_CALLBACK_INTERVAL.toNanos();
 
     @Activate

@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the chunks that occupied the position of a missing chunk in an earlier version of an item, so that only the
- * delta has to be transferred. Names are ignored: the earlier version is the item that contains the most recent chunk
- * that was already present. Until there is such a chunk, it is the item closest in size. The caller passes in all
- * chunks of the new item in order. Not thread-safe; calls block on disk I/O.
+ * Finds the chunks of an earlier version that correspond to a missing chunk, so that only the delta has to be
+ * transferred. Names play no part in choosing the earlier version: it is whichever item contains the last chunk found
+ * to be present. Until such a chunk is found, the item closest in size is used. The caller passes in all chunks of the
+ * new item in order. Not thread-safe; calls block on disk I/O.
  */
 final class EarlierVersion {
     private static final Logger LOG = LoggerFactory.getLogger(EarlierVersion.class);

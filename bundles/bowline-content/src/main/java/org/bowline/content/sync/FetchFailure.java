@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status the progress so far, including the reason unless the store was full
  * @param needed the bytes required if the store was full; otherwise 0
- * @param retryAt the nano time of the next attempt if a reachable host reports having the item
- * @param searchAt the nano time of the next attempt if no host does
+ * @param retryAt the monotonic time of the next attempt if a reachable host reports having the item
+ * @param searchAt the monotonic time of the next attempt if no host has it
  * @param attempts the number of consecutive failed attempts
  */
 record FetchFailure(HostContentStatus status, long needed, long retryAt, long searchAt, int attempts) {

@@ -60,9 +60,9 @@ final class FetchQueue {
     }
 
     /**
-     * Starts fetching missing items, and cancels fetches that are no longer needed. Tiny items are fetched in
-     * consecutive batches without calling this method again, because there may be thousands of them and each call scans
-     * them all.
+     * Starts fetching missing items, and cancels fetches that are no longer needed. Because each call scans every item
+     * and there may be thousands of tiny ones, batches of tiny items follow one another without further calls to this
+     * method.
      */
     synchronized void run(DesiredContent desired) {
         running.forEach((digest, fetch) -> {
@@ -113,7 +113,7 @@ final class FetchQueue {
         return running.values().stream().filter(one -> !isTiny(one.item())).count();
     }
 
-    /** Takes the next batch from the queue. The combined size of the batch still counts as tiny. */
+    /** Takes the next batch from the queue. A batch's combined size stays within the limit for a tiny transfer. */
     private List<CatalogItem> nextTiny() {
         CatalogItem first = tiny.remove();
         List<CatalogItem> items = new ArrayList<>(List.of(first));
@@ -152,7 +152,7 @@ final class FetchQueue {
         return true;
     }
 
-    /** Returns the items that no host had at the last attempt, but that a reachable host has now. */
+    /** Returns the items that were unavailable at the last attempt but are now held by a reachable host. */
     private Set<Digest> found(List<Entry<CatalogItem>> missing) {
         List<Entry<CatalogItem>> searched = new ArrayList<>(missing);
         searched.removeIf(entry -> {
@@ -163,8 +163,8 @@ final class FetchQueue {
     }
 
     /**
-     * Returns the fetch order: first the items that have not failed, by urgency and size, then failed items by retry
-     * time. Otherwise, items that no host has could starve all others.
+     * Returns the fetch order. Items that have not failed come first, sorted by urgency and size, followed by failed
+     * items, sorted by retry time. This prevents unavailable items from starving the rest.
      *
      * @param failed must not change while the comparator is in use
      */

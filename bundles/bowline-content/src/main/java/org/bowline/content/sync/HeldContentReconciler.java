@@ -106,8 +106,7 @@ final class HeldContentReconciler {
     }
 
     /**
-     * Returns the set-aside content. Reading it requires disk I/O, so this is done only if a local item is not in the
-     * catalog.
+     * Returns the set-aside content. To avoid disk I/O, it is read only if a local item is missing from the catalog.
      */
     private SetAsideContent setAside(DesiredContent desired) {
         Set<Digest> unlisted = new HashSet<>(store.refs().all().keySet());

@@ -19,9 +19,9 @@ import org.bowline.base.json.Json;
 import org.bowline.content.catalog.DesiredContent;
 
 /**
- * Builds this host's content report. It lists as many missing items as fit into a presence value, in commit order. If
- * some do not fit, the report covers only the revisions before the first omitted item, so that other hosts do not
- * mistake that item for Synced.
+ * Builds this host's content report. It lists as many missing items as will fit in a presence value, in commit order.
+ * If some do not fit, the report covers only the revisions before the first omitted item, so that other hosts do not
+ * assume that the item is Synced.
  */
 final class OwnContentReport {
     private static final int MAX_OTHERS = 16; // more would leave too little space for reasons

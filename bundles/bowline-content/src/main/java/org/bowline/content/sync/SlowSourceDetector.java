@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects whether the source of a {@link SourceDownload} is the bottleneck. The transfer rate alone cannot show this,
  * because every host downstream of a slow one is equally slow. Instead, this class probes the source's predecessor for
- * a chunk that is not due yet. In a healthy chain that host does not have the chunk either, so the probe costs nothing.
- * If it delivers at twice the source's rate two times in a row, the source is slow. Not thread-safe.
+ * a chunk that is not due yet. In a healthy chain, the predecessor does not have the chunk either, so the probe costs
+ * nothing. The source is considered slow if two consecutive probes are over twice as fast. Not thread-safe.
  */
 final class SlowSourceDetector {
     private static final Duration START =
@@ -25,7 +25,7 @@ final class SlowSourceDetector {
     private static final int WINS = 2; // consecutive probes that must be faster
     private static final long TRICKLE = 16 << 10; // bytes; smaller amounts count only if they complete a chunk
 
-    /** The download's counters at a given nano time. */
+    /** The download's counters at a given monotonic time. */
     private record Sample(long at, long received, long worked) {
         /**
          * Returns the rate in bytes per second since this sample, excluding time in which this host was the bottleneck.

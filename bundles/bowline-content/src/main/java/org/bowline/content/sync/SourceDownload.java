@@ -87,9 +87,9 @@ final class SourceDownload {
     }
 
     /**
-     * Returns the number of channels to use. A lost packet slows down only its own channel, so several channels are
-     * used for high-latency hosts. Too many would fill the network's queues and slow down the hosts further down the
-     * chain. Twice as many are used for a relay, because some of them are always waiting for the relay's own source.
+     * Returns the number of channels to use. High-latency hosts get several, because a lost packet slows down only the
+     * channel it belongs to. Too many, however, would fill the network's queues and delay hosts further down the chain.
+     * A relay gets twice as many channels, because some of them are always waiting for the relay's own source.
      */
     private int neededChannels() {
         if (!large || roundTrip < FAR.toNanos()) {
@@ -177,7 +177,7 @@ final class SourceDownload {
         notifyAll();
     }
 
-    /** Waits at most for the given time, and returns whether the download has finished. */
+    /** Waits up to the given time and returns whether the download has finished. */
     synchronized boolean await(Duration limit) throws InterruptedException {
         if (!isFinished()) {
             TimeUnit.NANOSECONDS.timedWait(this, limit.toNanos());
@@ -229,9 +229,9 @@ final class SourceDownload {
     }
 
     /**
-     * Returns the request window of one channel, in bytes. When there are several channels, the window covers only a
-     * short time. Otherwise, chunks would queue up behind a chunk that is delayed by packet loss, and each host in a
-     * chain would fall a whole window behind its source.
+     * Returns the request window of one channel, in bytes. With several channels, the window is kept small. Otherwise,
+     * chunks would queue up behind one that is delayed by packet loss, and each host in a chain would fall a whole
+     * window behind its source.
      */
     long window() {
         if (channels == 1) {

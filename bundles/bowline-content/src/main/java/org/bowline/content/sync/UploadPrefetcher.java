@@ -104,7 +104,7 @@ final class UploadPrefetcher {
         }
     }
 
-    /** Transfers the chunks of one upload on one thread, and reads their list on another. */
+    /** Transfers the chunks of an upload on one thread, while another thread reads the chunk list. */
     private final class Prefetch implements Runnable {
         private final HostId leader;
         private final Announcement upload;
@@ -113,7 +113,7 @@ final class UploadPrefetcher {
         private final AtomicBoolean listed = new AtomicBoolean();
         private final CountDownLatch stopped = new CountDownLatch(1);
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
-        private volatile long endedAt; // nano time
+        private volatile long endedAt; // monotonic time
 
         Prefetch(HostId leader, Announcement upload) {
             this.leader = leader;

@@ -4,7 +4,7 @@
  * <ol>
  *   <li>{@link ContentSync} runs a round whenever the group, another host's report or a fetch changes.
  *   <li>{@link HeldContentReconciler} compares the content on this disk with the group's catalog.
- *   <li>{@link FetchQueue} decides which missing items to fetch now, and {@link FetchFailure} when to retry.
+ *   <li>{@link FetchQueue} decides which missing items to fetch now. {@link FetchFailure} schedules retries.
  *   <li>{@link ContentFetch} fetches the manifests and then the chunks of one item, or of many tiny ones.
  *       {@link ItemFetch} validates each item.
  *   <li>{@link ChunkFetcher}s take chunks from the item's {@link ChunkQueue} and request them from one host at a time.

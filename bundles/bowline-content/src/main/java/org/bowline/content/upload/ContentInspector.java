@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the container images in an uploaded tar archive.
  *
- * <p>Thread-safe. Tar archives are inspected one at a time, because each may take 50 MiB of heap and a Zstandard window
+ * <p>Thread-safe. Tar archives are inspected one at a time, because each may need 50 MiB of heap and a Zstandard window
  * of 128 MiB outside the heap.
  */
 final class ContentInspector {
@@ -41,7 +41,7 @@ final class ContentInspector {
     /**
      * The result of inspecting a file.
      *
-     * @param note why the file is treated as an ordinary file although it looks like an image archive or a provider;
+     * @param note why an apparent image archive or provider is being treated as an ordinary file;
      *     usually empty
      * @param decompressed the decompressed archive that replaces the uploaded file in the catalog, with this name and
      *     size
@@ -150,7 +150,9 @@ final class ContentInspector {
         }
     }
 
-    /** An archive that turns out to be corrupt or too long before any image is found is treated as an ordinary file. */
+    /**
+     * Treats the archive as an ordinary file if it proves corrupt or exceeds the search limit before an image is found.
+     */
     private static Optional<String> findLayout(String name, InputStream tar) throws IOException {
         try {
             return ImageDetector.findLayout(

@@ -65,7 +65,7 @@ public final class DiskUploads implements Uploads {
     private final Audit audit;
     private final LongSupplier nanoTime;
     private final UploadSlots slots = new UploadSlots(SLOTS, SLOT_TIMEOUT);
-    private final Object endLock = new Object(); // lets only one upload at a time cut its last chunks
+    private final Object endLock = new Object(); // serialises the final chunking of uploads
     private final SecureRandom random = new SecureRandom();
     private final Map<String, OpenUpload> open = new ConcurrentHashMap<>();
     private final PlainUploads plain;
@@ -211,7 +211,7 @@ public final class DiskUploads implements Uploads {
                 upload.append(offset, sender);
             } catch (RefusedException e) {
                 if (e.refusal() == Refusal.UPLOAD_TOO_LONG) {
-                    drop(upload); // the data is not the announced file, so it cannot be resumed
+                    drop(upload); // not the announced file, so the upload cannot be resumed
                 }
                 throw e;
             }
@@ -272,7 +272,7 @@ public final class DiskUploads implements Uploads {
     }
 
     /**
-     * Finalises an upload. Only one upload is finalised at a time, because this needs as much memory as an append.
+     * Finalises an upload. Uploads are finalised one at a time, because finalising uses as much memory as appending.
      * Never waits for a client.
      */
     private OpenUpload.Completed end(OpenUpload upload) throws IOException {

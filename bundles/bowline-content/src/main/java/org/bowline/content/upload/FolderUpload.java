@@ -78,7 +78,9 @@ final class FolderUpload implements Closeable {
         return store((chunker, writer) -> cut(name, Kind.IMAGE, content, maxBytes, chunker, writer));
     }
 
-    /** Reads a stored file from an offset. The stream runs on into the next file, and the caller must close it. */
+    /**
+     * Reads a stored file from an offset. The stream does not stop at the end of the file. The caller must close it.
+     */
     InputStream open(File file, long offset) throws IOException {
         return store.read(chunks(), file.offset() + offset);
     }
@@ -142,8 +144,8 @@ final class FolderUpload implements Closeable {
     }
 
     /**
-     * @param maxBytes the size limit; a small file can decompress to terabytes of zeros, which deduplicate and so would
-     *     never fill the store
+     * @param maxBytes the size limit. It is needed because a small file can decompress to terabytes of zeros, which are
+     *     deduplicated and would therefore never fill the store
      */
     private File cut(String name, Kind kind, InputStream content, long maxBytes, Chunker chunker, ChunkWriter writer)
             throws IOException {
@@ -154,7 +156,7 @@ final class FolderUpload implements Closeable {
             chunker.finish(cut);
             Manifest manifest = new Manifest(Digests.from(cut.sha.digest()), cut.size, chunker.chunking(), cut.chunks);
             return new File(name, kind, manifest, storedBytes, storedChunks);
-        } finally { // the chunks of a file that failed stay in the list
+        } finally { // a failed file's chunks stay in the list
             storedBytes += cut.size;
             storedChunks += cut.chunks;
         }

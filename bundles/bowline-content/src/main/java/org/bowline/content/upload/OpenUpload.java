@@ -59,7 +59,7 @@ final class OpenUpload {
     private boolean ended;
     private @Nullable HashState hashState;
 
-    private volatile long touched; // nano time
+    private volatile long touched; // monotonic time
     private volatile @Nullable SenderStream sender; // set while a request is sending data
 
     OpenUpload(String id, UploadDescription description, UploadFiles files, DiskContentStore store) {
@@ -161,8 +161,8 @@ final class OpenUpload {
     }
 
     /**
-     * Claims the upload, first failing any request that is sending data with the given exception. Blocks only on disk
-     * I/O.
+     * Claims the upload. If another request is sending data, it is first aborted with the given exception. Blocks only
+     * on disk I/O.
      */
     Claim take(RefusedException reason) throws IOException {
         try {

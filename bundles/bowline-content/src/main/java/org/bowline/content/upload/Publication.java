@@ -81,9 +81,7 @@ final class Publication {
         }
     }
 
-    /**
-     * Adds the files in a folder to the catalog; see {@link #publish(OpenUpload, OpenUpload.Completed, FolderUpload)}.
-     */
+    /** Adds a folder's files to the catalog; see {@link #publish(OpenUpload, OpenUpload.Completed, FolderUpload)}. */
     List<CatalogItem> publish(FolderUpload folder, Actor actor) throws IOException {
         Map<FolderUpload.File, Identified> files = new LinkedHashMap<>();
         long imageBytes = 0;
@@ -269,7 +267,7 @@ final class Publication {
         }
     }
 
-    /** Removes the references after a refused commit, except for items that are in the catalog anyway. */
+    /** Removes the references after a refused commit, except for items that are already in the catalog. */
     private void withdraw(List<CatalogItem> drafts, RefusedException refused) throws IOException {
         if (refused.refusal() == Refusal.NO_QUORUM) {
             return; // the change may still be committed

@@ -23,7 +23,7 @@ final class SenderStream extends FilterInputStream {
     // Guarded by this.
     private @Nullable Thread reader; // set while a thread is waiting for the client
     private @Nullable RefusedException ended;
-    private long since; // nano time at which the reader began to wait
+    private long since; // monotonic time at which the reader began to wait
     private long waited; // nanoseconds spent waiting since the client last reached MIN_BYTES
     private int received; // bytes received during that time
     private long count;

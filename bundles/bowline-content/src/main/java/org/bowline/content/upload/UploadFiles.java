@@ -60,7 +60,7 @@ final class UploadFiles {
     }
 
     /**
-     * Truncates the list before the first missing chunk, which may result from a power failure or a disk fault. Returns
+     * Truncates the list at the first missing chunk. Chunks can be lost in a power failure or a disk fault. Returns
      * whether the list was truncated.
      */
     synchronized boolean repair() throws IOException {
@@ -81,8 +81,8 @@ final class UploadFiles {
     }
 
     /**
-     * Hands the files over to the next instance, after which this one rejects all changes. Waits for a running write to
-     * complete.
+     * Hands the files over to the next instance. From then on, this instance rejects all changes. Waits for any write
+     * in progress to complete.
      */
     synchronized void detach() {
         detached = true;

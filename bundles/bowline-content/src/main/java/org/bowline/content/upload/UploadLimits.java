@@ -29,9 +29,9 @@ record UploadLimits(DiskContentStore store, Collection<OpenUpload> open, LongSup
     }
 
     /**
-     * Checks that the upload fits into the store. Other users' uploads reserve at most half of the free space, because
-     * they may never complete. A file with the same size as a stored item may be a duplicate that needs no space, so it
-     * is refused only when it actually runs out of space.
+     * Checks that the upload fits in the store. Other users' uploads may never complete, so they can reserve at most
+     * half of the free space. A file of the same size as a stored item may be a duplicate that needs no space, so it is
+     * not refused until the store actually fills up.
      *
      * @throws RefusedException {@code STORE_FULL}
      */

@@ -13,8 +13,8 @@ import org.bowline.api.RefusedException;
 /**
  * Limits how many uploads receive data at the same time, because each one needs memory. Additional uploads wait for a
  * few seconds, and the user with the fewest running uploads goes first. To free a slot for a waiting upload, a slow
- * upload is aborted. Failing that, if another user has at least two more uploads running than the waiting user, that
- * user's latest upload is aborted.
+ * upload is aborted. If none is slow, the latest upload of another user is aborted, provided that this user has at
+ * least two more running uploads than the waiting user.
  */
 final class UploadSlots {
     private static final int MAX_WAITING = 4; // per user, because each waiting upload occupies a thread
@@ -85,7 +85,9 @@ final class UploadSlots {
         return sending.values().stream().filter(user::equals).count();
     }
 
-    /** @param mayPreempt whether the user has waited long enough to take a slot from a user who has more */
+    /**
+     * @param mayPreempt whether the user has waited long enough to take a slot from someone with more uploads running
+     */
     private void abortAnother(String user, boolean mayPreempt) {
         if (sending.keySet().stream().anyMatch(SenderStream::isEnded)) {
             return; // a slot is about to become free

@@ -42,8 +42,8 @@ final class ChunkEncoder {
     }
 
     /**
-     * Returns whether a new changed region starts. Channels are reused, so the next item may start over with the same
-     * bases.
+     * Returns whether these bases mark the start of a new changed region. Channels are reused, so the next item may
+     * start over with the same bases.
      */
     private boolean beginsPart(List<Digest> bases) {
         Optional<Digest> first = bases.stream().findFirst();

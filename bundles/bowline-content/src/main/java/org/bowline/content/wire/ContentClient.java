@@ -39,7 +39,7 @@ public final class ContentClient implements Closeable {
     private final LongSupplier nanoTime;
     private volatile boolean closed;
     private int next;
-    private long started; // nano time at which the wait for the current response began
+    private long started; // monotonic time when the wait for the current response began
     private long received; // payload bytes of the current response
 
     /** @param readable the best encoding that the response may use */

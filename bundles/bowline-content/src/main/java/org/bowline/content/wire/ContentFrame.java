@@ -42,7 +42,7 @@ record ContentFrame(int kind, int flags, int id, int length) {
     static final int LAST = 1;
     /** Request flag: if the chunk has not arrived yet, forward it when it does. */
     static final int WAIT = 1;
-    /** Flag: compressed, see {@link ChunkEncoding}. */
+    /** Flag: the data is compressed; see {@link ChunkEncoding}. */
     static final int COMPRESSED = 0x10;
     /** Response flag: compressed against the base chunks of the request. */
     static final int DIFFERENCE = 0x20;

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the manifests and chunks that this host has or is receiving, even if the item is still incomplete. Holds one
- * frame in memory per channel, and 20 chunks across all channels. Serves at most 256 channels at once, and 24 per host.
- * Further channels are closed, and their clients try another host or retry later.
+ * Serves the manifests and chunks that this host has or is receiving, even if the item is still incomplete. Memory use
+ * is limited to one frame per channel, plus 20 chunks across all channels. At most 256 channels are served at once, and
+ * at most 24 per host. Any further channels are closed, and their clients try another host or retry later.
  */
 @Component(service = {ProtocolHandler.class, ContentServer.class})
 public final class ContentServer implements ProtocolHandler {

@@ -9,8 +9,9 @@ import org.bowline.api.transport.Channel;
 
 /**
  * Limits how many channels are served at the same time, in total and per host, because each one occupies a thread from
- * the pool that all protocols share. When all slots are taken, a new channel evicts the oldest channel if it has been
- * open for more than a minute, so that a release does not have to wait behind bulk transfers. Thread-safe.
+ * a pool shared by all protocols. When all slots are taken, the oldest channel is evicted in favour of a new one,
+ * provided it has been open for more than a minute. This keeps releases from waiting behind bulk transfers.
+ * Thread-safe.
  */
 final class ServingSlots {
     private static final Duration MIN_TIME = Duration.ofMinutes(1);

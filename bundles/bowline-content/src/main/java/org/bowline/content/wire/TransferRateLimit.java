@@ -42,7 +42,7 @@ public final class TransferRateLimit implements SettingsForm {
     private final LongSupplier nanoTime;
     private final LongAdder taken = new LongAdder(); // bytes
     private long bytesPerSecond; // 0 means unlimited; guarded by this
-    private long free; // nano time at which more data may be received; guarded by this
+    private long free; // monotonic time when more data may be received; guarded by this
 
     @Activate
     public TransferRateLimit(Config config) {
@@ -74,7 +74,7 @@ public final class TransferRateLimit implements SettingsForm {
         bytesPerSecond = (long) mibPerSecond << 20;
     }
 
-    /** Blocks until the given number of bytes is within the rate limit. */
+    /** Blocks until the given number of bytes can be received without exceeding the rate limit. */
     void take(int bytes) throws IOException {
         taken.add(bytes);
         long wait = reserve(bytes);
