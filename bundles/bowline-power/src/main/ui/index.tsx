@@ -17,7 +17,7 @@ import {
 import type { PowerPlan } from 'rest';
 
 const ACTIONS = [
-  { path: '/host/reboot', verb: 'Reboot', icon: 'sync', after: 'They restart after the reboot.' },
+  { path: '/host/reboot', verb: 'Reboot', icon: 'sync', after: 'They will start again after the reboot.' },
   {
     path: '/host/poweroff',
     verb: 'Shut down',

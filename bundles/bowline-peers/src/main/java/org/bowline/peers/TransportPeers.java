@@ -116,7 +116,7 @@ public final class TransportPeers implements Peers {
     }
 
     /**
-     * Returns one endpoint's share of the remaining time, subject to a minimum so that the attempt has a chance to
+     * Returns one endpoint's share of the remaining time. A minimum applies, so that each attempt has a chance to
      * succeed.
      */
     private Duration share(Duration left, int untried) {

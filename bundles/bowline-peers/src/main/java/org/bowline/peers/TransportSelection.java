@@ -25,10 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves connections to the preferred transport. Hosts that are connected over another transport are probed over the
- * preferred one when it is selected, and then once a minute. If a host does not respond, its channels stay open. If it
- * does, its old channels are closed after two seconds, which is enough for most requests, and their owners reconnect as
- * usual.
+ * Moves connections to the preferred transport. Hosts that are connected over another transport are probed when the
+ * preference changes, and then once a minute. If the probe fails, the host's channels stay open. If it succeeds, the
+ * old channels are closed after two seconds, which is long enough for most requests to finish. Their owners then
+ * reconnect as usual.
  *
  * <p>Owns one {@code bowline-peers-move} thread per host that is being probed.
  */

@@ -32,7 +32,7 @@ final class WatchedChannel extends ForwardingChannel {
         void hold(WatchedChannel channel, long bytes) throws IOException;
     }
 
-    /** @param closed called on every close, possibly more than once */
+    /** @param closed called every time the channel is closed, which may happen more than once */
     WatchedChannel(Channel channel, Transport via, Consumer<WatchedChannel> closed, Holding holding) {
         super(channel);
         this.via = via;

@@ -185,7 +185,7 @@ class ChannelAcceptorTest {
         return channel;
     }
 
-    /** Retries, because on a busy machine a short-lived channel can be closed before it is acknowledged. */
+    /** Opens a pairing channel with retries, because a busy machine may close it before it is acknowledged. */
     private static Channel pairWithRetry(Node from, Node to) {
         return await().ignoreExceptions().until(() -> pair(from, to), channel -> true);
     }

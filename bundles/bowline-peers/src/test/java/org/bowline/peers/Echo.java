@@ -13,7 +13,7 @@ record Echo(String protocol) implements ProtocolHandler {
         }
     }
 
-    /** Whether the other end echoes a byte. */
+    /** Sends a byte and returns whether the other end echoes it. */
     static boolean answers(Channel channel) throws IOException {
         channel.output().write(7);
         return channel.input().read() == 7;

@@ -8,7 +8,7 @@ public final class FailingThreadFactory implements ThreadFactory {
     private final int number;
     private final AtomicInteger starts = new AtomicInteger();
 
-    /** @param number which thread fails, counting from 1 */
+    /** @param number the position of the thread that fails, starting at 1 */
     public FailingThreadFactory(int number) {
         this.number = number;
     }

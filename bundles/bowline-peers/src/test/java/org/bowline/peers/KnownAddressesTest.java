@@ -193,7 +193,7 @@ class KnownAddressesTest {
         return new Endpoint(LoopbackNetwork.NAME, ip, port);
     }
 
-    /** Records connection attempts, and fails those to the old address. */
+    /** Records connection attempts, and fails any attempt to reach the old address. */
     record WithoutOldIp(Transport transport, List<Endpoint> dialled, List<Duration> timeouts) implements Transport {
         @Override
         public String name() {

@@ -22,8 +22,9 @@ class MessageMemoryBudgetTest {
     private static final int KIB = 1 << 10;
 
     /**
-     * The size of a legitimate message. Unread bytes are sampled, so they are briefly counted twice after they are
-     * read. This size is less than a quarter of the budget, so the sender is not the largest consumer even then.
+     * The size of a legitimate message. The count of unread bytes is only sampled, so bytes that have just been read
+     * are briefly counted twice. Keeping the size below a quarter of the budget ensures that the sender still does not
+     * become the largest consumer.
      */
     private static final int HONEST = 60 * KIB;
 

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies over real TLS that a host that loses trust is disconnected, whatever the state of its streams. The write
- * timeout is set too high to be the cause.
+ * Verifies over real TLS that a host is disconnected once it is no longer trusted, whatever the state of its streams.
+ * The write timeout is set high enough that it cannot cause the disconnection.
  */
 class UnlinkedOverTlsTest {
     private final Host here = new Host();

@@ -166,8 +166,8 @@ public final class Power implements Routes {
     }
 
     private Route route(String path, Action action, String verb) {
-        String summary = verb + " this machine after a few seconds. The request must contain the host name. Requires"
-                + " bowline manage-host, or system.apply and root.";
+        String summary = verb + " this machine after a short delay. The request must contain the host name. Requires"
+                + " either 'bowline manage-host', or root with system.apply enabled.";
         return Route.of("POST", path, Role.ADMIN, exchange -> schedule(exchange, action))
                 .describedAs(summary)
                 .withBody(Confirmation.class)

@@ -34,7 +34,7 @@ final class BlobLookup {
     private final Duration maxWait;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
-    /** @param watch subscribes to changes of the content on this host */
+    /** @param watch subscribes to content changes on this host */
     BlobLookup(Images images, ContentStore store, Function<Runnable, Subscription> watch, Duration maxWait) {
         this.images = images;
         this.store = store;
@@ -62,7 +62,7 @@ final class BlobLookup {
             }
             if (!awaitAny(syncing, Duration.ofNanos(deadline - System.nanoTime()))) {
                 throw new RegistryException(
-                        404, unknown, syncing.get(0).name() + " is not Synced on this host yet. See content:sync.");
+                        404, unknown, syncing.get(0).name() + " has not synced to this host yet. See content:sync.");
             }
         }
     }

@@ -67,7 +67,7 @@ final class EngineConfigs {
                 "/etc/containers/registries.conf.d/90-bowline.conf",
                 marked(text),
                 "This file overrides your own settings for the registries it lists."
-                        + " Write it again after you upload an image from another registry.");
+                        + " Regenerate it after you upload an image from another registry.");
     }
 
     private static Mirror containerd(String address) {

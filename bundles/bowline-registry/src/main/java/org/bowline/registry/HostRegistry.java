@@ -113,7 +113,7 @@ public final class HostRegistry implements ImageRegistry {
             LOG.info("The registry is listening on {}", address);
         } catch (IOException e) {
             String reason =
-                    "Port %d cannot be opened: %s. Free it, or set ports.registry in etc/bowline.yaml, and restart the agent."
+                    "Cannot open port %d: %s. Free it or set ports.registry in bowline.yaml, then restart the agent."
                             .formatted(
                                     config.port(),
                                     Objects.requireNonNullElse(e.getCause(), e).getMessage());

@@ -33,7 +33,7 @@ final class Page<T> {
         last = Objects.requireNonNullElse(query.getValue("last"), "");
         String n = Objects.requireNonNullElse(query.getValue("n"), Integer.toString(MAX_SIZE));
         if (!n.matches("[0-9]{1,9}")) {
-            throw new RegistryException(400, "UNSUPPORTED", "The parameter n must be a non-negative integer.");
+            throw new RegistryException(400, "UNSUPPORTED", "The 'n' parameter must be a non-negative integer.");
         }
         size = Math.min(Integer.parseInt(n), MAX_SIZE);
     }

@@ -54,7 +54,7 @@ final class RegistryAccess {
             throw new RegistryException(
                     401,
                     "UNAUTHORIZED",
-                    "Log in with any user name and an API token (role pull, operator or higher) as the password.");
+                    "Log in with any user name. The password is an API token (role: pull, operator or higher).");
         }
     }
 

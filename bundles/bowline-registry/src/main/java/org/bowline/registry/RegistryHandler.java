@@ -126,7 +126,7 @@ final class RegistryHandler extends Handler.Abstract {
         try {
             return new Digest(text);
         } catch (IllegalArgumentException e) {
-            throw new RegistryException(400, "DIGEST_INVALID", "A digest must be sha256: followed by 64 hex digits.");
+            throw new RegistryException(400, "DIGEST_INVALID", "A digest must be 'sha256:' followed by 64 hex digits.");
         }
     }
 
@@ -139,7 +139,7 @@ final class RegistryHandler extends Handler.Abstract {
         send(response, type, found, 0, found.blob().size());
     }
 
-    /** Sends a blob. If several ranges are requested, the whole blob is sent, as RFC 9110 allows. */
+    /** Sends a blob. If several ranges are requested, the whole blob is sent, which RFC 9110 permits. */
     private void blob(Response response, BlobLookup.Found found) throws IOException {
         long size = found.blob().size();
         String rangeHeader = response.getRequest().getHeaders().get(HttpHeader.RANGE);

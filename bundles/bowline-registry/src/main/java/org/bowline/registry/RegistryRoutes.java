@@ -35,7 +35,7 @@ public final class RegistryRoutes implements Routes {
                         .returns(ImageRegistry.View.class),
                 Route.of("POST", "/registry/mirrors/{engine}", Role.ADMIN, this::write)
                         .describedAs("Writes the mirror file for podman, containerd, k3s, rke2 or docker."
-                                + " Requires bowline manage-host or system.apply.")
+                                + " Requires 'bowline manage-host' or system.apply.")
                         .returns(ImageRegistry.Mirror.class));
     }
 

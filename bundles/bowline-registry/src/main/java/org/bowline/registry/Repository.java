@@ -40,7 +40,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
             }
         }
         String name = DisplayName.sanitise(meant.get(meant.size() - 1), Image.MAX_NAME);
-        throw new RegistryException(404, "NAME_UNKNOWN", "Bowline has no image " + name + ". Upload it on the leader.");
+        throw new RegistryException(404, "NAME_UNKNOWN", "Image " + name + " not found. Upload it on the leader.");
     }
 
     /** Returns the paths of all repositories, in no particular order and possibly with duplicates. */
@@ -74,7 +74,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
     }
 
     /**
-     * Resolves a tag to a digest. If several archives contain the tag, the one with the highest precedence wins.
+     * Resolves a tag to a digest. If several archives contain the tag, the one with the highest precedence is used.
      *
      * @throws RegistryException {@code MANIFEST_UNKNOWN}
      */
@@ -87,7 +87,7 @@ record Repository(String name, String path, List<CatalogItem> archives) {
                 .orElseThrow(() -> new RegistryException(
                         404,
                         "MANIFEST_UNKNOWN",
-                        "Bowline has no tag %s of %s, only %s."
+                        "Tag %s of %s was not found. Available tags: %s."
                                 .formatted(
                                         DisplayName.sanitise(tag, Image.MAX_NAME),
                                         name,

@@ -67,7 +67,7 @@ class RegistryServerTest {
         return HTTP.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    /** Follows the Link headers, and returns one field of each page. */
+    /** Follows the Link headers and returns the given field from each page. */
     private List<JsonNode> pages(String path, String field) throws Exception {
         List<JsonNode> pages = new ArrayList<>();
         for (Optional<String> next = Optional.of(path); next.isPresent(); ) {

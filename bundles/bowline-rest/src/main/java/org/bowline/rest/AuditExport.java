@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Exports the audit log as JSON Lines, one record per line, newest first. The HTTP status cannot change once the
- * response has started, so the last line is always an {@link End} marker, preceded by a problem if reading failed. A
- * file without the marker is truncated.
+ * response has started, so the last line is always an {@link End} marker. If reading fails, an error object precedes
+ * the marker. A file without the marker has been truncated.
  *
  * @param audit the audit log to read
  * @param query selects the records; without a limit, all matching records are exported
@@ -71,7 +71,7 @@ record AuditExport(Audit audit, AuditQuery query) {
         line(out, new End(missing, next));
     }
 
-    /** Reads the next page. If that fails, writes a problem to the output and returns empty. */
+    /** Reads the next page. If that fails, writes an error object to the output and returns empty. */
     private Optional<AuditPage> read(Optional<Instant> earlier, OutputStream out) throws IOException {
         try {
             return Optional.of(query.search().read(audit, AuditSearch.MAX_PAGE_SIZE, earlier));

@@ -50,14 +50,14 @@ record AuditQuery(AuditSearch search, Optional<Integer> limit, Optional<Instant>
         try {
             return new HostId(text);
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.REQUEST_INVALID, "The parameter host must be self, all or a host id", e);
+            throw new RefusedException(Refusal.REQUEST_INVALID, "'host' must be self, all or a host id", e);
         }
     }
 
     private static int number(String text) throws RefusedException {
         int number = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
         if (number < 1 || number > AuditSearch.MAX_PAGE_SIZE) {
-            throw Exchange.invalid("The parameter most must be a number from 1 to " + AuditSearch.MAX_PAGE_SIZE);
+            throw Exchange.invalid("The 'most' parameter must be a number from 1 to " + AuditSearch.MAX_PAGE_SIZE);
         }
         return number;
     }
@@ -66,7 +66,7 @@ record AuditQuery(AuditSearch search, Optional<Integer> limit, Optional<Instant>
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw Exchange.invalid("The parameter before must be a timestamp such as 2026-01-31T08:00:00Z");
+            throw Exchange.invalid("The 'before' parameter must be a timestamp such as 2026-01-31T08:00:00Z");
         }
     }
 
@@ -74,7 +74,7 @@ record AuditQuery(AuditSearch search, Optional<Integer> limit, Optional<Instant>
         return Arrays.stream(AuditEvent.Outcome.values())
                 .filter(value -> value.name().toLowerCase(Locale.ROOT).equals(text))
                 .findFirst()
-                .orElseThrow(() -> Exchange.invalid("The parameter outcome must be done, refused or failed"));
+                .orElseThrow(() -> Exchange.invalid("The 'outcome' parameter must be done, refused or failed"));
     }
 
     AuditSearch.Result page(Audit audit) throws IOException {

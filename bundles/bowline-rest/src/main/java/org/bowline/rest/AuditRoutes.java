@@ -39,17 +39,17 @@ public final class AuditRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/audit", Role.OPERATOR, this::show)
-                        .describedAs("Lists audit records, newest first. More pages may follow an empty page.")
+                        .describedAs("Lists audit records, newest first. An empty page may not be the last one.")
                         .withQuery("host", "The host to query: self (the default), all, or a host id.")
                         .withQuery("most", "The maximum number of records, up to 1000. Default: 50, or all for jsonl.")
-                        .withQuery("before", "Returns only older records. Pass the next field of the previous page.")
+                        .withQuery("before", "Returns only older records. Use the 'next' value from the previous page.")
                         .withQuery("action", "Filters by action, such as link.join, or by module, such as link.")
                         .withQuery("actor", "Filters by the name of a user or an API token.")
                         .withQuery("outcome", "Filters by outcome: done, refused or failed.")
                         .withQuery(
                                 "format",
                                 "json (the default), or jsonl to download a file. The last line of the file"
-                                        + " contains the fields missing and next.")
+                                        + " contains the 'missing' and 'next' fields.")
                         .returns(AuditSearch.Result.class)
                         .returns(200, "application/jsonl"),
                 Route.of("GET", "/audit/verify", Role.OPERATOR, this::verify)
@@ -64,7 +64,7 @@ public final class AuditRoutes implements Routes {
         switch (format) {
             case "json" -> exchange.respond(query.page(audit));
             case "jsonl" -> new AuditExport(audit, query).respond(exchange);
-            default -> throw Exchange.invalid("The parameter format must be json or jsonl");
+            default -> throw Exchange.invalid("The 'format' parameter must be json or jsonl");
         }
     }
 

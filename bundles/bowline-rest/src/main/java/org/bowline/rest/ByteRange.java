@@ -15,7 +15,7 @@ record ByteRange(long first, long length) {
 
     /**
      * Parses a {@code Range} header for a resource of the given size. Returns empty if the header should be ignored
-     * because it uses another unit, has several ranges, or is malformed.
+     * because it uses a unit other than bytes, has several ranges, or is malformed.
      */
     static Optional<ByteRange> of(String header, long size) {
         Matcher matcher = SINGLE_RANGE.matcher(header.strip());

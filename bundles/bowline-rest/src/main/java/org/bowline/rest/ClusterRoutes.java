@@ -29,8 +29,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Serves {@code /api/v1/cluster}: the group's cluster and its nodes. Every change supports a dry run. Otherwise, the
- * change continues in the background after the response has been sent.
+ * Serves {@code /api/v1/cluster}: the group's cluster and its nodes. Every change supports a dry run. A real change
+ * continues in the background after the response has been sent.
  *
  * <p>Some changes require a higher role than the route itself does, even for a dry run; see {@link ClusterRoles}.
  */
@@ -38,7 +38,7 @@ import org.osgi.service.component.annotations.Reference;
 @RoutePaths("/cluster")
 public final class ClusterRoutes implements Routes, EventSource {
     private static final String ROLE_NOTE =
-            " Requires deployer if the cluster runs programs, and admin if the set of leaders changes.";
+            " Requires the deployer role if the cluster runs programs, or admin if the set of leaders changes.";
 
     private record Credentials(Map<String, String> credentials) {}
 
@@ -102,7 +102,7 @@ public final class ClusterRoutes implements Routes, EventSource {
                                 "POST",
                                 "/cluster",
                                 Role.OPERATOR,
-                                "Creates the cluster from Ready and Synced hosts." + ROLE_NOTE,
+                                "Creates the cluster from hosts that are Ready and Synced." + ROLE_NOTE,
                                 this::create)
                         .withBody(CreateRequest.class),
                 change(

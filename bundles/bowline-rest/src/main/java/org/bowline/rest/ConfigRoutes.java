@@ -74,7 +74,7 @@ public final class ConfigRoutes implements Routes, EventSource {
                         .describedAs("Lists recent changes to settings, newest first.")
                         .returnsList(JournalEntry.class),
                 Route.of("POST", "/config/journal/{id}/revert", Role.ADMIN, this::revert)
-                        .describedAs("Reverts a change, unless the setting has been changed again since.")
+                        .describedAs("Reverts a change, unless the setting has since been changed again.")
                         .returns(Setting.class)
                         .withDryRun(SettingPlan.class),
                 Route.of("GET", "/config/{pid}", Role.VIEWER, this::show)
@@ -85,7 +85,7 @@ public final class ConfigRoutes implements Routes, EventSource {
                                 + " A masked secret keeps its current value.")
                         .withHeader(
                                 "If-Match",
-                                "The setting's ETag, or * to overwrite any revision. Not needed for a dry run.")
+                                "The setting's ETag, or * to skip the revision check. Not needed for a dry run.")
                         .withBody(ChangeRequest.class)
                         .returns(Setting.class)
                         .withDryRun(SettingPlan.class)
@@ -153,7 +153,7 @@ public final class ConfigRoutes implements Routes, EventSource {
             List<String> all = new ArrayList<>();
             for (JsonNode element : field.getValue().isArray() ? field.getValue() : asList(field)) {
                 if (!element.isValueNode() || element.isNull()) {
-                    throw Exchange.invalid("The field " + field.getKey() + " must be a string or a list of strings");
+                    throw Exchange.invalid("The '" + field.getKey() + "' field must be a string or a list of strings");
                 }
                 all.add(element.asText());
             }
@@ -175,7 +175,7 @@ public final class ConfigRoutes implements Routes, EventSource {
         }
         if (!match.matches("\"[0-9]{1,18}\"")) {
             throw Exchange.invalid("The If-Match header is required. Send the ETag that you received with the setting,"
-                    + " or * to overwrite any revision");
+                    + " or * to skip the revision check");
         }
         return Long.parseLong(match.substring(1, match.length() - 1));
     }

@@ -57,7 +57,7 @@ public final class ContentRoutes implements Routes, EventSource {
                         .describedAs("Shows a content item. Set-aside items require the admin role.")
                         .returns(ContentItem.class),
                 Route.of("DELETE", "/content/{digest}", Role.OPERATOR, this::retire)
-                        .describedAs("Removes one name of a content item. Removing the only name deletes the data.")
+                        .describedAs("Removes a name from a content item. Removing the last name deletes the data.")
                         .withQuery("name", "The name to remove. Required if the item has several names."),
                 Route.of("GET", "/content/{digest}/data", Role.OPERATOR, this::download)
                         .describedAs("Downloads a content item. Set-aside items require the admin role.")
@@ -68,7 +68,7 @@ public final class ContentRoutes implements Routes, EventSource {
                         .returns(416),
                 Route.of("GET", "/sync", Role.VIEWER, this::matrix)
                         .describedAs("Shows the sync status of each content item on each host.")
-                        .withQuery("brief", "If true, omits the rows that are Synced.")
+                        .withQuery("brief", "If true, omits rows with the status Synced.")
                         .returnsList(RestViews.SyncRow.class)
                         .returns(RestViews.Unsynced.class),
                 Route.of("POST", "/sync/retry", Role.OPERATOR, exchange -> catalog.retryNow())
@@ -100,7 +100,7 @@ public final class ContentRoutes implements Routes, EventSource {
 
     private void retireFolder(Exchange exchange) throws IOException {
         String folder =
-                exchange.query("folder").orElseThrow(() -> Exchange.invalid("The parameter folder is required"));
+                exchange.query("folder").orElseThrow(() -> Exchange.invalid("The 'folder' parameter is required"));
         catalog.removeFolder(folder, exchange.actor());
     }
 
@@ -125,7 +125,7 @@ public final class ContentRoutes implements Routes, EventSource {
         if (!exchange.role().covers(Role.ADMIN) && !isInCatalog(digest)) {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "Set-aside content requires the role admin, but you have the role "
+                    "Set-aside content requires the admin role, but your role is "
                             + exchange.role().label());
         }
         return item;

@@ -36,13 +36,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes changes to all connected clients. A client first receives a snapshot, then the complete value of each topic
- * that changes, and a ping every 15 s. Changes are sent immediately, but each topic is limited to two events per
- * second. The hub keeps running while the modules that provide the topics are replaced.
+ * Publishes changes to all connected clients. A client first receives a snapshot. After that, it receives the complete
+ * value of each topic that changes, and a ping every 15 s. Changes are sent immediately, but each topic is limited to
+ * two events per second. The hub keeps running while the modules that provide the topics are replaced.
  *
- * <p>A client that reconnects with its last event id receives only the latest value of each topic that has changed
- * since. The hub therefore stores just one fingerprint per topic, and a client can resume after any length of time. An
- * event id is valid only for the hub and role that it was issued for. A client with any other id receives a snapshot.
+ * <p>A client that reconnects with its last event id receives only the latest value of each topic that changed after
+ * that event. The hub therefore stores just one fingerprint per topic, and a client can resume after any length of
+ * time. An event id is valid only for the hub that issued it, and for the same role. A client with an invalid id
+ * receives a snapshot.
  *
  * <p>Owns one thread, {@code bowline-events}, which runs while at least one client is connected.
  */
@@ -67,10 +68,7 @@ public final class EventHub {
     /** The minimum interval between events in which only volatile fields changed. */
     private static final long VOLATILE_INTERVAL = TimeUnit.SECONDS.toNanos(5);
 
-    /**
-     * The last event sent for a topic, with its fingerprints, its event number and the {@code nanoTime} when it was
-     * sent.
-     */
+    /** The last event sent for a topic: its fingerprints, its event number and its send time ({@code nanoTime}). */
     private record Sent(String fingerprint, String fullFingerprint, long event, long at) {
         boolean covers(Topic topic, long now) {
             return fingerprint.equals(topic.fingerprint())

@@ -49,7 +49,7 @@ final class EventStream implements WriteListener, AsyncListener {
         this.audience = audience;
     }
 
-    /** Registers the listeners. From then on, the container calls back when it can accept data. */
+    /** Registers the listeners. From then on, the container invokes them whenever it can accept data. */
     void begin() {
         async.addListener(this);
         out.setWriteListener(this);

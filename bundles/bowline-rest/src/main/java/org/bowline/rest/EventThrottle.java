@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Decides when to read an event source. A source is normally read as soon as it changes. If it changes constantly,
- * reads are throttled so that they take up about 10 % of the time. Not thread-safe, except for {@link #changed}.
+ * reads are throttled so that they use about 10% of the thread's time. Not thread-safe, except for {@link #changed}.
  */
 final class EventThrottle {
     private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
@@ -56,7 +56,7 @@ final class EventThrottle {
         delayEnds = now + delay;
     }
 
-    /** Returns the nanoseconds until the next read is due, assuming no further changes. */
+    /** Returns the time in nanoseconds until the next read is due, assuming no further changes. */
     long untilDue(long now) {
         long pause = pauseEnds - now;
         if (changed.get()) {

@@ -31,10 +31,10 @@ public final class EventsRoutes implements Routes {
     public List<Route> routes() {
         return List.of(Route.of("GET", "/events", Role.VIEWER, exchange -> listen(ServletExchange.of(exchange)))
                 .describedAs("Streams server-sent events: first a snapshot of all topics, then each topic that changes,"
-                        + " and a ping every 15 s. A topic such as hosts has the same JSON as the route"
-                        + " of that name.")
+                        + " and a ping every 15 s. A topic such as 'hosts' has the same JSON as the route"
+                        + " with the same name.")
                 .withHeader("Last-Event-ID", "Sends only the changes since that event, instead of a snapshot.")
-                .withQuery("brief", "If true, the sync topic omits the rows that are Synced.")
+                .withQuery("brief", "If true, the sync topic omits rows with the status Synced.")
                 .returns(200, "text/event-stream"));
     }
 

@@ -59,7 +59,7 @@ public final class HostsRoutes implements Routes, EventSource {
                                 "/hosts/{id}/check",
                                 Role.OPERATOR,
                                 exchange -> exchange.respond(pairing.check(exchange.host("id"))))
-                        .describedAs("Checks whether each address of a host is reachable from this host.")
+                        .describedAs("Checks whether this host can reach each of another host's addresses.")
                         .returns(ReachabilityCheck.class));
     }
 

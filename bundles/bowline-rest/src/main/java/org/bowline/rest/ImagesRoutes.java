@@ -17,7 +17,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Serves {@code /api/v1/images/{digest}}: the images in an archive, and the layers they share with others. */
+/** Serves {@code /api/v1/images/{digest}}: the images in an archive, and their shared layers. */
 @Component
 @RoutePaths("/images")
 public final class ImagesRoutes implements Routes {
@@ -32,7 +32,7 @@ public final class ImagesRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(Route.of("GET", "/images/{digest}", Role.VIEWER, this::show)
-                .describedAs("Lists the images in an archive, and the layers that they share with others.")
+                .describedAs("Lists the images in an archive, and the layers they share with other images.")
                 .returnsList(Images.ImageSharing.class));
     }
 

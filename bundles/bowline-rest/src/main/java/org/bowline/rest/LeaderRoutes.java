@@ -56,7 +56,7 @@ public final class LeaderRoutes implements Routes, EventSource {
                         .returns(LeaderView.class)
                         .withDryRun(ActionPlan.class),
                 Route.of("POST", "/leader/takeover", Role.ADMIN, this::takeOver)
-                        .describedAs("Makes this host the leader after the leader was lost or challenged.")
+                        .describedAs("Makes this host the leader if the previous leader was lost or challenged.")
                         .returns(LeaderView.class)
                         .withDryRun(ActionPlan.class),
                 Route.of("POST", "/leader/yield", Role.ADMIN, this::yield)
@@ -65,7 +65,7 @@ public final class LeaderRoutes implements Routes, EventSource {
                         .returns(LinkView.class)
                         .withDryRun(ActionPlan.class),
                 Route.of("GET", "/leader/token", Role.OPERATOR, exchange -> exchange.respond(token(exchange)))
-                        .describedAs("Shows the pairing token, and renews it first if it is about to expire.")
+                        .describedAs("Shows the pairing token, renewing it first if it is about to expire.")
                         .returns(TokenView.class),
                 Route.of("GET", "/leader/token.txt", Role.OPERATOR, this::text)
                         .describedAs("Shows the pairing token as one line of plain text.")

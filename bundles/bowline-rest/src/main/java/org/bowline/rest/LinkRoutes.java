@@ -49,8 +49,8 @@ public final class LinkRoutes implements Routes, EventSource {
                         .returns(LinkView.class),
                 Route.of("POST", "/link", Role.ADMIN, this::link)
                         .describedAs(
-                                "Links this host to the leader that generated the token. On a follower, a token from"
-                                        + " its own leader reconnects it to that leader at a new address.")
+                                "Links this host to the leader that generated the token. If it is already this host's"
+                                        + " leader, the host reconnects at the leader's new address.")
                         .withBody(TokenRequest.class)
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .withDryRun(LinkPreview.class)

@@ -47,7 +47,7 @@ public final class OperationsRoutes implements Routes {
                         .describedAs("Lists background operations, newest first.")
                         .returnsList(Operation.class),
                 Route.of("GET", "/operations/{id}", Role.VIEWER, this::show)
-                        .describedAs("Shows an operation. Waiting also ends if the operation is paused.")
+                        .describedAs("Shows an operation. A wait ends early if the operation is paused.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(Operation.class),
                 Route.of("DELETE", "/operations/{id}", Role.DEPLOYER, this::cancel)

@@ -62,7 +62,7 @@ final class PlainUpload {
         if (named
                 || expected(exchange).isPresent()
                 || exchange.header("Content-Range").isPresent()) {
-            throw Exchange.invalid("With unpack, send the whole archive in one request, without a name or digest");
+            throw Exchange.invalid("With 'unpack', send the whole archive in one request, without a name or digest");
         }
         Uploads.UnpackResult unpacked = uploads.unpack(exchange.input(), exchange.actor());
         exchange.respond(
@@ -101,7 +101,7 @@ final class PlainUpload {
         }
         Matcher range = RANGE.matcher(header.get().strip());
         if (!range.matches()) {
-            throw Exchange.invalid("Content-Range must have the form bytes FIRST-LAST/TOTAL");
+            throw Exchange.invalid("Content-Range must have the form 'bytes FIRST-LAST/TOTAL'");
         }
         long from = Long.parseLong(range.group(1));
         long last = Long.parseLong(range.group(2));

@@ -90,10 +90,9 @@ final class RestViews {
     }
 
     /**
-     * The sync status, omitting the rows that are Synced.
+     * The sync status, omitting rows with the status Synced.
      *
-     * @param hosts the hosts; each has every item in {@code digests}, unless {@code items} has a row for that host and
-     *     item
+     * @param hosts the hosts; a host has every item in {@code digests} unless a row in {@code items} says otherwise
      */
     record Unsynced(List<HostId> hosts, List<Digest> digests, List<SyncRow> items) {}
 

@@ -34,8 +34,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Serves {@code /api/v1/group/aside}: changes that only this host had accepted when it yielded to a takeover. Deletions
- * are audited here, because the group module does not know who requested them.
+ * Serves {@code /api/v1/group/aside}: changes that this host accepted before a takeover but that no other host
+ * received. Deletions are audited here, because the group module does not know who requested them.
  */
 @Component
 @RoutePaths("/group/aside")
@@ -129,7 +129,7 @@ public final class SetAsideRoutes implements Routes, EventSource {
         return new Drop(
                 "drop-aside",
                 List.of(new Drop.Change(view.name(view.self()), what + " are permanently deleted from this host")),
-                List.of("The group's current state stays unchanged on every host"),
+                List.of("The group's current state is not changed on any host"),
                 Optional.empty());
     }
 

@@ -26,7 +26,9 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @RoutePaths("/shell")
 public final class ShellRoutes implements Routes {
-    /** How long output continues after a revocation, so that a client that revokes its own token sees the result. */
+    /**
+     * How long output may continue after a revocation. This lets a client that revokes its own token see the result.
+     */
     private static final Duration OUTPUT_GRACE = Duration.ofSeconds(2);
 
     private final RemoteShell shell;
@@ -69,7 +71,7 @@ public final class ShellRoutes implements Routes {
         };
     }
 
-    /** Ends the output after a revocation too, because a client that follows a log does not have to send anything. */
+    /** Also ends the output after a revocation, because a client that is following a log may never send more input. */
     static OutputStream whileSignedIn(OutputStream response, BooleanSupplier signedIn, Duration grace) {
         return new FilterOutputStream(response) {
             private boolean revoked;

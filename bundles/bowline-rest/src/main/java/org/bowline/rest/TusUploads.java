@@ -40,8 +40,8 @@ final class TusUploads {
     private final SignInAudit records;
 
     /**
-     * Recently completed uploads. They are kept so that a client that missed the final response can find out that its
-     * upload succeeded.
+     * Recently completed uploads. If a client misses the final response, it can still find out that its upload
+     * succeeded.
      */
     private final Map<String, CatalogItem> completed = Collections.synchronizedMap(new LinkedHashMap<>() {
         @Override

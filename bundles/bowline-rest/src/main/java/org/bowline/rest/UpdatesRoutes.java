@@ -38,7 +38,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
     /** The alias for the current or most recent rollout. */
     private static final String LATEST = "rollout";
 
-    /** If {@code maxFailures} is omitted, no host may fail. */
+    /** If {@code maxFailures} is omitted, no failures are tolerated. */
     private record RolloutRequest(String release, int maxFailures, Optional<List<String>> first) {}
 
     private record FreezeRequest(String reason) {}
@@ -61,7 +61,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
                         .returns(UpdatesView.class),
                 Route.of("POST", "/updates", Role.DEPLOYER, this::start)
                         .describedAs(
-                                "Rolls out a release, starting with the hosts listed in the first field. The rollout"
+                                "Rolls out a release, starting with the hosts listed in the 'first' field. The rollout"
                                         + " stops if more than maxFailures hosts fail.")
                         .withBody(RolloutRequest.class)
                         .withDryRun(UpdatePlan.class)
@@ -77,7 +77,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
                         .returns(202, Started.class),
                 Route.of("GET", "/updates/{id}", Role.VIEWER, this::show)
                         .describedAs(
-                                "Shows a rollout by id, or a release by digest. The id 'rollout' means the latest.")
+                                "Shows a rollout by id, or a release by digest. The id 'rollout' means the latest one.")
                         .withQuery("wait", WaitParameter.DESCRIPTION)
                         .returns(RolloutView.class)
                         .returns(ReleaseView.class),
@@ -111,7 +111,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
     private void start(Exchange exchange) throws IOException {
         RolloutRequest request = exchange.body(RolloutRequest.class);
         if (request.maxFailures() < 0) {
-            throw Exchange.invalid("The field maxFailures must not be negative");
+            throw Exchange.invalid("The 'maxFailures' field must not be negative");
         }
         Digest release = ContentRoutes.digest(request.release());
         if (exchange.dryRun()) {
@@ -128,7 +128,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
                     .map(HostId::new)
                     .collect(Collectors.toSet());
         } catch (IllegalArgumentException e) {
-            throw Exchange.invalid("The field first must be a list of host ids");
+            throw Exchange.invalid("The 'first' field must be a list of host ids");
         }
     }
 
@@ -169,7 +169,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
     private void requireLatest(Exchange exchange) throws RefusedException {
         String id = exchange.pathParameter("id");
         if (!id.equals(LATEST) && rollout(id).isEmpty()) {
-            throw new RefusedException(Refusal.NO_ROLLOUT, "The latest rollout does not have the id " + id);
+            throw new RefusedException(Refusal.NO_ROLLOUT, "Rollout " + id + " is not the latest rollout");
         }
     }
 

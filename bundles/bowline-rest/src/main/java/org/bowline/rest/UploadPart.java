@@ -47,7 +47,7 @@ final class UploadPart {
         } catch (IllegalArgumentException e) {
             throw new RefusedException(Refusal.REQUEST_INVALID, "Upload-Checksum is not valid base64", e);
         }
-        throw Exchange.invalid("Upload-Checksum must be sha256 followed by a base64-encoded hash");
+        throw Exchange.invalid("Upload-Checksum must be 'sha256' followed by a base64-encoded hash");
     }
 
     private static InputStream checked(InputStream body, byte[] expected) throws IOException {

@@ -78,12 +78,12 @@ public final class UploadsRoutes implements Routes {
                         plain::upload),
                 Route.of("GET", "/uploads/{id}", Role.OPERATOR, tus::offset)
                         .describedAs("Returns the Upload-Offset and Upload-Length headers of an upload. Pass its id, or"
-                                + " the file name if it is your own interrupted PUT.")
+                                + " the file name if you are resuming your own PUT.")
                         .returns(200),
                 Route.of("PATCH", "/uploads/{id}", Role.OPERATOR, tus::append)
                         .describedAs("Appends a part to a tus upload.")
                         .withHeader("Upload-Offset", "The offset of the part in the file. Required.")
-                        .withHeader("Upload-Checksum", "sha256 followed by the base64 hash. Limits the part to 64 MiB.")
+                        .withHeader("Upload-Checksum", "'sha256' and the base64 hash. Limits the part to 64 MiB.")
                         .withBody(TusUploads.MEDIA_TYPE),
                 Route.of("DELETE", "/uploads/{id}", Role.OPERATOR, tus::cancel).describedAs("Cancels an upload."));
     }
@@ -91,10 +91,10 @@ public final class UploadsRoutes implements Routes {
     private static Route upload(String method, String path, String summary, Route.Handler handler) {
         return Route.of(method, path, Role.OPERATOR, handler)
                 .describedAs(summary)
-                .withQuery("name", "The name of the file, unless it is in the path.")
+                .withQuery("name", "The file name, if it is not part of the path.")
                 .withQuery("digest", "The expected digest. Alternatively, send a Repr-Digest or Digest header.")
                 .withQuery("unpack", "If true, the body is a tar archive, and each file in it becomes a content item.")
-                .withHeader("Content-Range", "Resumes an upload with the rest of the file, as curl -C OFFSET does.")
+                .withHeader("Content-Range", "Resumes an upload from an offset, as curl -C OFFSET does.")
                 .withBody("application/octet-stream")
                 .returns(201, RestViews.Uploaded.class)
                 .returns(201, RestViews.Unpacked.class);

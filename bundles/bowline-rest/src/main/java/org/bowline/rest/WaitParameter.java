@@ -32,7 +32,7 @@ final class WaitParameter {
     static Duration of(Exchange exchange) throws RefusedException {
         String value = exchange.query("wait").orElse("0s");
         if (!value.matches("([0-5]?[0-9]|60)s?")) {
-            throw Exchange.invalid("The parameter wait must be between 0s and 60s, but is " + value);
+            throw Exchange.invalid("The 'wait' parameter must be between 0s and 60s, but is " + value);
         }
         return Duration.ofSeconds(Integer.parseInt(value.replace("s", "")));
     }

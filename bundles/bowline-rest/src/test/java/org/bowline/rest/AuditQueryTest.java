@@ -30,7 +30,7 @@ class AuditQueryTest {
         final List<AuditLine> lines = new ArrayList<>(); // newest first
         int reads;
         int maxReads = Integer.MAX_VALUE;
-        int unreachableFrom; // the first read at which the other host is unreachable
+        int unreachableFrom; // the other host is unreachable from this read onwards
 
         void add(long second, String action) {
             lines.add(

@@ -114,7 +114,7 @@ public final class FakePairing implements Pairing {
                 joining);
     }
 
-    /** Puts the address used by the client into the token, so that tests can check it. */
+    /** Embeds the address that the client used in the token, so that tests can check it. */
     @Override
     public LeaderView leader(String reachedAt) {
         LeaderView usual = leader();

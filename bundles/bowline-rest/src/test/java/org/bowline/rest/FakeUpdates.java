@@ -42,7 +42,7 @@ final class FakeUpdates implements Updates {
         watchers.forEach(Runnable::run);
     }
 
-    /** Sets the state of the rollout and of the canary's lane. */
+    /** Sets the state of the rollout and of its canary. */
     void stands(RolloutView.State state, HostRollout.State canary, Optional<String> reason, Instant at) {
         RolloutView previous = rollout.orElseThrow();
         List<HostRollout> lanes = List.of(

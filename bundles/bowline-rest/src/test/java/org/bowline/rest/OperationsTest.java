@@ -109,7 +109,7 @@ class OperationsTest {
         assertThat(now.path("status").asText()).isEqualTo("completed");
     }
 
-    /** Creates a provider whose class is outside the agent's packages, like that of a plug-in. */
+    /** Creates a provider that looks like a plug-in, because its class is outside the agent's packages. */
     private static Operations pluginProvider(Supplier<List<Operation>> operations) {
         return (Operations) Proxy.newProxyInstance(
                 Operations.class.getClassLoader(),

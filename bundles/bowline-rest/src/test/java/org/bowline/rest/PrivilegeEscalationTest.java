@@ -24,9 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the ways in which a role might gain the privileges of a higher role. The host beta is the attacker's machine.
- */
+/** Tests the ways in which a user might gain the privileges of a higher role. The attacker controls the host "beta". */
 class PrivilegeEscalationTest {
     private static final String BETA_NODE = "/cluster/nodes/" + BETA;
     private static final String BY_GAMMA = "{\"by\":\"" + GAMMA + "\"}";
@@ -97,7 +95,7 @@ class PrivilegeEscalationTest {
         assertNeeds("admin", "DELETE", "/operations/c1", "");
     }
 
-    /** A new route that changes something has to be checked against docs/users.md before it is added here. */
+    /** Before adding a new write route to this list, check it against docs/users.md. */
     @Test
     void rolesBelowDeployerCanRequestOnlyTheseChanges() {
         Stream<String> changes = api.table.routes().stream()

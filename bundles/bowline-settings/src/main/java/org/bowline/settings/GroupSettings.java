@@ -128,7 +128,7 @@ public final class GroupSettings implements Settings, HealthCheck {
         loop.close();
     }
 
-    /** The reference is dynamic, so that other settings remain available while the content module is updated. */
+    /** The reference is dynamic so that other settings remain available while the content module is being updated. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void addFiles(ContentFileDriver driver) {
         files = driver;

@@ -158,8 +158,8 @@ record SettingViews(
     }
 
     /**
-     * Returns why a change cannot be reverted: either its fields have been changed again, or the previous values
-     * conflict with the other fields.
+     * Returns why a change cannot be reverted: either its fields have since been modified, or their previous values
+     * conflict with other fields.
      */
     Optional<Reason> cannotRevert(Form form, JournalEntry entry) {
         Stored stored = store(form.scope()).get(form.pid());

@@ -30,7 +30,7 @@ public final class HealthMonitor {
     static final Duration PAUSE = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
-    private static final int MAX_LENGTH = 300; // characters of a reason or a fix; see Presence.MAX_VALUE
+    private static final int MAX_LENGTH = 300; // maximum characters in a reason or fix; see Presence.MAX_VALUE
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<HealthCheck> checks = List.of();

@@ -12,8 +12,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Reports when this host's clock differs from the leader's by enough to affect other programs. Bowline itself does not
- * depend on synchronised clocks.
+ * Reports a problem if this host's clock differs from the leader's by enough to affect other programs. Bowline itself
+ * does not depend on synchronised clocks.
  */
 @Component
 public final class ClockHealth implements HealthCheck {
@@ -49,6 +49,6 @@ public final class ClockHealth implements HealthCheck {
                                 + difference.text()
                                 + " of the leader's; programs may reject"
                                 + " certificates and sign-ins",
-                        "Set the group's time servers on the Configuration page, or correct the clock that is wrong"));
+                        "Set the group's time servers on the Configuration page, or correct whichever clock is wrong"));
     }
 }

@@ -6,7 +6,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Reports when two machines share a key, for example after a disk was cloned. */
+/** Reports a problem if two machines share a key, for example after a disk was cloned. */
 @Component
 public final class CopyHealth implements HealthCheck {
     /** The number of copies that fit in one presence value. */
@@ -33,6 +33,6 @@ public final class CopyHealth implements HealthCheck {
         String reason = at.isEmpty()
                 ? "Another machine is using this host's key in the group, because a disk was copied"
                 : "A copy of this host with the same key is running at " + at;
-        return new Problem(reason, "Run bowline link:new-identity on the copy");
+        return new Problem(reason, "Run bowline link:new-identity on the cloned machine");
     }
 }

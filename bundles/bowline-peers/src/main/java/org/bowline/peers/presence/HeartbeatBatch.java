@@ -37,7 +37,7 @@ final class HeartbeatBatch {
     /** Returns the frames for the peer and marks them as sent. */
     List<byte[]> take(ChannelState state) {
         Optional<PresenceMessage.Entry> original = table.original(state);
-        if (original.isPresent()) { // a copy receives only the notice that it is a copy
+        if (original.isPresent()) { // a copy is only told that it is a copy
             return List.of(codec.encode(table.message(List.of(original.get()), List.of())));
         }
         long since = table.sentUpTo(state);

@@ -76,8 +76,8 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     }
 
     /**
-     * Gives each start of this module its own boot id. The change counter restarts at 1, so other hosts would otherwise
-     * discard the new updates as stale.
+     * Generates a new boot id each time this module starts. The change counter restarts at 1, so other hosts would
+     * otherwise discard the new updates as stale.
      */
     private static String uniqueBootId(String bootId) {
         return bootId + "." + Long.toHexString(ThreadLocalRandom.current().nextLong());
@@ -232,7 +232,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         }
     }
 
-    /** Schedules sending the changes to all peers. Several calls may be coalesced into one message. */
+    /** Schedules a message with the changes for all peers. Several calls may be coalesced into one message. */
     private void changed() {
         if (flushDue.compareAndSet(false, true)) {
             long pause = (table.isDetector() ? timing.mergePause() : timing.ownPause()).toNanos();

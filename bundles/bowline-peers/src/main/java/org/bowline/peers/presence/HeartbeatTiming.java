@@ -17,7 +17,7 @@ record HeartbeatTiming(Duration beat, Duration silence, int steady, Duration own
     static final HeartbeatTiming DEFAULT = new HeartbeatTiming(
             Duration.ofSeconds(1), Duration.ofSeconds(5), 3, Duration.ofMillis(100), Duration.ofMillis(200));
 
-    /** Returns the gap, in nanoseconds, beyond which a heartbeat counts as missed. */
+    /** Returns how long a gap between heartbeats may be before one counts as missed, in nanoseconds. */
     long missed() {
         return beat.toNanos() * 5 / 2;
     }

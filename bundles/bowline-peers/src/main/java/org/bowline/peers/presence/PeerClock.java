@@ -40,7 +40,7 @@ final class PeerClock {
         return message.at(wall, peerTime, held);
     }
 
-    /** Returns how many milliseconds the peer is ahead of this host, or empty if that is not known yet. */
+    /** Returns the peer's clock offset in ms (positive if it is ahead), or empty if the offset is not known yet. */
     Optional<Long> ahead() {
         return Optional.ofNullable(ahead);
     }

@@ -25,7 +25,8 @@ final class PresenceDeltaDecoder {
         List<PresenceMessage.Entry> entries = new ArrayList<>();
         for (PresenceMessage.Entry entry : message.hosts()) {
             PresenceMessage.Entry before = last.remove(entry.id());
-            // A delta has no base if the peer's reports were previously ignored. Its channel will be reopened shortly.
+            // The base for a delta is missing if the peer's earlier reports were ignored. In that case, the channel is
+            // about to be reopened.
             if (mayReport.test(entry.id()) && (before != null || !entry.isDelta())) {
                 PresenceMessage.Entry full = entry.isDelta() ? apply(before, entry) : entry;
                 last.put(entry.id(), full);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps reconnecting to one host until it is no longer needed. Scheduled by {@link PresenceDiallers}. */
+/** Maintains a connection to one host for as long as it is needed. Scheduled by {@link PresenceDiallers}. */
 final class PresenceDialler {
     /** Reads from a channel until it closes. */
     interface ChannelReader {

@@ -26,8 +26,8 @@ final class PresenceMessageCodec {
     static final int MAX_BOOT = 128; // characters
 
     /**
-     * The maximum number of hosts, which is more than any real group has. It limits the memory that a faulty leader can
-     * make this host use.
+     * The maximum number of hosts, set well above the size of any real group. It prevents a faulty leader from
+     * exhausting this host's memory.
      */
     static final int MAX_HOSTS = 4096;
 

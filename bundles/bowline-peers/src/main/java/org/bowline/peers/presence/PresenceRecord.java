@@ -10,11 +10,11 @@ final class PresenceRecord {
     String boot;
     long count = -1; // the version of the values, assigned by the host
     long beat = -1; // the highest known heartbeat number
-    long lastSeen; // nanoTime of its last message to any host
-    long directAt; // nanoTime of its last message to this host
+    long lastSeen; // nanoTime of the host's last message to any peer
+    long directAt; // nanoTime of the host's last message to this one
     boolean seenDirectly;
     boolean reachable;
-    int steady; // consecutive heartbeats since it became unreachable
+    int steady; // consecutive heartbeats received since the host became unreachable
     long revision; // the table revision of the last change to this record
 
     PresenceRecord(HostId id, String boot, long lastSeen, boolean reachable) {
@@ -38,7 +38,7 @@ final class PresenceRecord {
         return new PresenceMessage.Entry(id, boot, count, beat, age, reachable, values.all());
     }
 
-    /** Creates the sighting for other failure detectors, with the given age in ms. */
+    /** Creates a sighting to send to other failure detectors, with the given age in ms. */
     PresenceMessage.Fresh fresh(long age) {
         return new PresenceMessage.Fresh(id, boot, beat, age);
     }

@@ -48,7 +48,7 @@ final class PresenceTable {
     private final ReachabilityPolicy policy;
     private final PresenceRecords records;
     private final CopyDetector copies = new CopyDetector();
-    private final Map<HostId, Long> replaced = new HashMap<>(); // peers that see another instance, and since when
+    private final Map<HostId, Long> replaced = new HashMap<>(); // when each peer began to report another instance
     private final ReportedValues own = new ReportedValues();
     private long ownCount = 1;
     private long ownRevision = 1;
@@ -116,7 +116,8 @@ final class PresenceTable {
     /**
      * Sets the hosts to connect to and the leaders whose reports are accepted.
      *
-     * @return the new leaders, whose channels must be reopened because their earlier reports on others were ignored
+     * @return the new leaders; their channels must be reopened because their earlier reports about other hosts were
+     *     ignored
      */
     synchronized Set<HostId> configurePeers(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
         boolean wasDetector = isDetector();
@@ -225,7 +226,8 @@ final class PresenceTable {
     }
 
     /**
-     * Marks this instance as a copy. From now on, it tells its peers that it is a copy and never replaces the original.
+     * Marks this instance as a copy. From then on, it identifies itself to peers as a copy and never replaces the
+     * original.
      */
     synchronized void withdraw() {
         withdrawn = true;
@@ -307,8 +309,8 @@ final class PresenceTable {
     }
 
     /**
-     * Returns how many milliseconds this host's clock is ahead of the leader's. With several leaders, the one with the
-     * lowest id is the reference, and the others report their offset from it.
+     * Returns this host's clock offset from the leader in ms (positive if this host is ahead). If there are several
+     * leaders, the one with the lowest id is the reference, and the others report their offsets from that leader.
      */
     synchronized long clockAhead() {
         return states.stream()
@@ -351,7 +353,7 @@ final class PresenceTable {
         }
     }
 
-    /** Returns the changes since the given revision, limited to those that this host is responsible for reporting. */
+    /** Returns the changes since the given revision that this host is responsible for reporting. */
     synchronized Changes changesSince(long since) {
         long now = clock.getAsLong();
         List<PresenceMessage.Entry> entries = new ArrayList<>();

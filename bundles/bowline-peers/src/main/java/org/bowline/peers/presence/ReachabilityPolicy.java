@@ -28,13 +28,13 @@ final class ReachabilityPolicy {
         ALONE
     }
 
-    /** Up to this group size, all hosts may connect to each other at once. */
+    /** In groups up to this size, all hosts may connect to each other at once. */
     static final int SMALL_GROUP = 8;
 
     private final HeartbeatTiming timing;
     private final Collection<ChannelState> states;
     private Set<HostId> dial = Set.of();
-    private Set<HostId> leaders = Set.of(); // their reports on other hosts are accepted
+    private Set<HostId> leaders = Set.of(); // hosts whose reports about other hosts are accepted
     private Set<HostId> chosen = Set.of(); // the last explicit selection, as opposed to all members
     private long configuredAt;
     private boolean detector;
@@ -42,7 +42,7 @@ final class ReachabilityPolicy {
     private Mode mode = Mode.LOST;
     private long leaderSeenAt;
     private long settledAt; // the last mode change; peers need time to reconnect
-    private long aloneSince; // meaningful while dialsAll
+    private long aloneSince; // valid only while dialsAll is set
     private long awakeSince; // when this host resumed; its own pauses must not count against peers
     private long beatAt;
 
@@ -61,7 +61,7 @@ final class ReachabilityPolicy {
         return mode;
     }
 
-    /** Whether the host is a leader, whose reports on other hosts are accepted. */
+    /** Whether the host is a leader. Only leaders may report on other hosts. */
     boolean isLeader(HostId host) {
         return leaders.contains(host);
     }
@@ -147,7 +147,8 @@ final class ReachabilityPolicy {
 
     /**
      * Returns the hosts to connect to, always including those selected by the group. Any other pair of hosts needs only
-     * one channel: the host with the lower id connects, and the other connects only if it receives no inbound channel.
+     * one channel, which the host with the lower id opens. The other host connects only if that channel does not
+     * arrive.
      *
      * @param inbound the hosts that have an inbound channel to this host
      */

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The values of one host, with the table revision at which each last changed, so that a peer is sent only what it is
- * missing. Guarded by the {@link PresenceTable}.
+ * The values of one host. Each value records the table revision of its last change, so that peers are sent only what
+ * they are missing. Guarded by the {@link PresenceTable}.
  */
 final class ReportedValues {
     private static final byte[] REMOVED = {};
@@ -27,7 +27,7 @@ final class ReportedValues {
         keys.removeIf(key -> Arrays.equals(values.get(key), next.get(key)));
         keys.forEach(key -> changedAt.put(key, revision));
         values = Map.copyOf(next);
-        if (changedAt.size() > PresenceMessageCodec.MAX_KEYS) { // more would not fit into a message
+        if (changedAt.size() > PresenceMessageCodec.MAX_KEYS) { // any more would not fit in a message
             reset(revision);
         }
     }

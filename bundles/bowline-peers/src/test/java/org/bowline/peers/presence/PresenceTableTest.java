@@ -319,7 +319,7 @@ class PresenceTableTest {
         assertThat(here.reports().get(F).bootId()).isEqualTo("young");
     }
 
-    /** Creates a group that is just too large to count as small, even without one host. */
+    /** Creates a group that stays just above the small-group limit even if one host is removed. */
     private static TreeSet<HostId> largeGroup() {
         TreeSet<HostId> largeGroup = new TreeSet<>();
         while (largeGroup.size() <= ReachabilityPolicy.SMALL_GROUP + 1) {

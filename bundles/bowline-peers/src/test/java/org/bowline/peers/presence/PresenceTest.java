@@ -314,9 +314,7 @@ class PresenceTest {
         return host;
     }
 
-    /**
-     * Without a new boot id, peers would discard the updates from a module that was replaced without an agent restart.
-     */
+    /** If a module is replaced without an agent restart, it needs a new boot id, or peers would discard its updates. */
     @Test
     void eachStartOfThisModuleHasANewBootId() {
         PresenceHost one = newHost(FAST);
@@ -335,7 +333,7 @@ class PresenceTest {
                 .bootId();
     }
 
-    /** A host and its presence. */
+    /** A host and its presence service. */
     private static final class PresenceHost {
         final Node node;
         final HeartbeatTiming timing;

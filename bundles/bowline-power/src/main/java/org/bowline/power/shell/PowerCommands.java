@@ -31,7 +31,7 @@ public final class PowerCommands {
     @Command(
             scope = "host",
             name = "reboot",
-            description = "Reboots this machine. Requires bowline manage-host or system.apply.")
+            description = "Reboots this machine. Requires 'bowline manage-host' or system.apply.")
     public static final class RebootCommand extends PowerCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -48,7 +48,7 @@ public final class PowerCommands {
     @Command(
             scope = "host",
             name = "poweroff",
-            description = "Shuts down this machine. Requires bowline manage-host or system.apply.")
+            description = "Shuts down this machine. Requires 'bowline manage-host' or system.apply.")
     public static final class PoweroffCommand extends PowerCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {

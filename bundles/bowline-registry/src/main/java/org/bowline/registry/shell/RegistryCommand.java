@@ -29,7 +29,7 @@ public final class RegistryCommand extends DetailCommand {
             values = {"podman", "containerd", "k3s", "rke2", "docker"})
     List<String> words;
 
-    @Option(name = "--write", description = "Writes the engine's file. Requires bowline manage-host or system.apply.")
+    @Option(name = "--write", description = "Writes the engine's file. Requires 'bowline manage-host' or system.apply.")
     boolean write;
 
     @Override

@@ -43,8 +43,8 @@ public final class AccessControl {
     private static final Duration MAX_USER_DELAY = Duration.ofSeconds(4);
 
     /**
-     * The maximum number of concurrent requests that verify a secret. Addresses from which a user has already signed in
-     * are exempt from this limit.
+     * The maximum number of concurrent requests that verify a secret. The limit does not apply to addresses that a user
+     * has already signed in from.
      */
     private static final int MAX_SIGN_INS = 12;
 

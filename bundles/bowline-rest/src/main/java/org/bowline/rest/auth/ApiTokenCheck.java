@@ -26,7 +26,7 @@ public final class ApiTokenCheck implements TokenCheck {
         try {
             ApiTokens.ApiToken found = access.tokens.check(token);
             if (!found.role().covers(Role.PULL)) {
-                String detail = "The API token %s has the role %s, which cannot pull images";
+                String detail = "The API token %s has the %s role, which cannot pull images";
                 throw new RefusedException(
                         Refusal.FORBIDDEN,
                         detail.formatted(found.name(), found.role().label()));

@@ -138,7 +138,7 @@ final class ApiTokens {
      */
     synchronized void remove(String id) throws IOException {
         if (provisioned.stream().anyMatch(token -> token.id().equals(id))) {
-            throw new RefusedException(Refusal.SETTING_IN_FILE, "This API token is provisioned in apiTokens");
+            throw new RefusedException(Refusal.SETTING_IN_FILE, "This API token is defined in the apiTokens setting");
         }
         List<ApiToken> next = new ArrayList<>(created);
         if (!next.removeIf(token -> token.id().equals(id))) {

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Limits the number of audit records per minute for each kind of refusal and each source, and counts the suppressed
- * records. This prevents an attacker from filling the disk with refusals, or from using them to hide another client's
+ * records. This prevents an attacker from flooding the log with refusals to fill the disk or to hide another client's
  * attempts. Thread-safe.
  */
 final class AuditRateLimiter {

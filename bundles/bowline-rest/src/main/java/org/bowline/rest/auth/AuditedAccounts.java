@@ -45,7 +45,7 @@ public final class AuditedAccounts implements Accounts {
     public void addUser(String name, String role, boolean ofGroup, char[] password, Actor actor) throws IOException {
         records.audited(actor, "user.add", name, () -> {
             access.users.add(name, userRole(role), ofGroup ? UserScope.GROUP : UserScope.HOST, password, actor);
-            return role + (ofGroup ? ", on all hosts of the group" : ", on this host");
+            return role + (ofGroup ? ", on all hosts in the group" : ", on this host");
         });
     }
 
@@ -72,7 +72,7 @@ public final class AuditedAccounts implements Accounts {
         records.audited(actor, "user.remove", access.users.loggableName(name), () -> {
             String before = roleOf(name);
             access.users.remove(name, actor);
-            return "The user had the role " + before;
+            return "The user's role was " + before;
         });
     }
 
@@ -89,7 +89,7 @@ public final class AuditedAccounts implements Accounts {
                 loggableId(id),
                 () -> access.sessions
                         .endById(id)
-                        .map(user -> "Ended a session of " + user)
+                        .map(user -> "Ended one of " + user + "'s sessions")
                         .orElseThrow(
                                 () -> new RefusedException(Refusal.SESSION_UNKNOWN, "No open session has that id")));
     }
@@ -155,7 +155,7 @@ public final class AuditedAccounts implements Accounts {
     private static Role userRole(String word) throws RefusedException {
         Role role = role(word);
         if (!role.isForUsers()) {
-            throw new RefusedException(Refusal.ROLE_UNKNOWN, "The role " + word + " is only for API tokens");
+            throw new RefusedException(Refusal.ROLE_UNKNOWN, "The " + word + " role is only for API tokens");
         }
         return role;
     }

@@ -40,7 +40,7 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 public final class AuthenticationFilter implements Filter {
     private static final String BEARER = "Bearer ";
 
-    /** Paths that browsers load in the background without being able to send {@code X-Bowline-Unattended}. */
+    /** Paths that browsers load in the background and for which they cannot send {@code X-Bowline-Unattended}. */
     private static final Set<String> UNATTENDED =
             Set.of(RestContext.PATH + "/events", RestContext.PATH + "/leader/token.svg");
 
@@ -103,7 +103,7 @@ public final class AuthenticationFilter implements Filter {
             case CROSS_SITE, HOST_NAME_UNKNOWN ->
                 records.refusedAnonymous("request.refused", SignInAudit.line(request), refused, source);
             default -> {
-                // An ambiguous path or an encoded body never reaches a route, so it is not audited.
+                // A request with an ambiguous path or an encoded body never reaches a route, so it is not audited.
             }
         }
     }

@@ -42,7 +42,7 @@ public final class CertificateRoutes implements Routes {
                         .withBody(Installation.class)
                         .returns(SiteCertificate.View.class),
                 Route.of("DELETE", "/certificate", Role.ADMIN, this::remove)
-                        .describedAs("Removes the installed certificate and reverts to the host's own."));
+                        .describedAs("Removes the installed certificate and restores the host's own certificate."));
     }
 
     private void show(Exchange exchange) throws IOException {

@@ -71,10 +71,7 @@ final class GroupUsers {
         return copy;
     }
 
-    /**
-     * Returns the committed users, or empty if they are currently unknown or their revision is older than the local
-     * copy.
-     */
+    /** Returns the committed users, or empty if they are currently unknown or are older than the local copy. */
     Optional<Copy> agreed() {
         Group now = group;
         if (now == null) {
@@ -84,8 +81,8 @@ final class GroupUsers {
         Optional<Entry<UserList>> entry =
                 now.slice(Accounts.SLICE, UserList.class).get(KEY);
         Copy agreed = new Copy(view.id(), entry.map(Entry::revision).orElse(0L), users(entry));
-        // Replaying the log after a restart passes through older states, which may contain users who have since been
-        // removed.
+        // When the log is replayed after a restart, older states briefly reappear. They may contain users who have
+        // since been removed.
         boolean older = agreed.group().equals(copy.group()) && agreed.revision() < copy.revision();
         boolean settled = view.hasState() && now.view().id().equals(view.id());
         return settled && !older ? Optional.of(agreed) : Optional.empty();

@@ -66,7 +66,10 @@ final class HostUsers {
         store(Stream.concat(stored.stream(), admins.stream()).toList());
     }
 
-    /** Returns the stored users, excluding unmodified admins that were {@link #retain retained} from a former group. */
+    /**
+     * Returns the stored users, except admins who were {@link #retain retained} from a former group and have not been
+     * modified since.
+     */
     List<User> withoutRetained() throws IOException {
         List<User> kept = retainedFile
                 .readOrSetAside(bytes -> List.of(ApiJson.MAPPER.readValue(bytes, User[].class)))

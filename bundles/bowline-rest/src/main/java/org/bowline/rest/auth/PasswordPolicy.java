@@ -25,8 +25,8 @@ final class PasswordPolicy {
     private static final int MIN_SCORE = 4;
 
     /**
-     * Only this many characters are scored, because scoring a specially crafted 64-character password can take up to 2
-     * s.
+     * Only this many characters are scored, because a specially crafted 64-character password can take up to two
+     * seconds to score.
      */
     private static final int ESTIMATED_LENGTH = 40;
 

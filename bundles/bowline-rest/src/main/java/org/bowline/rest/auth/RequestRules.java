@@ -32,7 +32,7 @@ final class RequestRules {
     }
 
     /**
-     * Rejects requests that a page from another site sends with the user's session cookie.
+     * Rejects cross-site requests that carry the user's session cookie.
      *
      * @throws RefusedException {@code CROSS_SITE}
      */

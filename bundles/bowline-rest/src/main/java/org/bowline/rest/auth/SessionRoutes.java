@@ -172,8 +172,8 @@ public final class SessionRoutes implements Routes {
     }
 
     /**
-     * Keeps the connection open during the slow password check. Under load, the connection could otherwise be evicted
-     * for being the oldest anonymous one.
+     * Keeps the connection open during the slow password check. Under load, it could otherwise be evicted as the oldest
+     * anonymous connection.
      */
     private static void handleKeepingConnectionOpen(Exchange exchange, Route.Handler handler) throws IOException {
         Subscription keepOpen = ServletExchange.of(exchange).request().getAttribute(Client.CONNECTION)

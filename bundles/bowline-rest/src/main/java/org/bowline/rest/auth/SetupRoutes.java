@@ -56,7 +56,7 @@ public final class SetupRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/setup", Role.ANYONE, this::show)
-                        .describedAs("Shows the host's name, and whether it needs its first admin.")
+                        .describedAs("Shows the host's name, and whether the first admin still has to be created.")
                         .returns(SetupView.class),
                 Route.of("POST", "/setup", Role.ANYONE, SessionRoutes.limited(access, this::setUpAndAudit))
                         .describedAs("Creates the first admin. Requires the setup code.")

@@ -137,7 +137,7 @@ public final class SignInAudit {
     private synchronized void enqueue(AuditEvent event) {
         if (queue.size() >= MAX_QUEUED) {
             LOG.warn(
-                    "The audit log is unavailable and the queue is full; dropping the action {} by {}",
+                    "The audit log is unavailable and the queue is full; dropping the record of {} by {}",
                     event.action(),
                     event.actor().name());
             return;

@@ -6,11 +6,12 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down password guessing. After a number of failures for a key, each further failure doubles the delay before the
- * next attempt, up to a limit. A key is never locked out permanently, and a success resets its count. Thread-safe.
+ * Slows down password guessing. Once a key has reached a set number of failures, each further failure doubles the delay
+ * before the next attempt, up to a limit. A key is never locked out permanently, and a success resets its count.
+ * Thread-safe.
  */
 final class SignInThrottle {
-    private static final int MAX_KEYS = 4096; // the key that failed least recently is evicted
+    private static final int MAX_KEYS = 4096; // the key with the oldest failure is evicted
     private static final Duration RESET_AFTER = Duration.ofMinutes(15);
 
     private record Failures(int count, long last) {}

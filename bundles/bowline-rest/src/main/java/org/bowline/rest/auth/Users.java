@@ -123,7 +123,7 @@ final class Users {
      */
     synchronized User changePassword(User authenticated, char[] password, Actor actor) throws IOException {
         if (!find(authenticated.name()).equals(Optional.of(authenticated))) {
-            throw new RefusedException(Refusal.STALE_REVISION, "An admin has changed this user");
+            throw new RefusedException(Refusal.STALE_REVISION, "An admin has modified this user's account");
         }
         String hash = hash(authenticated.name(), password);
         setHash(authenticated.name(), hash, actor);
@@ -185,7 +185,7 @@ final class Users {
         UserScope scope = scope(name);
         if (scope == UserScope.FILE) {
             throw new RefusedException(
-                    Refusal.SETTING_IN_FILE, "The user " + name + " is provisioned in etc/bowline.yaml");
+                    Refusal.SETTING_IN_FILE, "The user " + name + " is defined in etc/bowline.yaml");
         }
         edit(scope, actor, now -> {
             if (!has(now, name)) {

@@ -123,7 +123,8 @@ public final class ApiServlet extends HttpServlet {
     }
 
     /**
-     * Sends a problem if possible. A client that has stopped sending may still be reading, or may have disconnected.
+     * Sends an error response if possible. A client that has stopped sending may still be reading, or may have
+     * disconnected.
      */
     private static void trySend(Problem problem, HttpServletResponse response) {
         try {

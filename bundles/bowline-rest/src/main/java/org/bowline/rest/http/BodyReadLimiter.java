@@ -6,7 +6,7 @@ import org.bowline.spi.rest.Role;
 
 /**
  * Limits the number of threads that are blocked reading request bodies. Each user has a quota. Anonymous clients share
- * a separate limit; when it is reached, the connection that has been blocking a thread the longest is closed.
+ * a separate limit. When that limit is reached, the connection that has been blocked the longest is closed.
  * Thread-safe.
  */
 final class BodyReadLimiter {

@@ -16,9 +16,7 @@ final class ConnectionCap implements HttpConfiguration.Customizer {
     static final int MAX_ANONYMOUS = 200;
     static final int MAX_SIGNED_IN = 200;
 
-    /**
-     * Any connections that a user opens beyond this limit are treated as anonymous. A browser needs seven connections.
-     */
+    /** The connection limit per user. Any further connections are treated as anonymous. One browser needs seven. */
     static final int MAX_PER_USER = 48;
 
     final ConnectionLimiter limiter = new ConnectionLimiter(MAX_ANONYMOUS, MAX_SIGNED_IN, MAX_PER_USER);

@@ -9,8 +9,8 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Redirects every request that did not arrive over TLS to HTTPS, before any handler sees it. A customizer cannot send a
- * response itself, so this one throws {@link Redirect}, and {@link ProblemPages} writes the response.
+ * Redirects plain HTTP requests to HTTPS before any handler sees them. A customizer cannot send a response itself, so
+ * this one throws {@link Redirect}, and {@link ProblemPages} writes the response.
  *
  * @param isOwnName tests whether a host name or address belongs to this host; clients are never redirected to another
  *     host

@@ -68,7 +68,7 @@ public final class JettyTuning implements ConnectorFactory {
         }
     }
 
-    /** Performs any pending reload, because the server may have read the key file just before the file was replaced. */
+    /** Performs any pending reload, because the key file may have been replaced just after the server read it. */
     private synchronized void started(SslContextFactory factory) {
         tls = factory;
         try {
@@ -76,7 +76,7 @@ public final class JettyTuning implements ConnectorFactory {
                 reloadKeyFile();
             }
         } catch (IOException e) {
-            LOG.error("The certificate of the Local UI cannot be used; install another one", e);
+            LOG.error("The Local UI's certificate cannot be used; install another one", e);
         }
     }
 

@@ -24,7 +24,7 @@ final class JsonSchemas {
     private final Map<JavaType, String> names = new HashMap<>();
     private final ObjectNode named = JsonNodeFactory.instance.objectNode();
 
-    /** Returns the named schemas that are referenced by the schemas returned from {@link #of}. */
+    /** Returns the named schemas that the results of {@link #of} refer to. */
     ObjectNode named() {
         return named;
     }

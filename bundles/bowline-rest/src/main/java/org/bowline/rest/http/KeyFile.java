@@ -29,8 +29,8 @@ record KeyFile(Path path, String password) {
     private static final int PASSWORD_BYTES = 16;
 
     /**
-     * Returns the key file of a host, and rewrites it if the key has changed. The path and password stay the same, so
-     * that Jetty can reload the file.
+     * Returns a host's key file, rewriting it if the key has changed. The path and password stay the same, so that
+     * Jetty can reload the file.
      */
     static KeyFile of(HostId host, ServerKey key, Path directory) throws IOException {
         StateFile keys = new StateFile(directory.resolve(host + ".p12"));
@@ -47,8 +47,8 @@ record KeyFile(Path path, String password) {
     }
 
     /**
-     * Creates a file with a temporary key, so that a host that has lost its own key can still report the problem over
-     * HTTPS. Runs keytool, because the JDK has no public API for creating certificates.
+     * Creates a file with a temporary key. This lets a host that has lost its own key report the problem over HTTPS.
+     * Runs keytool, because the JDK has no public API for creating certificates.
      */
     static KeyFile temporary(Path directory) throws IOException {
         Path file = directory.resolve("nobody.p12");

@@ -25,7 +25,7 @@ public final class OpenApi {
             `metrics` is included in viewer, and `pull` in operator.
 
             Errors are RFC 9457 problem details with an additional `fix` field. While a module is starting or being \
-            updated, its routes return 503 with `Retry-After`. A modifying request with an unknown JSON field or query \
+            updated, its routes return 503 with `Retry-After`. A write request with an unknown JSON field or query \
             parameter is refused with 400. If a 202 response starts an operation, `Location` points to it.""";
 
     private final JsonSchemas schemas = new JsonSchemas();

@@ -34,7 +34,7 @@ public record Problem(String type, String title, int status, String detail, Stri
         return of(refused.refusal(), refused.detail());
     }
 
-    /** Returns a copy with a different HTTP status, for protocols that require a specific one. */
+    /** Returns a copy with a different HTTP status, for protocols that require a specific status code. */
     public Problem withStatus(int other) {
         return new Problem(type, title, other, detail, fix);
     }

@@ -91,10 +91,10 @@ public final class RequestBody extends BulkInputStream {
     }
 
     /**
-     * Flushes the response, then discards the rest of the request body for up to 10 seconds plus the duration of one
-     * read. Most clients send the whole body before they read the response. Closing a connection with unread data can
-     * lose the response (RFC 9112, section 9.6) or the client's next request. A client that is waiting for {@code 100
-     * Continue} has sent no body, so there is nothing to discard.
+     * Flushes the response, then discards the rest of the request body. This takes up to 10 seconds, plus the time for
+     * one read. Most clients send the whole body before they read the response. If a connection is closed with unread
+     * data, the response (RFC 9112, section 9.6) or the client's next request can be lost. A client that is waiting for
+     * {@code 100 Continue} has sent no body, so there is nothing to discard.
      */
     public static void linger(HttpServletRequest request, HttpServletResponse response) {
         if (request.getHeader("Expect") != null || !BodyReadLimiter.ALL.enter(request)) {

@@ -19,7 +19,7 @@ public @interface RestSettings {
     String[] hostNames() default {};
 
     /** The name of the provisioned admin. */
-    @AttributeDefinition(name = "Name of the first admin; if empty, the first run requires a setup code")
+    @AttributeDefinition(name = "Name of the first admin (if empty, a setup code is required on first run)")
     String adminName() default "";
 
     /** The hash of the provisioned admin's password. */
@@ -27,6 +27,6 @@ public @interface RestSettings {
     String adminPasswordHash() default "";
 
     /** Provisioned API tokens. */
-    @AttributeDefinition(name = "API tokens, each as a name, a role and a SHA-256 hash in hex")
+    @AttributeDefinition(name = "API tokens (name, role and hex-encoded SHA-256 hash)")
     String[] apiTokens() default {};
 }

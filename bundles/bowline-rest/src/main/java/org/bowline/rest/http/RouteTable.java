@@ -46,12 +46,12 @@ public final class RouteTable {
         List<Route> accepted = new ArrayList<>();
         for (Route route : service.routes()) {
             if (paths(service).noneMatch(prefix -> covers(prefix, route.path()))) {
-                LOG.error("{} is ignored: it is outside the @RoutePaths of {}", key(route), service.getClass());
+                LOG.error("Ignoring {}: it is outside the @RoutePaths of {}", key(route), service.getClass());
             } else {
                 accepted.add(route);
                 if (routes.stream().anyMatch(other -> key(other).equals(key(route)))) {
                     LOG.error(
-                            "The route {} of {} is ignored while another module provides the same route",
+                            "Ignoring the route {} from {} because another module already provides it",
                             key(route),
                             service.getClass());
                 }

@@ -83,7 +83,7 @@ public final class ServerKeyParser {
     private static void requireForServers(ServerKey parsed) throws GeneralSecurityException, RefusedException {
         if (parsed.names().isEmpty()) {
             throw badCertificate(
-                    "The certificate has no subject alternative name. Reissue it with the names of this host");
+                    "The certificate has no subject alternative name. Reissue it with this host's names");
         }
         List<String> purposes = parsed.certificate().getExtendedKeyUsage();
         boolean[] usage = parsed.certificate().getKeyUsage();
@@ -132,8 +132,8 @@ public final class ServerKeyParser {
     }
 
     /**
-     * Converts a key from OpenSSL's traditional format to PKCS #8, the only format that Java reads, by prefixing it
-     * with the algorithm identifier of its public key.
+     * Converts a key from OpenSSL's traditional format to PKCS #8, the only format that Java reads. The conversion
+     * prefixes the key with the algorithm identifier of the matching public key.
      */
     private static byte[] pkcs8(byte[] traditional, PublicKey certified) {
         byte[] info = certified.getEncoded();

@@ -146,7 +146,7 @@ public record ServletExchange(
             // Do not use the exception's message: it quotes the body, which may contain a secret.
             var at = e.getLocation();
             String where = at == null ? "" : " (byte " + at.getByteOffset() + ")";
-            throw Exchange.invalid("The request body is not valid JSON for this request" + where);
+            throw Exchange.invalid("The request body is not valid JSON in the expected format" + where);
         }
     }
 
@@ -169,8 +169,8 @@ public record ServletExchange(
     }
 
     /**
-     * Reads and buffers the body, so that {@link #body} does not block. Call this before acquiring a scarce resource,
-     * so that a slow client cannot tie up the resource.
+     * Reads and buffers the body so that {@link #body} does not block. Call this before acquiring a scarce resource;
+     * otherwise a slow client could tie it up.
      */
     public void receive() throws IOException {
         request.setAttribute(RECEIVED, RequestBody.read(request, ApiJson.MAX_BODY));

@@ -19,8 +19,8 @@ import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardTarget;
 
 /**
  * Serves a placeholder while the Local UI is being replaced, so that browsers are not left on an error page. The
- * placeholder page reloads automatically. A browser that has already loaded the UI's page but not its script receives a
- * script that reloads the page.
+ * placeholder page reloads automatically. If a browser has already loaded the real page and then requests its script,
+ * it receives a script that triggers a reload.
  */
 @Component(service = Servlet.class)
 @HttpWhiteboardServletPattern("/*")
@@ -76,7 +76,7 @@ public final class UiUnavailablePage extends HttpServlet {
     private String reason() {
         String problem = StartupProblem.description(installer);
         if (!problem.isEmpty()) {
-            return "A part of the agent cannot start: "
+            return "Part of the agent cannot start: "
                     + problem.replace("&", "&amp;").replace("<", "&lt;");
         }
         return StartupProblem.isUpdating(installer)

@@ -289,7 +289,7 @@ class HttpsListenerTest {
         }
     }
 
-    /** A Jetty server built from the listener's configuration, in the same way as Felix builds it. */
+    /** A Jetty server built from the listener's configuration, just as Felix would build it. */
     private final class Tls implements AutoCloseable {
         private final Server server = new Server();
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Loads the certificates and keys in {@code src/test/resources/certificates}, which {@code make.sh} generated. */
+/** Loads the certificates and keys that {@code make.sh} generated in {@code src/test/resources/certificates}. */
 public final class TestPem {
     private TestPem() {}
 

@@ -44,13 +44,13 @@ public final class ContentFileDriver implements SystemDriver {
     /** The inputs that determine which files should exist. */
     private record Input(FormValues values, List<CatalogItem> items, Set<Digest> held) {}
 
-    /** @param reason why these values are not applied; empty if they are */
+    /** @param reason why these values have not been applied, or empty if they have */
     private record Status(FormValues values, boolean failed, String reason) {}
 
     private static final String WRITING = "The files are being written.";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
-    /** Added to the check interval for each file, so that checking a large folder uses little CPU time. */
+    /** The time added to the check interval per file, so that checking a large folder uses little CPU. */
     private static final Duration INTERVAL_PER_FILE = Duration.ofMillis(1);
     /** A check that takes longer than this is considered stuck, for example on an unreachable NFS server. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);

@@ -28,7 +28,7 @@ import org.bowline.base.process.HostManagement;
 /** Atomically copies content from the store to a file. Calls block on disk I/O. */
 final class ContentFileWriter {
     private static final int BUFFER = 64 << 10; // bytes
-    private static final int RESERVE = 5; // percentage of the disk to keep free, same as the content store
+    private static final int RESERVE = 5; // percentage of the disk to keep free, as in the content store
 
     private final ContentStore store;
     private final Path root;
@@ -90,7 +90,7 @@ final class ContentFileWriter {
         FileStore disk =
                 Files.getFileStore(root.resolve(file.folder().toString().substring(1)));
         if (disk.getUsableSpace() - disk.getTotalSpace() / 100 * RESERVE < file.size()) {
-            throw new IOException("writing %d MiB would leave less than %d %% of the disk free. Free some space"
+            throw new IOException("writing %d MiB would leave less than %d%% of the disk available. Free up some space"
                     .formatted((file.size() + (1 << 20) - 1) >> 20, RESERVE));
         }
     }

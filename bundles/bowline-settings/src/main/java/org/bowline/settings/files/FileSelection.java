@@ -51,7 +51,8 @@ final class FileSelection {
     }
 
     /**
-     * Returns whether a path is selected. Rejects paths that escape the directory, even if the catalog has such a name.
+     * Returns whether a path is selected. Paths that escape the directory are rejected, even if they appear in the
+     * catalog.
      */
     boolean isSelected(String path) {
         return path.startsWith(prefix)
@@ -96,7 +97,7 @@ final class FileSelection {
                 || isSelected(file.path()) && held.contains(file.digest()) && !inCatalog.contains(file.digest());
     }
 
-    /** Returns whether to keep a directory even if it is empty, because a container may have mounted it. */
+    /** Returns whether an empty directory must be kept, because a container may have mounted it. */
     boolean keepsFolder(String path) {
         String inside = path + "/";
         String next = byPath.ceilingKey(inside);

@@ -176,7 +176,7 @@ final class FolderReconciler {
         }
 
         /**
-         * A missing version is rewritten with its original timestamp, so that repeated attempts do not grow the
+         * Reuses the original timestamp when a missing version is rewritten, so that repeated attempts do not grow the
          * inventory.
          */
         private WrittenFile nextVersion(String path, CatalogItem item, Optional<WrittenFile> before) {
@@ -191,7 +191,7 @@ final class FolderReconciler {
         }
 
         /**
-         * A file whose write failed stays in the inventory until the next pass, because the failure may have occurred
+         * If a write fails, the file stays in the inventory until the next pass, because the failure may have occurred
          * after the rename.
          */
         private void writeAll() throws IOException {

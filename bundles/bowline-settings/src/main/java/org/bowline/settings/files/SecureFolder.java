@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A directory that was opened without following symbolic links. All operations are relative to the open handle, so a
- * user cannot trick root into accessing other files by replacing a directory with a link. The caller must close it.
+ * user cannot replace a directory with a link to trick root into accessing other files. The caller must close the
+ * handle.
  */
 public final class SecureFolder implements Closeable {
     private final SecureDirectoryStream<Path> stream;

@@ -184,7 +184,7 @@ public final class BuiltInForms {
 
         @AttributeDefinition(
                 name = "Authorized keys",
-                description = "Public keys in authorized_keys format, such as ssh-ed25519 AAAA… ann.")
+                description = "Public keys in authorized_keys format, such as 'ssh-ed25519 AAAA… ann'.")
         String[] keys() default {};
 
         @AttributeDefinition(name = "User", description = "The account that these keys give access to.", max = "32")
@@ -203,7 +203,7 @@ public final class BuiltInForms {
         @AttributeDefinition(
                 name = "Content",
                 description = "Names such as site.cfg, folders such as maps/, or patterns such as maps/*.png."
-                        + " ** also matches slashes. Leave empty to remove the files.",
+                        + " Use ** to match subfolders. Leave empty to remove the files.",
                 max = "200")
         String[] names() default {};
 

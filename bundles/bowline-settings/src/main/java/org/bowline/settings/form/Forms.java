@@ -35,7 +35,7 @@ public final class Forms {
     private final long started;
     private final Map<SettingsForm, Form> registered = new LinkedHashMap<>(); // oldest first
     private final Map<SettingsForm, String> invalid = new LinkedHashMap<>();
-    private final Map<String, Long> removed = new HashMap<>(); // nano time by PID
+    private final Map<String, Long> removed = new HashMap<>(); // nanoTime of removal, by PID
 
     public Forms() {
         this(System::nanoTime);
@@ -80,8 +80,8 @@ public final class Forms {
     }
 
     /**
-     * Returns shared forms, then host-local forms. Within each scope, built-in forms precede the others, which are
-     * sorted by name.
+     * Returns shared forms, then host-local forms. Within each scope, built-in forms come first, followed by the rest
+     * in name order.
      */
     public synchronized List<Form> all() {
         Map<String, Form> byPid = new LinkedHashMap<>();
@@ -113,7 +113,7 @@ public final class Forms {
                         : new RefusedException(Refusal.SETTING_UNKNOWN, "There is no setting named " + pid));
     }
 
-    /** Returns whether a form has been missing for longer than it could take for its module to start or be replaced. */
+    /** Returns whether a form has been missing for longer than its module would need to start or be replaced. */
     public synchronized boolean isExpired(String pid) {
         return find(pid).isEmpty() && nanoTime.getAsLong() - removed.getOrDefault(pid, started) > GRACE.toNanos();
     }

@@ -12,9 +12,11 @@ public interface Configurations {
     /** Empties a configuration, so that defaults apply. Affects only configurations created by {@link #put}. */
     void clear(String pid) throws IOException;
 
-    /** Deletes the configurations created by {@link #put} whose PID matches. */
+    /** Deletes the configurations that were created by {@link #put} and have a matching PID. */
     void deleteIf(Predicate<String> pid) throws IOException;
 
-    /** Changes one value in a configuration that another module owns. Has no effect if it does not exist. */
+    /**
+     * Changes one value in a configuration that another module owns. Has no effect if the configuration does not exist.
+     */
     void amend(String pid, String key, String value) throws IOException;
 }

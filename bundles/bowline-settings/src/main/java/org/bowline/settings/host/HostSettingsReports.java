@@ -62,7 +62,7 @@ public record HostSettingsReports(GroupView view, Set<HostId> reachable, Map<Hos
                 .toList();
     }
 
-    /** Returns the hosts that report that they cannot apply the given operating system setting, sorted by name. */
+    /** Returns the hosts that report being unable to apply the given operating system setting, sorted by name. */
     public List<HostStatus> unableToApply(String pid) {
         List<HostStatus> hosts = new ArrayList<>();
         for (Member member : view.members()) {

@@ -48,8 +48,8 @@ public record SettingsReport(
     }
 
     /**
-     * Serialises the report, truncating the reasons until it fits into a presence value. If even the PIDs do not fit,
-     * the result contains only the first failure and has revision 0, so that no setting is shown as applied.
+     * Serialises the report, truncating the reasons until it fits in a presence value. If even the PIDs do not fit,
+     * only the first failure is included. The revision is then set to 0, so that no setting is shown as applied.
      */
     byte[] bytes() {
         for (int length = MAX_REASON_LENGTH; length > 0; length /= 2) {

@@ -74,7 +74,7 @@ public final class GroupSettingStore implements SettingStore {
                 .orElse(Stored.NEVER);
     }
 
-    /** Returns a snapshot of all settings that have ever been changed, by PID. */
+    /** Returns a snapshot of every setting that has been changed at least once, keyed by PID. */
     public Map<String, Stored> all() {
         Map<String, Stored> all = new TreeMap<>();
         values.all().forEach((pid, entry) -> all.put(pid, new Stored(entry.value(), entry.revision())));
@@ -96,7 +96,7 @@ public final class GroupSettingStore implements SettingStore {
                 String.valueOf(number), line.pid(), line.differences(), entry.actor(), entry.host(), entry.time());
     }
 
-    /** Returns the values without secret fields. Does not need the form, which may be unavailable on this host. */
+    /** Returns the values without secret fields. This works even if the form is unavailable on this host. */
     public FormValues withoutSecrets(FormValues stored) {
         Map<String, List<String>> rest = new TreeMap<>(stored.byField());
         rest.values().removeIf(texts -> secrets.get(texts.get(0)).isPresent());

@@ -13,8 +13,8 @@ record AuthorizedKeys(SystemRoot root) implements SystemDriver {
     private static final String END = "# END Bowline";
 
     /**
-     * Updates the target user first, and handles each user independently, so that a problem with one user's files
-     * cannot keep a revoked key valid for another.
+     * Updates the target user first and handles each user independently. That way, a problem with one user's files
+     * cannot leave a revoked key in place for another user.
      */
     @Override
     public void apply(FormValues values, boolean force) throws IOException {

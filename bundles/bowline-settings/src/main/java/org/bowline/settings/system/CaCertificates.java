@@ -81,7 +81,7 @@ record CaCertificates(SystemRoot root) implements SystemDriver {
             }
             return files;
         } catch (CertificateException e) {
-            throw new IOException("A certificate cannot be read", e);
+            throw new IOException("Cannot read a certificate", e);
         }
     }
 }

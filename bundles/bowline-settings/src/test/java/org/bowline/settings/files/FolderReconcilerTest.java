@@ -191,7 +191,7 @@ class FolderReconcilerTest {
         assertThat(reconcile())
                 .satisfiesExactly(
                         damaged -> assertThat(damaged).contains("/srv/damaged", "does not match"),
-                        huge -> assertThat(huge).contains("/srv/huge", "Free some space"));
+                        huge -> assertThat(huge).contains("/srv/huge", "Free up some space"));
 
         set("owner", "no-such-user");
         assertThat(reconcile()).last().asString().contains("no user or group no-such-user");
