@@ -58,7 +58,7 @@ function Backup() {
       {restored && (
         <Notice kind="warn">
           The agent is restarting as {restored.name}. Reload this page in 30 seconds and sign in as
-          a user of that host. The page will use that host’s certificate, or a new one.
+          a user of that host. The page will use either that host’s certificate or a new one.
         </Notice>
       )}
       {making && <BackupDialog onClose={() => make(false)} />}

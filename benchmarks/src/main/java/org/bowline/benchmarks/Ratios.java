@@ -19,7 +19,7 @@ public final class Ratios {
 
     private Ratios() {}
 
-    /** @param args the JMH options; if they select specific benchmarks, SHA-256 is measured as well */
+    /** @param args the JMH options; SHA-256 is always measured, even if the options select other benchmarks */
     public static void main(String[] args) throws CommandLineOptionException, RunnerException {
         CommandLineOptions given = new CommandLineOptions(args);
         OptionsBuilder options = new OptionsBuilder();

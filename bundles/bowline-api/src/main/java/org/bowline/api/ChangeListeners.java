@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class ChangeListeners {
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
 
-    /** Registers a listener. It is called after each change, and never after the subscription has been closed. */
+    /** Registers a listener, which is called after each change until the subscription is closed. */
     public Subscription watch(Runnable changed) {
         Watcher watcher = new Watcher(changed);
         watchers.add(watcher);

@@ -8,7 +8,7 @@ import java.util.function.Function;
 
 /** Blocks a command or a request until the state of a module meets a condition. */
 public final class ConditionWait {
-    // Poll as well, because listeners are not notified of time-based changes or after the watched module is replaced.
+    // Also poll, because no notification arrives for time-based changes or after the watched module is replaced.
     private static final long POLL_INTERVAL = 500; // milliseconds
 
     private ConditionWait() {}

@@ -9,7 +9,7 @@ import java.util.OptionalInt;
  * @since 1.2
  */
 public final class DisplayName {
-    /** Characters that Unicode classifies as letters, marks or symbols, but that are displayed as blank space. */
+    /** Characters that Unicode classifies as letters, marks or symbols even though they render as blank space. */
     private static final String BLANK_CHARACTERS = "\u034F\u115F\u1160\u17B4\u17B5\u2800\u3164\uFFA0";
 
     private DisplayName() {}

@@ -56,15 +56,15 @@ public enum Refusal implements RefusalType {
             "Set stylus.installationMode: airgap in etc/bowline.yaml and restart the agent."),
     HAS_WORKLOAD(409, 5, "The host has a cluster workload", "Delete the cluster or remove the host from it first."),
     ALREADY_FOLLOWER(409, 5, "The host is already linked to a leader", "Unlink the host first."),
-    IS_LEADER(409, 5, "The host is a leader", "Press Stop token generation on that host first."),
+    IS_LEADER(409, 5, "The host is a leader", "Click \"Stop token generation\" on that host first."),
     HOST_COPIED(
             409,
             5,
             "Another machine is using this host's key",
-            "Run bowline link:new-identity on the cloned machine, not on the original."),
+            "Run 'bowline link:new-identity' on the cloned machine, not on the original."),
     VERSION_INCOMPATIBLE(409, 5, "The agent versions are incompatible", "Update both agents to the same release."),
     LINK_IN_PROGRESS(409, 5, "Linking is already in progress", "Wait for it to finish."),
-    NOT_LEADING(409, 5, "The host is not a leader", "Press Generate token on the host that should lead the group."),
+    NOT_LEADING(409, 5, "The host is not a leader", "Click \"Generate token\" on the host that should lead the group."),
     HAS_FOLLOWERS(409, 5, "The leader still has followers", "Unlink all followers first."),
     NOT_FOLLOWER(409, 5, "The host is not a follower", "This action applies only to followers."),
     IN_USE(
@@ -89,7 +89,7 @@ public enum Refusal implements RefusalType {
             409,
             5,
             "This host was restored from a backup and is not a leader yet",
-            "Use Take over, preferably on a host that kept running."),
+            "Use \"Take over\", preferably on a host that kept running."),
     NOT_CHALLENGED(
             409,
             5,
@@ -104,12 +104,12 @@ public enum Refusal implements RefusalType {
             409,
             5,
             "The host is still reachable",
-            "Unlink the host instead. Use Forget only for hosts that will not return."),
+            "Unlink the host instead. Use \"Forget\" only for hosts that will not return."),
     ADDRESS_FIXED(
             409,
             5,
             "You cannot update the IP address of a linked host",
-            "Unlink the host first, then set addresses in its etc/bowline.yaml and restart the agent."),
+            "Unlink the host first, then set 'addresses' in its etc/bowline.yaml and restart the agent."),
     SETTING_IN_FILE(
             409,
             5,
@@ -146,7 +146,7 @@ public enum Refusal implements RefusalType {
     CONTENT_TOO_MUCH(
             413,
             5,
-            "This host has too many content items to link",
+            "This host has too many content items to be linked",
             "Remove some folders from this host, link it, then upload them to the leader."),
     CONTENT_NAME_INVALID(
             400,
@@ -191,8 +191,8 @@ public enum Refusal implements RefusalType {
             "Upload the files in smaller batches, or pack them into a single file."),
     UPLOADS_TOO_MANY(429, 5, "Too many concurrent uploads", "Wait for another upload to finish, or cancel one."),
     CHECKSUM_MISMATCH(400, 5, "The uploaded data does not match its checksum", "Upload the file again."),
-    NOT_A_RELEASE(400, 5, "The file is not a release", "Create releases with bowline release and bowline sign."),
-    RELEASE_UNSIGNED(403, 5, "The release is not signed", "Sign the release offline with bowline sign."),
+    NOT_A_RELEASE(400, 5, "The file is not a release", "Create releases with 'bowline release' and 'bowline sign'."),
+    RELEASE_UNSIGNED(403, 5, "The release is not signed", "Sign the release offline with 'bowline sign'."),
     PLUGIN_UNKNOWN(404, 4, "The group has no such plug-in", "Check the Updates page, or run update:status."),
     PUBLISHER_UNKNOWN(
             403,
@@ -214,12 +214,12 @@ public enum Refusal implements RefusalType {
             409,
             5,
             "A newer version has already been installed or rolled out",
-            "Use Roll back, or a release that the publisher has marked as an allowed downgrade."),
+            "Use \"Roll back\", or choose a release that the publisher has marked as an allowed downgrade."),
     RELEASE_MISMATCH(
             403,
             5,
             "A module's name or version does not match the signed manifest",
-            "Ask the publisher for a release built with bowline release."),
+            "Ask the publisher for a release built with 'bowline release'."),
     RELEASE_UNFIT(
             409,
             5,
@@ -301,7 +301,7 @@ public enum Refusal implements RefusalType {
             400,
             2,
             "No such role",
-            "Use viewer, operator, deployer or admin. An API token can also have the role pull or metrics."),
+            "Use viewer, operator, deployer or admin. An API token can also have the 'pull' or 'metrics' role."),
     ADMIN_NEEDED(409, 5, "At least one admin is required", "Add an admin first."),
     SESSION_UNKNOWN(404, 4, "No such session", "Check the Access page, or run user:sessions."),
     API_TOKEN_UNKNOWN(404, 4, "No such API token", "Check the Access page, or run user:tokens."),
@@ -316,7 +316,7 @@ public enum Refusal implements RefusalType {
             "The private key cannot be used",
             "Provide the certificate's private key in PEM format, without a passphrase (openssl pkey -in KEY)."),
     CERTIFICATE_IN_FILES(
-            409, 5, "The certificate is configured by files on the host", "Replace or delete the files in etc/tls."),
+            409, 5, "The certificate is defined in files on the host", "Replace or delete the files in etc/tls."),
     CERTIFICATE_UNREADABLE(
             409,
             5,

@@ -37,7 +37,7 @@ public final class StartupProblem {
     /**
      * Returns the refusal for a request that needs an unavailable module.
      *
-     * @param part describes the module or service; becomes the subject of the message
+     * @param part a description of the module or service, used as the subject of the message
      */
     public static RefusedException refusal(@Nullable Supplier<?> installer, String part) {
         if (isUpdating(installer)) {

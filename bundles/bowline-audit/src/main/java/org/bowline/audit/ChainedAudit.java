@@ -53,14 +53,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The audit log in {@code audit/}. It is a hash chain of lines (see {@link org.bowline.audit.log.LineCodec}) whose
- * newest hash, the head, is published through presence. This host records the heads that other hosts publish, and
+ * newest hash (the head) is published through presence. This host records the heads that other hosts publish, and
  * verification checks that each head is still in its host's log. Members can read the log over {@code audit/1}.
  *
  * <p>Each event is written before {@link #record} returns. Refusals and failures that repeat within ten seconds, or too
- * often within an hour, are counted instead (see {@link RepeatFilter}).
+ * often within an hour, are counted rather than written (see {@link RepeatFilter}).
  *
- * <p>Owns the {@code bowline-audit} thread, which once a second writes the repeat counts, publishes this host's head
- * and collects the heads of other hosts. The thread runs less often while the host is idle.
+ * <p>Owns the {@code bowline-audit} thread, which writes the repeat counts, publishes this host's head and collects the
+ * heads of other hosts. The thread runs once a second, or less often while the host is idle.
  */
 @Component(
         service = {Audit.class, HealthCheck.class, ProtocolHandler.class},
@@ -182,7 +182,7 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     @Override
     public Optional<Problem> problem() {
         return log.gap()
-                .map(gap -> "Writing the audit log has been failing since %s; lines lost: %d (%s)"
+                .map(gap -> "Writes to the audit log have been failing since %s; lines lost: %d (%s)"
                         .formatted(gap.from(), gap.lines(), gap.cause()))
                 .or(() -> log.lastError().map(cause -> "The audit log cannot be opened: " + cause))
                 .map(reason -> new Problem(reason, FIX));

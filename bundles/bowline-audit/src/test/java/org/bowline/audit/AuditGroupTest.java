@@ -63,7 +63,7 @@ class AuditGroupTest {
         c.close();
     }
 
-    /** Retries until all hosts except the given ones have responded, because a slow host may time out. */
+    /** Retries until all reachable hosts have responded, because a slow host may time out. */
     private static AuditPage merged(AuditHost host, int maxLines, Optional<Instant> before, AuditHost... unreachable) {
         Set<HostId> missing = Stream.of(unreachable).map(AuditHost::id).collect(Collectors.toSet());
         return await().until(

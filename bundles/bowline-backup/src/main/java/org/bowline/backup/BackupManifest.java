@@ -51,7 +51,7 @@ record BackupManifest(
         endpoints = List.copyOf(endpoints.subList(0, Math.min(endpoints.size(), MAX_ENDPOINTS)));
         parts = parts.stream().distinct().toList();
         if (!parts.stream().allMatch(BackupManifest::isDirectory)) {
-            throw new IllegalArgumentException("The name of a backup part is not valid: " + parts);
+            throw new IllegalArgumentException("One of the backup parts has an invalid name: " + parts);
         }
     }
 

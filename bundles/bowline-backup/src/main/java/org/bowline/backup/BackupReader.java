@@ -56,7 +56,7 @@ final class BackupReader implements Closeable {
         } catch (BoundedGzipInputStream.LimitException e) {
             throw new RefusedException(Backups.BACKUP_INVALID, "The backup contains " + e.getMessage(), e);
         } catch (ZipException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "The backup is damaged or not a .tar.gz file", e);
+            throw new RefusedException(Backups.BACKUP_INVALID, "The backup is damaged or is not a .tar.gz file", e);
         }
     }
 
@@ -77,8 +77,8 @@ final class BackupReader implements Closeable {
     /**
      * Unpacks the remaining files into an empty directory, without validating them or syncing them to disk.
      *
-     * @return the number of damaged chunks and manifests that were skipped. The store fetches missing ones again, so a
-     *     flipped bit on the old disk does not invalidate the whole backup.
+     * @return the number of damaged chunks and manifests that were skipped. The store fetches them again, so a flipped
+     *     bit on the old disk does not invalidate the whole backup.
      */
     int unpack(Path folder, List<BackupPart> parts) throws IOException {
         FileStore disk = Files.getFileStore(Files.createDirectories(folder));
@@ -98,7 +98,7 @@ final class BackupReader implements Closeable {
                 throw invalid("%s is %d bytes long; the limit is %d".formatted(path, size, part.maxSize(name)));
             }
             if (!included) {
-                LOG.info("{} is not restored, because its module excludes it", path);
+                LOG.info("Not restoring {} because its module excludes it", path);
                 reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
             } else if (disk.getUsableSpace() - RESERVE < size) {
                 throw new IOException("less than " + (RESERVE >> 20) + " MiB of disk space would remain");

@@ -114,7 +114,7 @@ final class BackupWriter implements Closeable {
         }
     }
 
-    /** Modules only replace files atomically or append to them, so an open file stays valid up to its initial size. */
+    /** Modules only append to files or replace them atomically, so an open file stays valid up to its initial size. */
     private void addFile(String path, Path file, long limit) throws IOException {
         try (FileChannel in = FileChannel.open(file)) {
             long size = in.size();

@@ -100,7 +100,7 @@ public final class Backups {
                 Optional.ofNullable(context.getProperty("bowline.launcher")).map(pid -> () -> signal(pid)));
     }
 
-    /** @param restart schedules a restart of the agent; empty if no launcher would start it again */
+    /** @param restart schedules a restart of the agent; empty if there is no launcher to restart it */
     Backups(Host host, Group group, Peers peers, Audit audit, Optional<Runnable> restart) throws IOException {
         this.host = host;
         this.group = group;
@@ -164,7 +164,7 @@ public final class Backups {
     }
 
     private BackupManifest write(boolean content, OutputStream backup) throws IOException {
-        group.backup(); // refuses before anything is written
+        group.backup(); // throws any refusal before anything is written
         List<BackupPart> included = parts.toWrite(content);
         BackupManifest manifest = manifest(content, included);
         try (BackupWriter writer = new BackupWriter(backup)) {
@@ -302,8 +302,8 @@ public final class Backups {
     }
 
     private static RestorePlan withDamage(RestorePlan plan, int damaged) {
-        String warning = ("Damaged chunks of content were left out: %d."
-                        + " The host fetches them from other hosts; if none has them, upload that content again.")
+        String warning = ("Damaged content chunks skipped: %d."
+                        + " They will be fetched from other hosts. If no host has them, upload that content again.")
                 .formatted(damaged);
         LOG.warn("{}", warning);
         List<String> effects =

@@ -44,8 +44,8 @@ final class RestorePlanner {
     }
 
     /**
-     * Plans the restore. Unless it is refused for another reason, blocks while checking that the backed-up host is
-     * unreachable.
+     * Plans the restore. If there is no other reason to refuse, this method blocks while it checks that the backed-up
+     * host is unreachable.
      */
     RestorePlan plan(BackupManifest backup, List<BackupPart> parts) throws IOException {
         return new RestorePlan(
@@ -105,11 +105,11 @@ final class RestorePlanner {
 
     private List<String> effects(BackupManifest backup, List<BackupPart> parts) {
         List<String> effects = new ArrayList<>();
-        effects.add("The agent restarts with the key, the users, the settings and the audit log of " + backup.name()
-                + ". They replace the ones on this machine, which are deleted.");
+        effects.add("The agent restarts with the key, users, settings and audit log of " + backup.name()
+                + ". This machine's own key, users, settings and audit log are deleted.");
         effects.add(
-                "Passwords, API tokens and publisher keys that were valid at the time of the backup are valid again.");
-        effects.add("This machine keeps its content, and shares it once it is a leader. It also keeps its bowline.yaml;"
+                "Passwords, API tokens and publisher keys that were valid at backup time become valid again.");
+        effects.add("This machine keeps its content and shares it when it is a leader. It also keeps its bowline.yaml;"
                 + " the one from the backup is saved as bowline.yaml.restored.");
         effects.add(inGroup(backup));
         parts.stream()
@@ -118,7 +118,7 @@ final class RestorePlanner {
                         "The module that owns data/%s is not running here. Its files are restored without validation."
                                 .formatted(part.directory())));
         if (!backup.content()) {
-            effects.add("The backup has no content. The host will fetch content from other hosts if they have it.");
+            effects.add("The backup includes no content. Content will be fetched from other hosts if available.");
         }
         if (backup.role()) {
             effects.add("The backup does not include the cluster's workload data.");
@@ -132,7 +132,7 @@ final class RestorePlanner {
 
     private static String inGroup(BackupManifest backup) {
         if (backup.others() == 0) {
-            return "The host was standalone and will be again. Hosts linked after the backup will be unknown to it.";
+            return "The host is restored as standalone. It will not recognise hosts linked after the backup.";
         }
         return backup.onlyLeader()
                 ? "The host was the only leader. Unless another host has taken over, you must take over afterwards."

@@ -307,7 +307,7 @@ class BackupsTest {
         return with(writer -> writer.add(path, new byte[1]));
     }
 
-    /** Returns a hand-made backup with additional files. */
+    /** Returns a hand-crafted backup with additional files. */
     private byte[] with(ThrowingConsumer<BackupWriter> more) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (BackupWriter writer = new BackupWriter(out)) {

@@ -23,7 +23,7 @@ import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 
-/** An unlinked host with the backup module. */
+/** An unlinked host that runs the backup module. */
 final class Machine implements Closeable {
     /** A part that excludes subdirectories, unless it is a content part. */
     record Part(String directory, Kind kind) implements BackupPart {

@@ -18,8 +18,8 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Audit {
     /**
-     * Appends an event to the log and syncs it to disk. A write failure does not fail the caller. Instead, the error is
-     * logged and reported in this host's health, and the gap is recorded once the log is writable again.
+     * Appends an event to the log and syncs it to disk. A write failure is not propagated to the caller. Instead, the
+     * error is logged and reported in this host's health, and the gap is recorded once the log is writable again.
      */
     void record(AuditEvent event);
 
@@ -53,7 +53,7 @@ public interface Audit {
      * Returns the most recent lines of this host's log.
      *
      * @param limit the maximum number of lines, from 1 to 1000
-     * @param before return only lines older than this time; empty to start with the newest line
+     * @param before the time before which to return lines, or empty to start with the newest line
      */
     AuditPage localPage(int limit, Optional<Instant> before) throws IOException;
 

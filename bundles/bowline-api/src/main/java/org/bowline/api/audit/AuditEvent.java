@@ -32,7 +32,7 @@ public record AuditEvent(Actor actor, String action, String subject, Outcome out
         /** The action succeeded. */
         @JsonProperty("done")
         DONE,
-        /** The action was refused by a rule, and nothing was changed. */
+        /** A rule prevented the action, and nothing was changed. */
         @JsonProperty("refused")
         REFUSED,
         /** The action failed with an unexpected error. */

@@ -14,7 +14,7 @@ import org.bowline.api.identity.HostId;
  * A filter for the audit log. An empty field matches every line.
  *
  * @param all true to search the logs of all hosts, false to search only the local log
- * @param host the host whose lines to return
+ * @param host the host that wrote the lines
  * @param action a full action name or a module name; {@code link} matches all actions that start with {@code link.}
  * @param actor the name of the actor
  * @param outcome the outcome of the action
@@ -29,7 +29,7 @@ public record AuditSearch(
     public static final int MAX_PAGE_SIZE = 1000;
 
     private static final int MAX_LOCAL_PAGES = 20;
-    private static final int MAX_MERGED_PAGES = 4; // fewer, because each page queries every host
+    private static final int MAX_MERGED_PAGES = 4; // lower, because each page queries every host
 
     /**
      * The result of a search.
@@ -86,8 +86,8 @@ public record AuditSearch(
     }
 
     /**
-     * Returns an index at which the page can end without separating lines that have the same timestamp. The next page
-     * starts strictly before the last timestamp, so splitting such lines would cause some to be skipped.
+     * Returns an end index that keeps lines with the same timestamp on one page. The next page starts strictly before
+     * the last timestamp, so splitting such lines would cause some to be skipped.
      */
     private static int pageEnd(List<AuditLine> found, int limit) {
         Instant firstExcluded = found.get(limit).time();

@@ -14,7 +14,7 @@ import org.bowline.api.identity.HostId;
  * @param content the content item to run; empty if the driver does not need one
  * @param images the image digests by image name; see {@link RoleDriver#images}
  * @param secret 64 hex digits, known only to the nodes of this cluster; must never be logged
- * @param first whether this host bootstraps the cluster, which all other nodes then join
+ * @param first whether this host bootstraps the cluster for the other nodes to join
  * @param self this host
  * @param nodes the nodes that have joined or are joining, including this host, in join order
  * @param planned all nodes in join order, including those that are still waiting to join

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the randomly generated cluster id
  * @param name the cluster name
  * @param provider the provider that the nodes run or are being upgraded to
- * @param by the control-plane node that created the cluster. During deletion, this is the host where Delete was
- *     requested (or its successor), which is then the only leader
+ * @param by the control-plane node that created the cluster. During deletion, this is the only leader: the host where
+ *     the deletion was requested, or its successor
  * @param phase the lifecycle phase
  * @param secretHash the hex-encoded SHA-256 hash of the cluster secret; the secret itself is never stored in the log
  * @param since the creation time, according to the clock of {@code by}
@@ -115,7 +115,7 @@ public record Cluster(
             return new Node(host, link, role, first, next, reason, restarts);
         }
 
-        /** Returns a copy with one more requested restart. */
+        /** Returns a copy with the restart count incremented. */
         public Node restarted() {
             return new Node(host, link, role, first, stage, why, restarts + 1);
         }
@@ -132,7 +132,7 @@ public record Cluster(
         return nodes.stream().filter(node -> node.host().equals(host)).findFirst();
     }
 
-    /** Returns the hosts that should be leaders of the group. All of them have equal rights. */
+    /** Returns the hosts that should be leaders of the group. They all have equal authority. */
     public Set<HostId> leaders() {
         return phase == Phase.DELETING
                 ? Set.of(by)

@@ -13,8 +13,8 @@ public sealed interface ClusterChange {
      * @param name a DNS label: 1 to 63 lower-case letters, digits and hyphens
      * @param driver the name of the {@link RoleDriver}
      * @param content the content item that the driver runs; empty if it does not need one
-     * @param nodes the role of each host. The number of control-plane nodes must be odd, and they must include the host
-     *     that receives the request
+     * @param nodes the role of each host. The number of control-plane nodes must be odd, and the host that receives the
+     *     request must be one of them
      */
     record Create(String name, String driver, Optional<Digest> content, Map<HostId, NodeRole> nodes)
             implements ClusterChange {
@@ -44,7 +44,7 @@ public sealed interface ClusterChange {
      */
     record Upgrade(Digest content, boolean workersFirst) implements ClusterChange {}
 
-    /** Returns the nodes to the version that they ran before the last upgrade, one at a time. */
+    /** Reverts the nodes, one at a time, to the version they ran before the last upgrade. */
     record Rollback() implements ClusterChange {}
 
     /** Restarts the role on one node. The node keeps its data. */

@@ -11,14 +11,14 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 
 /**
- * This host's view of the group's cluster, and of the hosts and providers that are available for one.
+ * This host's view of the group's cluster, and of the hosts and providers that are available for clustering.
  *
  * @param cluster the cluster; empty if the group has none
  * @param hosts the linked hosts that are not in the cluster
  * @param providers the providers that a new cluster could run
- * @param cannotCreate why Create cluster is disabled on this host; empty if it is allowed
- * @param cannotChange why nodes cannot be added or removed on this host; empty if that is allowed
- * @param cannotDelete why Delete is disabled on this host; empty if it is allowed
+ * @param cannotCreate why "Create cluster" is disabled on this host; empty if it is allowed
+ * @param cannotChange why this host cannot add or remove nodes; empty if that is allowed
+ * @param cannotDelete why "Delete" is disabled on this host; empty if it is allowed
  */
 public record ClusterView(
         Optional<Details> cluster,
@@ -109,7 +109,7 @@ public record ClusterView(
      * @param reason why the role is not running; empty if it is running
      * @param fix the suggested fix; empty if no action is needed
      * @param facts the information that the role publishes; see {@link RoleState#facts}
-     * @param outdated the title of the version that the node runs until it is upgraded; empty if it is up to date
+     * @param outdated the title of the older version that the node is still running; empty if the node is up to date
      * @param deciding whether the node is already a voter; every control-plane node eventually becomes one
      * @param cannotRemove why this host cannot remove the node; empty if that is allowed
      */

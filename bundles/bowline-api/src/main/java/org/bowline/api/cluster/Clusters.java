@@ -28,7 +28,7 @@ public interface Clusters {
      * Commits a change.
      *
      * <p>The commit succeeds only if the cluster and the link number of each affected host are unchanged, so a host
-     * cannot be given a role and be unlinked concurrently.
+     * cannot be unlinked while it is being given a role.
      *
      * @throws org.bowline.api.RefusedException for the first unmet prerequisite in the {@link #plan}, or if the group
      *     refuses the commit
@@ -57,10 +57,10 @@ public interface Clusters {
     }
 
     /**
-     * Returns the log output of a node's programs, waiting up to 10 s for that node. A control-plane node can read the
-     * logs of any node, but a worker can read only its own.
+     * Returns the log output of a node's programs, waiting up to 10 s for the node to respond. A control-plane node can
+     * read the logs of any node, but a worker can read only its own.
      *
-     * @param lines the maximum number of most recent lines, up to {@link LogPage#MAX_LINES}
+     * @param lines the number of recent lines to return, up to {@link LogPage#MAX_LINES}
      * @param after the cursor of an earlier page, to return only newer lines; otherwise empty
      * @throws org.bowline.api.RefusedException {@code NO_CLUSTER}, {@code HOST_UNKNOWN}, {@code USE_THE_LEADER} or
      *     {@code PEER_UNREACHABLE}
@@ -68,8 +68,8 @@ public interface Clusters {
     LogPage logs(HostId node, int lines, String after) throws IOException;
 
     /**
-     * Returns a node's {@linkplain RoleDriver#credentials credentials}, and records the access in the audit log. Blocks
-     * and fails like {@link #logs}.
+     * Returns a node's {@linkplain RoleDriver#credentials credentials}, and records the access in the audit log. The
+     * timeout and exceptions are the same as for {@link #logs}.
      */
     Map<String, String> credentials(HostId node, Actor actor) throws IOException;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** The role of a host in a cluster. */
 public enum NodeRole {
-    /** A node that votes together with the other control-plane nodes and acts as a leader of the group. */
+    /** A node that votes in Raft and acts as a leader of the group. */
     @JsonProperty("control-plane")
     CONTROL_PLANE("control-plane"),
     /** A node that runs workloads but does not vote. */

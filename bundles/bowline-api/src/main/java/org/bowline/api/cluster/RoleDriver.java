@@ -13,9 +13,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * whiteboard pattern. A cluster keeps the same driver for its entire lifetime.
  *
  * <p>{@link #reconcile} and {@link #stop} are called sequentially on a single thread. All other methods may be called
- * concurrently with them. A call may take up to a minute, and delays only this host's role. Processes that a driver
- * starts must outlive the driver's module: after an update, the new driver is asked to reconcile, and adopts the
- * running processes.
+ * concurrently with them. A call may take up to a minute, but a slow call delays only this host's role. Processes that
+ * a driver starts must outlive the driver's module: after an update, the new driver adopts the running processes when
+ * it reconciles.
  */
 @ConsumerType
 public interface RoleDriver {
@@ -56,7 +56,7 @@ public interface RoleDriver {
     /**
      * Returns whether a node may join only after a running control-plane node has {@linkplain #admit admitted} it, as
      * in a replicated database. If such a node does not start in time, it is expelled and its data is erased. If this
-     * returns false, all nodes start at once.
+     * method returns false, all nodes start simultaneously.
      *
      * @since 2.0
      */
@@ -92,7 +92,7 @@ public interface RoleDriver {
     /**
      * Returns the log output of the role's programs on this host, without waiting for new output.
      *
-     * @param lines the maximum number of most recent lines
+     * @param lines the maximum number of recent lines to return
      * @param after the cursor of an earlier page, to return only newer lines. The cursor is untrusted; if it is empty
      *     or invalid, return the most recent lines
      * @since 2.0
@@ -112,8 +112,8 @@ public interface RoleDriver {
     }
 
     /**
-     * Stops everything that this driver runs on this host, and waits until it has stopped. Does nothing if nothing is
-     * running. Unless {@code erase} is set, a provider may ask to leave its child processes running.
+     * Stops everything that this driver is running on this host, if anything, and waits for the shutdown to finish.
+     * Unless {@code erase} is set, a provider may request that its child processes be left running.
      *
      * @param erase whether to also delete the role's data, for example because the host has left the cluster
      */

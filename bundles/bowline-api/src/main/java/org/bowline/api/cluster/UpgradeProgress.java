@@ -29,7 +29,8 @@ public record UpgradeProgress(
     /**
      * A node that has not finished upgrading.
      *
-     * @param version the version that the node should run now: an older one until its turn comes, then the cluster's
+     * @param version the version that the node should run now. This is an older version until it is the node's turn to
+     *     upgrade, and the cluster's version after that
      */
     public record Step(HostId host, Cluster.Provider version) {}
 

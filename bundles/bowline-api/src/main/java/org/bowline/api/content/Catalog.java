@@ -33,7 +33,7 @@ public interface Catalog {
     Map<HostId, Map<Digest, HostContentStatus>> statusByHost();
 
     /**
-     * Removes one name of an item from the catalog. Removing the last name removes the item and frees its storage on
+     * Removes one of an item's names from the catalog. Removing the last name removes the item and frees its storage on
      * every host.
      *
      * @param name the name to remove; may be empty if the item has only one name
@@ -53,7 +53,7 @@ public interface Catalog {
      */
     void removeFolder(String folder, Actor actor) throws IOException;
 
-    /** Returns the hosts that report less free space than the given number of bytes, sorted by name. */
+    /** Returns the hosts whose reported free space is below the given number of bytes, sorted by name. */
     List<Shortage> shortages(long bytes);
 
     /** Retries failed transfers on this host immediately, and releases all content from quarantine. */
@@ -63,8 +63,8 @@ public interface Catalog {
     Subscription watch(Runnable changed);
 
     /**
-     * Like {@link #watch}, but the listener is called only if the {@link #items}, or the set of items stored on this
-     * host, may have changed. It is not called for sync progress.
+     * Like {@link #watch}, but the listener is called only when there may be a change to the {@link #items} or to the
+     * set of items stored on this host. It is not called for sync progress.
      *
      * @since 3.2
      */

@@ -22,7 +22,7 @@ import org.bowline.api.identity.HostId;
  * @param addedAt the upload time, according to that host's clock
  * @param otherNames additional names for the same content, in upload order
  * @param images the images in the item, if it is an image archive
- * @param precedence if two image archives contain the same tag, the one with the higher precedence is served
+ * @param precedence the priority of an image archive; if two archives contain the same tag, the higher value wins
  * @param note why the item is treated as a plain file even though it looks like an image archive or a provider; usually
  *     empty
  */

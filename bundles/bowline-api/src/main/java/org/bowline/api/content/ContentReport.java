@@ -6,16 +6,16 @@ import org.bowline.api.UntrustedText;
 
 /**
  * A host's content sync status, published in presence as JSON under {@link #KEY}. Presence values are small, so the
- * report lists only items that are not Synced, up to the size limit.
+ * report lists only items that are not Synced, and only as many as will fit.
  *
- * @param revision the host has every item up to this group revision, except those in {@code missing}
+ * @param revision the group revision up to which the host has every item, except those in {@code missing}
  * @param state the overall sync state
  * @param percent the percentage of bytes synced, from 0 to 100
  * @param reason why the host is not Synced; empty if it is
  * @param fix the suggested fix
  * @param missing the status of the first few items that are not Synced, by digest
- * @param upTo the host has every item up to this group revision, except those in {@code missing} and {@code others}; 0
- *     if there are too many missing items to list
+ * @param upTo the group revision up to which the host has every item, except those in {@code missing} and
+ *     {@code others}; 0 if there are too many missing items to list
  * @param others the space-separated {@linkplain #prefix prefixes} of the remaining missing items
  */
 public record ContentReport(
@@ -43,7 +43,7 @@ public record ContentReport(
         others = UntrustedText.wellFormed(others);
     }
 
-    /** Returns the first digits of a digest. A prefix collision can only make a synced item appear to be missing. */
+    /** Returns the first digits of a digest. At worst, a prefix collision makes a synced item appear to be missing. */
     public static String prefix(Digest digest) {
         return digest.hex().substring(0, PREFIX);
     }

@@ -29,10 +29,10 @@ public interface ContentStore {
     InputStream open(Digest content, long offset) throws IOException;
 
     /**
-     * Runs code that interprets content, on the calling thread. Content is untrusted, so the parser must limit its own
-     * memory and time. If the agent nevertheless crashes during this call, the content is quarantined on this host at
-     * the next start: it is reported as Not Synced, and is not parsed again until {@link Catalog#retryNow}. Its bytes
-     * can still be opened.
+     * Runs a content parser on the calling thread. Content is untrusted, so the parser must limit its own memory and
+     * time. If the agent nevertheless crashes during this call, the content is quarantined on this host at the next
+     * start: it is reported as Not Synced, and is not parsed again until {@link Catalog#retryNow} is called. The raw
+     * bytes can still be read.
      *
      * @param content the digest of the content, which does not have to be in the store
      * @return the parser's result

@@ -6,12 +6,11 @@ import org.bowline.api.group.Precondition;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Declares the content that a module needs, which protects that content from removal. A module registers this as a
- * service.
+ * Protects the content that a module needs from being removed. A module registers this as a service.
  *
- * <p>It is called from any thread before each removal, and must not block. If the service is unregistered, for example
- * while its module is updated, its last result applies until a service of the same class is registered or the content
- * module restarts.
+ * <p>The service is called from any thread before each removal, and must not block. If it is unregistered, for example
+ * during a module update, its last result applies until a service of the same class is registered or the content module
+ * restarts.
  *
  * @since 3.3
  */

@@ -60,7 +60,7 @@ public interface Images {
     }
 
     /**
-     * Returns the reason why this host cannot run the named image, or empty if it can.
+     * Returns the reason this host cannot run the named image, or empty if it can.
      *
      * @since 3.1
      */
@@ -80,8 +80,8 @@ public interface Images {
     }
 
     /**
-     * Returns the manifests, configurations and layers of all images in an archive. The map can take megabytes of
-     * memory, so do not retain it.
+     * Returns the manifests, configurations and layers of all images in an archive. The map can occupy several
+     * megabytes of memory, so do not retain it.
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_NOT_HERE}
      */
@@ -110,7 +110,7 @@ public interface Images {
      */
     record Blob(Digest digest, long size, Optional<String> manifestType, Optional<Referrer> referrer) {
 
-        /** A blob that is not attached to another manifest. */
+        /** Creates a blob that is not attached to another manifest. */
         public Blob(Digest digest, long size, Optional<String> manifestType) {
             this(digest, size, manifestType, Optional.empty());
         }

@@ -5,8 +5,8 @@ import java.io.InputStream;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Validates uploads of one kind before they are added to the catalog. The module that understands the kind registers
- * this as a service.
+ * Validates uploads of one kind before they are added to the catalog. The module that handles that kind of content
+ * registers the validator as a service.
  *
  * <p>It is called on the upload's thread, inside {@link ContentStore#parse}, and may be called concurrently. Content is
  * not validated if it is contributed by a joining host, or if it is uploaded while the service is unavailable.
@@ -21,7 +21,7 @@ public interface UploadValidator {
     /**
      * Checks one file. The bytes are untrusted.
      *
-     * @param content the whole file; skipping is cheap, and the caller closes it
+     * @param content a stream of the whole file, which the caller closes; skipping bytes is cheap
      * @throws org.bowline.api.RefusedException with HTTP status 400 if the file is invalid; the upload is discarded
      */
     void validate(InputStream content) throws IOException;

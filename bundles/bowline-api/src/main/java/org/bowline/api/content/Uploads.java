@@ -28,8 +28,8 @@ public interface Uploads {
      *     segments
      * @param length the size in bytes, if known
      * @throws org.bowline.api.RefusedException {@code USE_THE_LEADER}, {@code SUPERSEDED},
-     *     {@code CONTENT_NAME_INVALID}, {@code STORE_FULL}, or {@code UPLOADS_TOO_MANY} if 64 uploads are already open
-     *     in total, or 32 for this user
+     *     {@code CONTENT_NAME_INVALID}, {@code STORE_FULL}, or {@code UPLOADS_TOO_MANY} if the limit on open uploads
+     *     (64 in total, 32 per user) has been reached
      */
     Upload create(String name, OptionalLong length, Actor actor) throws IOException;
 
@@ -38,7 +38,7 @@ public interface Uploads {
      * shows where to resume.
      *
      * @param offset must equal the upload's current offset
-     * @param bytes read to the end; the caller closes it
+     * @param bytes the data, which is read to the end; the caller closes the stream
      * @throws org.bowline.api.RefusedException {@code UPLOAD_UNKNOWN}, {@code UPLOAD_OFFSET}, {@code UPLOAD_TOO_LONG}
      *     (the upload is discarded), {@code STORE_FULL}, or {@code UPLOADS_TOO_MANY} if none of the 4 transfer slots
      *     becomes free within 10 s or this transfer is evicted from its slot
@@ -59,11 +59,11 @@ public interface Uploads {
 
     /**
      * Uploads a file in a single request, or resumes such an upload. If the length is known and the request is
-     * interrupted, the partial data is kept for the same user, name and length. The user can then resume at the offset
-     * returned by {@link #findInterrupted}, or start again.
+     * interrupted, the partial data is kept for a later request with the same user, name and length. The user can then
+     * resume at the offset returned by {@link #findInterrupted}, or start again.
      *
      * @param from 0, or the offset at which to resume
-     * @param bytes read to the end; the caller closes it
+     * @param bytes the data, which is read to the end; the caller closes the stream
      * @throws org.bowline.api.RefusedException for the same reasons as {@link #create}, {@link #append} and
      *     {@link #finish}
      */
@@ -73,7 +73,7 @@ public interface Uploads {
      * Adds each file in a tar archive as a separate item, named after its path. Nothing is added to the catalog until
      * the whole archive has been stored. If the upload is interrupted, nothing is kept.
      *
-     * @param archive read to the end; the caller closes it
+     * @param archive the archive, which is read to the end; the caller closes the stream
      * @throws org.bowline.api.RefusedException {@code ARCHIVE_INVALID}, {@code FILES_TOO_MANY}, or for the same reasons
      *     as {@link #upload}. If the group refuses one of several commits, the files from earlier commits remain in the
      *     catalog

@@ -15,8 +15,8 @@ public interface Attempt<T> {
     /**
      * Runs the attempt, and retries it from the start whenever it conflicts with a concurrent change.
      *
-     * @throws RefusedException if an attempt is refused for another reason, or {@code STALE_REVISION} if every attempt
-     *     had a conflict
+     * @throws RefusedException {@code STALE_REVISION} if every attempt conflicted, or any other refusal that an attempt
+     *     throws
      */
     static <T> T retryOnConflict(Attempt<T> attempt) throws IOException {
         for (int attempts = 1; ; attempts++) {

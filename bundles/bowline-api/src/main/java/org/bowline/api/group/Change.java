@@ -33,8 +33,8 @@ public sealed interface Change {
     }
 
     /**
-     * Adds a member, replacing any existing member with the same id. The link number of {@code member} is ignored and
-     * is set to the revision of the log entry.
+     * Adds a member, replacing any existing member with the same id. The link number of {@code member} is replaced with
+     * the revision of the log entry.
      */
     record Admit(Member member) implements Change {
         public Admit {

@@ -20,7 +20,7 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Group {
-    /** How long the leader must be unreachable before a follower can take over or follow a takeover. */
+    /** How long the leader must be unreachable before a follower can take over or accept another host's takeover. */
     Duration LEADER_LOST_TIMEOUT = Timers.of("leader-lost", Duration.ofSeconds(30));
 
     /** Returns this host's current view of the group. */
@@ -41,7 +41,7 @@ public interface Group {
      * Commits one atomic log entry, and waits until it has been applied on this host.
      *
      * <p>While this group is challenged by a takeover, only one kind of commit is allowed: expelling the host that took
-     * over, and removing values whose keys end in {@code /} and that host's id. Such a commit ends the challenge.
+     * over, and removing values whose keys end in a slash followed by that host's id. Such a commit ends the challenge.
      *
      * @return the revision of the entry
      * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if a precondition failed (the conflicting change
@@ -95,8 +95,8 @@ public interface Group {
      * Processes a takeover that another host has announced. Repeating an announcement has no effect.
      *
      * <p>An eligible follower switches to the new group before this method returns. A voter switches only through
-     * {@link #yieldTo}, and until then stops accepting changes ({@link GroupView#challenge}). However, a voter
-     * continues to accept changes if it was running the whole time and no other member follows the host that took over
+     * {@link #yieldTo}, and refuses changes until then ({@link GroupView#challenge}). However, a voter continues to
+     * accept changes if it was running the whole time and no other member follows the host that took over
      * ({@link GroupView#claim}).
      *
      * @param from the authenticated sender. A follower switches immediately if the sender is one of its voters, and
@@ -119,9 +119,9 @@ public interface Group {
 
     /**
      * Returns whether the given member lost contact with this voter because this host was down. That is the case if the
-     * agent was stopped or frozen for at least {@link #LEADER_LOST_TIMEOUT}, the member was in contact until then, and
-     * the member has not returned to this group since. A member cannot cause this by disconnecting itself. Always false
-     * on a follower. Does not block.
+     * agent was stopped or frozen for at least {@link #LEADER_LOST_TIMEOUT}, the member was in contact before that, and
+     * the member has not returned to this group since. A member cannot make this true simply by disconnecting. This
+     * method does not block, and always returns false on a follower.
      *
      * @since 1.4
      */
@@ -143,7 +143,7 @@ public interface Group {
     void deleteSetAsideChanges(String id) throws IOException;
 
     /**
-     * Sets the desired voters. The Raft leader adds and removes voters one at a time until they match.
+     * Sets the desired voters. The Raft leader adds and removes voters one at a time until the actual set matches.
      *
      * @throws IOException for the same reasons as {@link #commit}
      */
@@ -159,7 +159,8 @@ public interface Group {
      * committed state, but no Raft votes. Does not block.
      *
      * <p>An agent that is restored from these files starts as a follower, and rejoins as a new voter if it is a desired
-     * voter. If it was the only voter, a host must {@link #takeOver}; a standalone host does that automatically.
+     * voter. If it was the only voter, one of the hosts must call {@link #takeOver}. A standalone host does so
+     * automatically.
      *
      * @throws org.bowline.api.RefusedException {@code STARTING} if this host has not received the state yet
      * @since 1.3

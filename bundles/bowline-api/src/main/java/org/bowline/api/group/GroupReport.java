@@ -6,7 +6,7 @@ import java.util.Objects;
  * The group that a host belongs to, published in presence as JSON under {@link #KEY}. After a takeover, members may be
  * in different groups.
  *
- * @param revision the latest revision that the host has applied; up to a second out of date
+ * @param revision the latest revision that the host has applied; may be up to a second out of date
  */
 public record GroupReport(String id, long generation, long revision) {
     /** The presence key of the report. */

@@ -15,7 +15,7 @@ import org.bowline.api.identity.HostId;
  * A snapshot of the group as seen from this host.
  *
  * @param id the group id; a takeover creates a new id
- * @param generation starts at 1 and increases with every takeover
+ * @param generation a counter that starts at 1 and increases with every takeover
  * @param self this host
  * @param voter whether this host is a voter; if not, it follows the feed
  * @param leader the Raft leader or, on a follower, the voter that sends it the feed; empty if unknown
@@ -23,12 +23,12 @@ import org.bowline.api.identity.HostId;
  * @param members all hosts, including this one, sorted by id
  * @param revision the latest revision applied on this host
  * @param feed the state of a follower's connection to the feed
- * @param leaderLost how long a follower has been without a feed, or a voter without a quorum, not counting the time
- *     before the agent started; empty while there is a leader
+ * @param leaderLost how long this host has been without a feed (on a follower) or a quorum (on a voter), counted from
+ *     no earlier than the agent's start; empty while there is a leader
  * @param origin the takeover that created this group; empty for a first-generation group
  * @param claim a higher-ranking takeover of this group that this voter does not follow; empty on a follower
- * @param challenge the claim, if its followers lost contact with this host because this host was down. Changes are
- *     refused until this host also follows the claim or takes over again
+ * @param challenge the claim, if the hosts that follow it lost contact because this host was down. Changes are refused
+ *     until this host also follows the claim or takes over again
  * @param silent the voters that this voter cannot reach; empty on a follower
  */
 public record GroupView(
@@ -81,9 +81,7 @@ public record GroupView(
      */
     private static final Duration ELECTION_GRACE = Duration.ofSeconds(8);
 
-    /**
-     * Messages show a time of day rather than an elapsed time, which would force every page to update once a second.
-     */
+    /** Messages show the time of day, because an elapsed time would force every page to update once a second. */
     private static final DateTimeFormatter TIME_OF_DAY =
             DateTimeFormatter.ofPattern("HH:mm 'UTC'").withZone(ZoneOffset.UTC);
 
@@ -111,7 +109,7 @@ public record GroupView(
     }
 
     /**
-     * Returns the reason why this host cannot change the group's state, or empty if it can. All modules use this check
+     * Returns the reason this host cannot change the group's state, or empty if it can. All modules use this check
      * before a change. The reason is {@code USE_THE_LEADER}, {@code LEADER_RESTORED}, {@code SUPERSEDED} or
      * {@code MAJORITY_LOST}.
      *
@@ -162,8 +160,8 @@ public record GroupView(
     }
 
     /**
-     * Returns the URL of the leader's Local UI, or of another voter's if there is no leader. Returns the host name
-     * instead if that host has no known address, and empty if no voter is known.
+     * Returns the Local UI URL of the leader or, if there is no leader, of another voter. Returns the host name instead
+     * if that host has no known address, and empty if no voter is known.
      */
     public Optional<String> leaderAddress() {
         return leader.or(() -> voters.stream().findFirst())

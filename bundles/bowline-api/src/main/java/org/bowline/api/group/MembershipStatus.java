@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param groupId the id of the responding host's group
  * @param generation the generation of that group
  * @param revision the link number of a member, or the revision at which the host stopped being a member
- * @param successor the takeover that the responding host follows if the requested group was taken over; otherwise null
+ * @param successor the takeover that the responding host follows, or null if the requested group was not taken over
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MembershipStatus(

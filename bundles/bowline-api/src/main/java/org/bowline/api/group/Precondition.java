@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param revision the revision that the value must have, or {@link #ABSENT} if the key must not exist
  */
 public record Precondition(String slice, String key, long revision) {
-    /** A special revision which means that the key must not exist. */
+    /** A special revision that requires the key to be absent. */
     public static final long ABSENT = 0;
 
     /** The name of the built-in slice of members. It can be used only in preconditions. */

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.bowline.api.identity.HostId;
 
 /**
- * A signed statement that a host has taken over a group whose leader was lost. It is announced to every member, and a
- * member accepts it only if the signer is in that member's latest member list.
+ * A signed statement that a host has taken over a group whose leader was lost. The statement is sent to every member.
+ * Each recipient accepts it only if the signer is in the recipient's latest member list.
  *
  * @param group the id of the new group, which starts with the signer's copy of the old group's state
  * @param generation the generation of the old group plus one

@@ -7,14 +7,13 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * A directory under {@link Host#data()} that is included in a host's backup. The module that owns the directory
- * registers this as a service. Files are copied while the module is running, so either replace them atomically or only
- * append to them. A file named {@code *.json} must contain a single object or array. Files named {@code *.tmp},
+ * registers this as a service. Files are copied while the module is running, so they must be either replaced atomically
+ * or append-only. A file named {@code *.json} must contain a single object or array. Files named {@code *.tmp},
  * {@code *.copy} or {@code *.damaged} are excluded.
  *
- * <p>A host remembers every part that has been registered. While a module is being replaced, and after it has been
- * removed, its whole directory is copied. A machine that lacks the module restores the directory without validation, so
- * that a plug-in finds its data when it is reinstalled. In that case, the restore is refused if the directory already
- * exists.
+ * <p>A host remembers every part that has been registered. If a module is being replaced or has been removed, its whole
+ * directory is copied. A machine that lacks the module restores the directory without validation, so that a plug-in
+ * finds its data when it is reinstalled. In that case, the restore is refused if the directory already exists.
  *
  * <p>These methods may be called from any thread and may block on disk I/O. Paths are relative to the directory and use
  * forward slashes.
@@ -27,8 +26,8 @@ public interface BackupPart {
     long SMALL_FILE = 4 << 20;
 
     /**
-     * The size limit in bytes for a file that is restored without its module. Two files of this size fit in the default
-     * heap.
+     * The size limit in bytes for a file that is restored while its module is not installed. Two files of this size fit
+     * in the default heap.
      */
     long LARGE_FILE = 128 << 20;
 
@@ -77,12 +76,12 @@ public interface BackupPart {
     }
 
     /**
-     * Validates the unpacked files before they replace anything, using the same parsers as the module does at startup.
-     * This method may add files.
+     * Validates the unpacked files before they replace anything, using the same parsers that the module uses at
+     * startup. This method may add files.
      *
      * @param directory the directory with the untrusted files; it might not exist
      * @param host the host that the backup claims to come from
-     * @throws IOException if the module could not start from these files; the message names the file
+     * @throws IOException if the module would be unable to start from these files; the message names the file
      */
     default void prepareRestore(Path directory, HostId host) throws IOException {}
 

@@ -64,8 +64,8 @@ public interface Host {
     }
 
     /**
-     * Reports the peers that this host is communicating with. The local address that has a route to them is then listed
-     * first in {@link #facts}, unless {@code bowline.yaml} specifies this host's addresses.
+     * Reports the peers that this host is communicating with. The local address used to reach them is then listed first
+     * in {@link #facts}, unless {@code bowline.yaml} specifies this host's addresses.
      *
      * @param others the IP addresses of other members, as seen from this host
      * @throws IOException if the new order cannot be saved; the previous one remains in effect

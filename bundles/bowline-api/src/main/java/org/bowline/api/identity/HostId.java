@@ -44,7 +44,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
     }
 
     /**
-     * Returns the id for a key that a peer presented, or empty if it is not a P-256 key and so cannot be a host key.
+     * Returns the id for a key that a peer presented, or empty if it is not a valid host key (P-256).
      *
      * @since 1.4
      */
@@ -82,7 +82,7 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
     /**
      * Returns whether the signature was created by the host with this id, using {@link Identity#sign}.
      *
-     * @param key the host's base64-encoded public key from the member list; any other key yields false
+     * @param key the host's base64-encoded public key from the member list; the result is false for any other key
      */
     public boolean hasSigned(String key, byte[] message, byte[] signature) {
         try {

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * This host's identity: an ECDSA P-256 key that is generated on the first start. Unless it is renewed, the key lasts as
  * long as the data directory.
  *
- * <p>Thread-safe. Only {@link #renew} blocks, on disk I/O.
+ * <p>Thread-safe. Only {@link #renew} blocks, because it writes to disk.
  */
 @ProviderType
 public interface Identity {
@@ -30,7 +30,7 @@ public interface Identity {
      * @since 1.3
      */
     default void renew() throws IOException {
-        throw new IOException("the key of this host cannot be renewed");
+        throw new IOException("this host's key cannot be renewed");
     }
 
     /** Returns the DER-encoded SHA256withECDSA signature of the message. */

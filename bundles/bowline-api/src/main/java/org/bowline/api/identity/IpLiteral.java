@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Parses IPv4 and IPv6 addresses without ever resolving a host name. A DNS lookup would let anyone who controls DNS
- * redirect connections, and would block until it timed out at a site without a name server.
+ * redirect connections, and at a site without a name server it would block until it timed out.
  * {@link InetAddress#getByName} cannot be used on its own, because it performs a lookup for any text that it cannot
  * parse.
  */
@@ -39,9 +39,7 @@ public final class IpLiteral {
         return zone < 0 ? text : text.substring(0, zone);
     }
 
-    /**
-     * Returns whether the address can belong to a single host, and is not a wildcard, multicast or broadcast address.
-     */
+    /** Returns whether the address is a unicast address, as opposed to a wildcard, multicast or broadcast address. */
     public static boolean isUnicast(InetAddress address) {
         return !address.isAnyLocalAddress()
                 && !address.isMulticastAddress()

@@ -17,7 +17,7 @@ public interface Passwords {
     /**
      * Returns whether the password matches the hash. The check takes the same time whether or not it succeeds.
      *
-     * @param hash a hash in the PHC string format; a malformed hash never matches, but checking it takes the usual time
+     * @param hash a hash in the PHC string format; a malformed hash never matches, but takes just as long to check
      */
     boolean matches(char[] password, String hash);
 }

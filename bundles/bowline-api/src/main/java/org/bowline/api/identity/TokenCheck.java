@@ -7,8 +7,8 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface TokenCheck {
 
     /**
-     * Returns whether the text is a currently valid API token whose role may pull images. A failed check is recorded in
-     * the audit log with its reason.
+     * Returns whether the text is a currently valid API token whose role allows pulling images. A failed check is
+     * recorded in the audit log with its reason.
      *
      * @param source the client's IP address
      */

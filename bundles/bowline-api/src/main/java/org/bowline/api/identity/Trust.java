@@ -11,7 +11,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * The hosts that this host trusts. A peer is trusted if and only if its key is in the group's member list. Only the
  * group module updates the list, which is loaded before the first connection is accepted.
  *
- * <p>Thread-safe. Only {@link #replace} blocks, on disk I/O.
+ * <p>Thread-safe. Only {@link #replace} blocks, because it writes to disk.
  */
 @ProviderType
 public interface Trust {
@@ -47,8 +47,8 @@ public interface Trust {
      *
      * @param members all members, including this host
      * @param revision the group revision of this list
-     * @throws IOException if the list cannot be saved; only hosts that are in both the old and the new list then remain
-     *     trusted
+     * @throws IOException if the list cannot be saved; in that case, only hosts that are in both the old and new lists
+     *     remain trusted
      */
     void replace(Collection<TrustedHost> members, long revision) throws IOException;
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bowline.api.identity.HostId;
 
 /**
- * A long-running action, as seen from this host. Times are according to this host's clock, unless another host received
+ * A long-running action, as seen from this host. Timestamps come from this host's clock, unless another host received
  * the request.
  *
  * @param id the operation id, which remains valid after the operation has finished
@@ -39,7 +39,7 @@ public record Operation(
         /** Not started yet, or waiting for an unreachable host. */
         @JsonProperty("pending")
         PENDING,
-        /** Running, and needs no user action. */
+        /** Running; no user action is needed. */
         @JsonProperty("in-progress")
         IN_PROGRESS,
         /** Waiting for a decision by an operator. */
@@ -70,7 +70,7 @@ public record Operation(
     public record Step(Optional<HostId> host, String title, Status status, Instant at, String message) {}
 
     /**
-     * The reason why an operation is paused or has failed.
+     * The reason an operation is paused or has failed.
      *
      * @param code the refusal code, such as {@code token-expired}; empty if there is none
      * @param detail a human-readable description

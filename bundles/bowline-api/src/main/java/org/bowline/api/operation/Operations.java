@@ -21,7 +21,7 @@ public interface Operations {
      * Cancels an operation, either by stopping it or by requesting a change that undoes it.
      *
      * @throws org.bowline.api.RefusedException if {@link Operation#cancelling} is empty (the refusal type depends on
-     *     the kind of operation), or if the change that undoes the operation is refused
+     *     the kind of operation), or if the request to undo it is refused
      */
     void cancel(String id, Actor actor) throws IOException;
 

@@ -27,8 +27,8 @@ import org.bowline.api.peers.HostResources;
  * @param self whether this is the local host
  * @param clock the offset from the leader's clock; empty if it is negligible
  * @param moved an address change that was made outside Bowline; empty if there was none
- * @param cannotUnlink why Unlink is disabled in the row's menu; empty if it is allowed
- * @param cannotForget why Forget is disabled in the row's menu; empty if it is allowed
+ * @param cannotUnlink why "Unlink" is disabled in the row's menu; empty if it is allowed
+ * @param cannotForget why "Forget" is disabled in the row's menu; empty if it is allowed
  * @param resources the CPU, memory and disk usage; empty if the host is unreachable or has not reported it
  */
 public record HostRow(
@@ -115,7 +115,7 @@ public record HostRow(
         IN_USE,
         /**
          * The cluster was deleted or scaled down, but the host has not yet reported that its role has stopped. It is
-         * shown as In-Use (deleting).
+         * shown as "In-Use (deleting)".
          */
         @JsonProperty("deleting")
         DELETING

@@ -11,9 +11,9 @@ import org.bowline.api.operation.Operation.Status;
  *
  * @param leading whether this host is a leader
  * @param token the current token; present on a leader unless blocked by {@code cannotStart} or {@code challenge}
- * @param cannotStart why Generate token is disabled; empty if it is allowed
- * @param cannotStop why Stop token generation is disabled; empty if it is allowed
- * @param cannotTakeOver why Take over is disabled; empty if it is allowed
+ * @param cannotStart why "Generate token" is disabled; empty if it is allowed
+ * @param cannotStop why "Stop token generation" is disabled; empty if it is allowed
+ * @param cannotTakeOver why "Take over" is disabled; empty if it is allowed
  * @param challenge a takeover of this group by another host; empty if there is none
  * @param joining the hosts that are linking to this leader, or that finished linking in the last few minutes
  */
@@ -53,14 +53,14 @@ public record LeaderView(
 
     /**
      * A takeover of the group that this host leads. This host follows the takeover automatically only if it was down
-     * and most members already follow it. Otherwise an operator decides. Until then, {@code cannotStart} shows whether
-     * this host refuses changes.
+     * and most members already follow the new leader. Otherwise an operator decides. Until then, {@code cannotStart}
+     * shows whether this host refuses changes.
      *
      * @param by the id of the host that took over
      * @param name the name of that host
      * @param address the last known address of that host
      * @param generation the generation of the new group
-     * @param following the number of members that reported following the takeover
+     * @param following the number of members that report following the new leader
      * @param members the number of members, excluding this host
      */
     public record Challenge(HostId by, String name, String address, long generation, int following, int members) {}

@@ -16,8 +16,8 @@ public interface LinkParticipant {
     String module();
 
     /**
-     * Called on the leader to describe what the group already has, so that the joining host can omit it from its offer.
-     * The result is sent only to a host that has presented a valid token. Must not call other hosts.
+     * Called on the leader to describe what the group already has, so that the joining host can leave that data out of
+     * its offer. The result is sent only to a host that has presented a valid token. Must not call other hosts.
      *
      * @return at most 1 MiB, in a format that the module defines
      */
@@ -49,7 +49,7 @@ public interface LinkParticipant {
     /**
      * Called on the leader to merge an offer into the group, after the host is admitted but before it is notified.
      *
-     * @throws IOException if the offer cannot be merged; the link then fails and the host is removed again
+     * @throws IOException if the offer cannot be merged; the link then fails and the host is removed from the group
      */
     void accept(HostId host, byte[] offer, Actor actor) throws IOException;
 }

@@ -12,8 +12,8 @@ import org.bowline.api.operation.Operation.Status;
  *
  * @param follower whether this host is linked to a leader
  * @param leader the leader; empty unless this host is a follower
- * @param cannotLink why Link this device to another is disabled; empty if it is allowed
- * @param cannotUnlink why Unlink is disabled; empty if it is allowed
+ * @param cannotLink why "Link this device to another" is disabled; empty if it is allowed
+ * @param cannotUnlink why "Unlink" is disabled; empty if it is allowed
  * @param leaderLostSeconds how long the leader has been unreachable; empty if it is reachable or this host is not a
  *     follower
  * @param last the current or most recent link attempt; empty if there has been none since the agent started

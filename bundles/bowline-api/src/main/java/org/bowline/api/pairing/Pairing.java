@@ -50,14 +50,16 @@ public interface Pairing {
     }
 
     /**
-     * Implements Generate token: makes this host a leader that always has a valid token. Has no effect on a leader.
+     * Implements the "Generate token" action: makes this host a leader and keeps a valid token available. Has no effect
+     * on a leader.
      *
-     * <p>The host must be standalone or already a leader, with multi-node enabled and the installation mode airgap.
+     * <p>The host must be standalone or already a leader, with multi-node enabled and the installation mode set to
+     * {@code airgap}.
      */
     LeaderView startLeading(Actor actor) throws IOException;
 
     /**
-     * Implements Stop token generation: gives up the leader status and immediately invalidates the current token.
+     * Implements the "Stop token generation" action: gives up leadership and immediately invalidates the current token.
      *
      * <p>The host must not have followers or a cluster.
      */
@@ -87,8 +89,8 @@ public interface Pairing {
             throws RefusedException;
 
     /**
-     * Returns whether the group has recorded this host's link as confirmed. Until then, the leader may remove the host
-     * again.
+     * Returns whether the group has recorded this host's link as confirmed. Until then, the leader may still remove the
+     * host.
      */
     boolean isConfirmed();
 
@@ -105,8 +107,8 @@ public interface Pairing {
     void forget(HostId follower, Actor actor) throws IOException;
 
     /**
-     * Implements Take over: makes this follower the leader of the group's next generation, or lets a challenged leader
-     * reclaim the group.
+     * Implements the "Take over" action: makes this follower the leader of the group's next generation, or lets a
+     * challenged leader reclaim the group.
      *
      * <p>Either the leader must have been unreachable for 30 s, or another host must have taken over. The group must
      * not have a cluster that still has a quorum.
@@ -120,8 +122,8 @@ public interface Pairing {
     LinkView yield(Actor actor) throws IOException;
 
     /**
-     * Generates a new identity for this host, for use when its disk was cloned from another host. This host leaves the
-     * group without notifying the other members, because the original host may still be one of them. This host's
+     * Generates a new identity for this host, typically because its disk was cloned from another host. This host leaves
+     * the group without notifying the other members, because the original host may still be one of them. This host's
      * services then restart.
      *
      * @since 1.3

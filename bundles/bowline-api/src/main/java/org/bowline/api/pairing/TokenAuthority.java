@@ -8,7 +8,8 @@ import org.osgi.annotation.versioning.ConsumerType;
 /**
  * Lets a leader admit hosts that present reusable tokens, such as join tokens. A module registers this as a service.
  * The pairing module uses the highest-ranked service, and refuses reusable tokens if there is none. The pairing module
- * also enforces the linking rules, limits failed attempts, and passes on only the hex-encoded SHA-256 hash of a secret.
+ * also enforces the linking rules, limits failed attempts, and gives the service only the hex-encoded SHA-256 hash of
+ * each secret.
  *
  * <p>Called concurrently on the threads that serve other hosts. Must not block.
  */
@@ -21,7 +22,7 @@ public interface TokenAuthority {
     boolean knows(String name, String secretHash);
 
     /**
-     * Prepares one use of a token without changing anything. Called several times during a link.
+     * Prepares to redeem a token, without changing anything. Called several times during a link.
      *
      * @param retry whether the joining host already used this token in a link that it never confirmed
      * @throws RefusedException {@code JOIN_TOKEN_REFUSED} if the token cannot admit the host now
@@ -32,7 +33,8 @@ public interface TokenAuthority {
      * One use of a token.
      *
      * @param remaining the time until the token expires
-     * @param commit records the use; its changes and preconditions become part of the commit that admits the host
+     * @param commit the changes and preconditions that record the use; they become part of the commit that admits the
+     *     host
      */
     record Use(Duration remaining, Commit commit) {}
 }

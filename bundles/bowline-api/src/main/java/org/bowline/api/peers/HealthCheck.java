@@ -14,7 +14,7 @@ public interface HealthCheck {
     String name();
 
     /**
-     * Returns the tags, such as {@code storage}, by which operators can select this check in addition to its name.
+     * Returns the tags of this check, such as {@code storage}. Operators can select a check by name or by tag.
      *
      * @since 1.4
      */

@@ -8,8 +8,8 @@ import org.bowline.api.transport.Channel;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Opens channels to other hosts over any transport that reaches them. A channel is closed automatically when its peer
- * is no longer trusted for that protocol.
+ * Opens channels to other hosts over any available transport. A channel is closed automatically when its peer is no
+ * longer trusted for that protocol.
  *
  * <p>Thread-safe. Both methods block until the connection and the handshake are complete and the peer has accepted the
  * protocol by sending its first byte.
@@ -17,8 +17,8 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Peers {
     /**
-     * Opens a channel to a member. The candidates are the member's known endpoints, followed by the address from which
-     * it last connected, with the same ports. The endpoint that last worked is tried first.
+     * Opens a channel to a member. The candidates are the member's known endpoints, followed by the same ports at the
+     * address it last connected from. The endpoint that last worked is tried first.
      *
      * @throws IOException if no endpoint responds; the message lists each endpoint with its error
      */

@@ -11,8 +11,8 @@ import org.osgi.annotation.versioning.ProviderType;
  * log, does not survive a restart, and tolerates duplicate and lost messages.
  *
  * <p>The group module decides which hosts to connect to. Leaders act as failure detectors: a host is unreachable after
- * five seconds without a message, and is reachable again after three consecutive heartbeats, which are sent once a
- * second. Without a leader, each host detects failures itself.
+ * five seconds without a message, and is reachable again after three consecutive heartbeats (sent once a second).
+ * Without a leader, each host detects failures itself.
  *
  * <p>Thread-safe and non-blocking.
  */
@@ -49,8 +49,8 @@ public interface Presence {
     Map<HostId, PresenceReport> reports();
 
     /**
-     * Returns whether other hosts report that another machine with this host's key has taken its place in the group.
-     * This happens when a disk is cloned.
+     * Returns whether, according to other hosts, this host has been replaced by another machine with the same key. This
+     * happens when a disk is cloned.
      *
      * @since 1.3
      */
@@ -59,8 +59,8 @@ public interface Presence {
     }
 
     /**
-     * Marks this agent as a clone. It stays isolated until it stops, and other hosts learn its address. Only the group
-     * module calls this.
+     * Marks this agent as a clone. The agent stays isolated until shutdown, and other hosts learn its address. Only the
+     * group module calls this.
      *
      * @since 1.3
      */
@@ -70,8 +70,8 @@ public interface Presence {
      * Sets the hosts to connect to and the hosts whose reports are authoritative. Only the group module calls this.
      *
      * @param dial the hosts with which to keep a presence channel open. A follower connects to its leader, and a leader
-     *     connects to the other leaders and to members that it is not hearing from. Without a leader, a host connects
-     *     to all members
+     *     connects to the other leaders and to any member that has gone silent. Without a leader, a host connects to
+     *     all members
      * @param leaders the group's voters, excluding this host. Only they may report on other hosts; any other peer may
      *     report only on itself
      * @param detector whether this host detects unreachable hosts and forwards merged changes, as a leader does

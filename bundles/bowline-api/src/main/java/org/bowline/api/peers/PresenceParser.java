@@ -16,7 +16,7 @@ public final class PresenceParser<T> {
     private final String key;
     private final Function<String, Optional<T>> parse;
 
-    /** Keyed by array identity. An entry is cached for as long as presence references the array. */
+    /** Keyed by array identity. An entry is cached for as long as the presence table references the array. */
     private final Map<byte[], Optional<T>> parsed = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**

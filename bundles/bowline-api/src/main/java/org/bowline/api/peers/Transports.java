@@ -12,9 +12,9 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * The transports that this host offers and uses. A host connects over its preferred transport if the peer offers it,
- * and otherwise over another one.
+ * and falls back to another transport otherwise.
  *
- * <p>Thread-safe. Only {@link #prefer} blocks, on disk I/O.
+ * <p>Thread-safe. Only {@link #prefer} blocks, because it writes to disk.
  *
  * @since 1.1
  */
@@ -27,8 +27,8 @@ public interface Transports {
     Map<HostId, Set<String>> inUse();
 
     /**
-     * Sets the preferred transport, which survives a restart. New connections use it for every peer that is reachable
-     * over it. Outgoing connections over other transports are closed shortly afterwards and reopened on demand.
+     * Sets the preferred transport, which survives a restart. New connections use this transport whenever it can reach
+     * the peer. Outgoing connections over other transports are closed shortly afterwards and reopened on demand.
      * Incoming connections are not affected.
      *
      * @param transport one of the {@link #offered} transports

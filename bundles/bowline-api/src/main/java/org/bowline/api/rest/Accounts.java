@@ -14,8 +14,9 @@ import org.osgi.annotation.versioning.ProviderType;
  * actor is an admin. Every change and every refusal is audited. A role is {@code viewer}, {@code operator},
  * {@code deployer} or {@code admin}; an API token may also have the role {@code pull} or {@code metrics}.
  *
- * <p>Thread-safe. Reads never block, and changes block on disk I/O. A change to a group user also blocks, and can be
- * refused, like any {@link org.bowline.api.group.Group#commit commit}. Changing a user ends that user's sessions.
+ * <p>Thread-safe. Reads never block, and changes block on disk I/O. A change to a group user is a
+ * {@link org.bowline.api.group.Group#commit commit}, so it also waits for the group and can be refused. Changing a user
+ * ends that user's sessions.
  *
  * @since 1.1
  */
@@ -46,7 +47,7 @@ public interface Accounts {
     record UserRow(String name, String role, UserScope scope, boolean hidesGroupUser) {}
 
     /**
-     * A browser session on this host. Times are according to this host's clock.
+     * A browser session on this host. Timestamps come from this host's clock.
      *
      * @param id the session id, which is not secret
      * @param source the IP address from which the user signed in
@@ -57,7 +58,8 @@ public interface Accounts {
      * An API token without its secret value.
      *
      * @param expiresAt the expiry time according to this host's clock; empty if the token never expires
-     * @param inFile whether the token is defined in {@code etc/bowline.yaml}, and so can be revoked only there
+     * @param inFile whether the token is defined in {@code etc/bowline.yaml}, in which case it can be revoked only by
+     *     editing that file
      */
     record TokenRow(String id, String name, String role, Optional<Instant> expiresAt, boolean inFile) {}
 

@@ -20,7 +20,7 @@ public interface RemoteShell {
      * method returns.
      *
      * @param in the frames from the client
-     * @param out receives the frames for the client, and is flushed after each one
+     * @param out the stream to the client, which is flushed after each frame
      * @param user the name of the API token, for the audit log
      * @param role the role of the API token, such as {@code viewer}
      * @param source the client's IP address, for the audit log

@@ -29,8 +29,8 @@ public interface SiteCertificate {
      * @param ofSite true for the site's certificate, false for the host's own
      * @param names the DNS names and IP addresses for which the certificate is valid
      * @param sha256 the hex-encoded fingerprint
-     * @param inFiles whether {@code etc/tls} contains certificate files; if so, the certificate can be changed only
-     *     there
+     * @param inFiles whether {@code etc/tls} contains certificate files; if so, the certificate can be changed only by
+     *     replacing those files
      * @param problem why those files could not be installed
      */
     record View(

@@ -12,7 +12,7 @@ import org.bowline.api.identity.HostId;
 /**
  * A setting: its form, its values, and its state on each host.
  *
- * @param pid identifies the setting and the OSGi configuration that delivers it to other modules
+ * @param pid the id of the setting, and of the OSGi configuration that delivers it to other modules
  * @param name the display name
  * @param help a description of the setting
  * @param scope whether the setting is shared or host-local
@@ -69,8 +69,8 @@ public record Setting(
      * @param help a description of the field and its effect
      * @param many whether the field accepts multiple values
      * @param options the allowed values; empty if any value is allowed
-     * @param min the minimum of a number, or the minimum length of a text
-     * @param max the maximum of a number, or the maximum length of a text
+     * @param min the minimum value of a number, or the minimum length of a string
+     * @param max the maximum value of a number, or the maximum length of a string
      * @param defaults the values that apply while the field is not set
      * @param fixed why the field is read-only and where to change it; empty if it is editable
      */
@@ -114,7 +114,7 @@ public record Setting(
         /** The host has applied the setting. */
         @JsonProperty("applied")
         APPLIED,
-        /** The host has stored the setting, but is not allowed or not able to apply it to its operating system. */
+        /** The host has stored the setting, but is unable or not permitted to apply it to the operating system. */
         @JsonProperty("kept")
         KEPT,
         /** The host has not received the setting yet, or is unreachable. It will apply the setting automatically. */

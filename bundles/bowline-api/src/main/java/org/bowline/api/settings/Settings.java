@@ -20,7 +20,7 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Settings {
-    /** Shown instead of each secret. */
+    /** The placeholder that is shown in place of a secret. */
     String MASK = "********";
 
     /** A special revision that skips the conflict check and overwrites any value. */
@@ -37,8 +37,8 @@ public interface Settings {
      * applies the setting, which must not show or log the secrets. {@link #watch} reports when the values may have
      * changed.
      *
-     * @throws RefusedException {@code SETTING_UNKNOWN}, or {@code BEING_UPDATED} during the first minute after the
-     *     {@link SettingsForm} was unregistered; the latter applies to all methods that take a PID
+     * @throws RefusedException {@code SETTING_UNKNOWN}, or {@code BEING_UPDATED} if the {@link SettingsForm} was
+     *     unregistered less than a minute ago. Any method that takes a PID can throw the latter
      * @since 1.1
      */
     Map<String, List<String>> effective(String pid) throws RefusedException;

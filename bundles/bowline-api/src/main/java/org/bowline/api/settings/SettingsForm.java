@@ -69,8 +69,7 @@ public interface SettingsForm {
         /**
          * Returns a sentence that describes the problem to the user, or empty if the values are valid.
          *
-         * @param values the values by field id, only for fields that differ from their defaults; a secret is
-         *     represented by an opaque id
+         * @param values the non-default values by field id; a secret is represented by an opaque id
          */
         Optional<String> problem(Map<String, List<String>> values);
 

@@ -67,8 +67,8 @@ public interface Channel extends Closeable {
 
     /**
      * Reports how many bytes of the peer's messages are currently held in memory, replacing the previous value. The
-     * peers module limits the total across all hosts. When the limit is exceeded, it closes a channel of the host that
-     * uses the most memory.
+     * peers module limits the total across all hosts. When the limit is exceeded, it closes one of the channels to the
+     * host that is using the most memory.
      *
      * @throws IOException if this channel is evicted or already closed
      * @since 1.1

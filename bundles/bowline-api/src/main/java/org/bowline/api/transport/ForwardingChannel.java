@@ -13,7 +13,7 @@ import org.bowline.api.identity.HostId;
  * @since 1.2
  */
 public class ForwardingChannel implements Channel {
-    /** The channel that calls are forwarded to. */
+    /** The delegate. */
     protected final Channel channel;
 
     private final OutputStream output;

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Reads and writes length-prefixed messages, the framing used by most protocols. */
+/** Reads and writes length-prefixed messages. Most protocols use this framing. */
 public final class Frames {
     private static final int INITIAL_CAPACITY = 8 << 10; // bytes
 

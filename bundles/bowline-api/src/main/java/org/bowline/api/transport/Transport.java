@@ -23,9 +23,9 @@ public interface Transport {
     int port();
 
     /**
-     * Connects to a peer and waits for the handshake to complete. The peer is known to have accepted this host only
-     * after it has sent its first byte, because in TLS 1.3 the client's handshake finishes before the server has
-     * checked the client's certificate.
+     * Connects to a peer and waits for the handshake to complete. Only the peer's first byte confirms that it has
+     * accepted this host, because in TLS 1.3 the client's handshake finishes before the server has checked the client's
+     * certificate.
      *
      * @param endpoint an endpoint for this transport
      * @param expected the id that the peer must have

@@ -21,8 +21,8 @@ public class WrongKeyException extends IOException {
     }
 
     /**
-     * Returns whether the given host responded instead of the expected one. If that is the connecting host itself, both
-     * hosts have the same address and the connection was not intercepted.
+     * Returns whether the given host responded instead of the expected one. If the connecting host reached itself, the
+     * cause is a duplicate address, not an intercepted connection.
      *
      * @since 1.3
      */

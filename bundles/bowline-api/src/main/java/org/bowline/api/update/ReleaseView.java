@@ -17,7 +17,7 @@ import org.bowline.api.content.Digest;
  * @param signedBy the trusted publisher whose signature is valid; empty if there is none
  * @param keys the ids of the keys that the release claims to be signed with
  * @param parts the features in the release
- * @param refused why this host would refuse to install the release; empty if it would install it
+ * @param refused why this host would refuse to install the release; empty if the release is acceptable
  */
 public record ReleaseView(
         Digest digest,

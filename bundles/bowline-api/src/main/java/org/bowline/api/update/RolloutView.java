@@ -37,7 +37,7 @@ public record RolloutView(
         /** Hosts are being updated, wave by wave. */
         @JsonProperty("running")
         RUNNING,
-        /** An operator paused the rollout. Hosts that have started finish their update, and no others start. */
+        /** An operator paused the rollout. Updates that are in progress finish, but no new ones start. */
         @JsonProperty("paused")
         PAUSED,
         /** Too many hosts failed. The rollout waits for an operator to resume it or roll it back. */

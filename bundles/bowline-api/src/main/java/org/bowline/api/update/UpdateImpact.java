@@ -10,7 +10,7 @@ public enum UpdateImpact {
     /** Modules that depend on the updated module also restart automatically, within seconds. */
     @JsonProperty("warm")
     WARM,
-    /** The whole agent restarts from a new installation directory, on a trial basis. */
+    /** The whole agent restarts from a new installation directory and runs on trial. */
     @JsonProperty("cold")
     COLD
 }

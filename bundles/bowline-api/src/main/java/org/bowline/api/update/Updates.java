@@ -68,7 +68,8 @@ public interface Updates {
      * Like {@link #start(Digest, int, Actor)}, but with the given hosts as canaries.
      *
      * @param first the hosts to update before all others; if empty, Bowline selects one
-     * @throws org.bowline.api.RefusedException additionally {@code HOST_UNKNOWN} or {@code PEER_UNREACHABLE}
+     * @throws org.bowline.api.RefusedException {@code HOST_UNKNOWN} or {@code PEER_UNREACHABLE}, in addition to the
+     *     other overload's refusals
      * @since 1.1
      */
     String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException;
@@ -86,7 +87,7 @@ public interface Updates {
     String remove(String name, Actor actor) throws IOException;
 
     /**
-     * Pauses the rollout, so that no further host starts updating. Has no effect if it is already paused.
+     * Pauses the rollout, so that no more hosts start updating. Has no effect if it is already paused.
      *
      * @throws org.bowline.api.RefusedException {@code NO_ROLLOUT} if no rollout is in progress
      */
@@ -96,8 +97,8 @@ public interface Updates {
     void resume(Actor actor) throws IOException;
 
     /**
-     * Returns all hosts to the versions that they ran before the current rollout or, if none is in progress, before the
-     * last successful one. Each further call reverts one more rollout, up to ten.
+     * Reverts all hosts to the versions they ran before the current rollout or, if none is in progress, before the last
+     * successful one. Each subsequent call reverts one more rollout, up to ten.
      *
      * @return the id of the rollout that performs the rollback
      * @throws org.bowline.api.RefusedException {@code NO_ROLLOUT} if there is nothing to roll back, {@code NO_WAY_BACK}

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A text representation of a bundle's exported packages as bnd sees them. Each element is on its own line, indented
- * under its parent. A line contains the element's type, the version increments required for adding and for removing it,
- * and its name.
+ * under its parent. A line contains the element's type, the version increments required to add and to remove the
+ * element, and its name.
  */
 final class Listing {
     private static final List<String> HEADERS = List.of("Bundle-SymbolicName", "Bundle-Version");

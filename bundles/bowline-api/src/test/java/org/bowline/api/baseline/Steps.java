@@ -20,7 +20,7 @@ final class Steps {
 
     private Steps() {}
 
-    /** Returns a message with a fix for each version that is too low, or an empty list if all versions are correct. */
+    /** Returns a message and a suggested fix for each version that is too low, or an empty list if there are none. */
     static List<String> missing(List<String> before, List<String> after) throws IOException {
         Tree older = Listing.read(before);
         Tree newer = Listing.read(after);
@@ -58,7 +58,7 @@ final class Steps {
                         SOURCES + info.packageName.replace('.', '/'));
     }
 
-    /** Returns the package versions in the form in which bnd reads them from a manifest. */
+    /** Returns the package versions in the format that bnd reads from a manifest. */
     private static Parameters exports(Tree bundle) {
         Parameters exports = new Parameters();
         for (Tree part : bundle.get("<api>").getChildren()) {

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * Stores the audit log heads that members have published, in {@code heads.json}. For example:
  * {@code {"v":1,"heads":{"<host id>":[{"number":7,"hash":"…","heard":"…","missed":false}]}}}.
  *
- * <p>The heads of up to {@value #MAX_FORMER_MEMBERS} former members are retained, so that a host that is linked again
- * is checked against its earlier heads. This host's own heads are stored too, to detect a log that was rewritten while
- * the agent was down.
+ * <p>The heads of up to {@value #MAX_FORMER_MEMBERS} former members are retained, so that a host that rejoins can be
+ * checked against its earlier heads. This host's own heads are stored too, to detect a log that was rewritten while the
+ * agent was down.
  *
  * <p>Thread-safe. Only {@link #load} and {@link #save} block on disk I/O.
  */
@@ -124,7 +124,9 @@ public final class AuditHeads {
         return heads.getOrDefault(host, List.of());
     }
 
-    /** Marks the heads that verification did not find. They are retained so that later checks also report them. */
+    /**
+     * Marks the heads that were not found during verification. They are retained so that later checks also report them.
+     */
     public synchronized void missed(HostId host, Collection<AuditHead> notFound) {
         if (notFound.isEmpty() || !heads.containsKey(host)) {
             return;

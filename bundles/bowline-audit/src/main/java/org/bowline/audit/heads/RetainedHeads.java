@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Selects which of a host's heads to retain: the newest one, older ones at exponentially increasing distances (a factor
- * of four apart), and some of those that verification did not find. A jump of more than {@value #JUMP} lines, which is
+ * of four apart), and some that were not found during verification. A jump of more than {@value #JUMP} lines, which is
  * more than a log can hold, starts a new series. As a result, a forged line number cannot evict earlier heads, no
  * matter how large it is.
  */

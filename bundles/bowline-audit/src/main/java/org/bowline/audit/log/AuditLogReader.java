@@ -35,7 +35,7 @@ public final class AuditLogReader {
 
     /**
      * Reads the newest lines without scanning the whole log, and skips lines that cannot be parsed. Lines are ordered
-     * by timestamp even if the clock was set back, because a reader that pages by time would otherwise miss some.
+     * by timestamp even if the clock was set back, because a caller that pages by time would otherwise miss lines.
      *
      * @param before the exclusive upper bound of the timestamps, in milliseconds
      * @param after the inclusive lower bound of the timestamps, in milliseconds

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * Thread-safe. Calls block on disk I/O.
  *
  * <p>The log records its own failures as soon as it becomes writable again. An incomplete line left by a crash is
- * truncated, a file that was modified externally is left untouched and a new one is started, and lines that could not
- * be written are counted. A small reserve file is released when the disk fills up, so that the first lost line is
- * recorded immediately and is still visible after a restart.
+ * truncated. A file that was modified externally is left untouched, and a new one is started. Lines that could not be
+ * written are counted. A small reserve file is released when the disk fills up, so that the first lost line is recorded
+ * immediately and is still visible after a restart.
  */
 public final class ChainLog implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ChainLog.class);
@@ -93,7 +93,7 @@ public final class ChainLog implements Closeable {
         }
     }
 
-    /** Opens the log if necessary and writes pending events, including a gap. If this fails, the next call retries. */
+    /** Opens the log if necessary and writes any pending events and gap. If this fails, the next call retries. */
     public synchronized void repair() {
         try {
             ensureOpen();
@@ -157,7 +157,7 @@ public final class ChainLog implements Closeable {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         if (gap == null) {
             LOG.error(
-                    "Cannot write the audit log in {}; events are only counted until it is writable again",
+                    "Cannot write the audit log in {}; events will be counted but not stored until it is writable",
                     files.directory(),
                     e);
             gap = LostLines.begin(now, cause(e));

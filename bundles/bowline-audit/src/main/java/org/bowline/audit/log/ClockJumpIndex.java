@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Indexes the positions in a log file at which the clock was set back. They divide the file into runs of lines in
- * timestamp order. The file is scanned incrementally. Thread-safe.
+ * Indexes the positions in a log file at which the clock was set back. These positions divide the file into runs, each
+ * of which is in timestamp order. The file is scanned incrementally. Thread-safe.
  */
 final class ClockJumpIndex {
     private static final String MARK = "\"time\":\"";

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 
 /**
- * Manages the log directory and its files, which only their owner can access. Each file is named {@code <number of the
- * first line, 16 digits>.jsonl}.
+ * Manages the log directory and its files, which are accessible only to their owner. Each file is named {@code <number
+ * of the first line, 16 digits>.jsonl}.
  */
 record LogFiles(Path directory) {
     private static final Pattern NAME = Pattern.compile("[0-9]{16}\\.jsonl");

@@ -20,8 +20,8 @@ record LogTail(long number, String hash, long time, long torn) {
     static final LogTail EMPTY = new LogTail(0, LineCodec.NO_LINE, 0, 0);
 
     /**
-     * Finds the last line. A complete but malformed line is counted and kept: a crash cannot produce one, so
-     * verification should report it.
+     * Finds the last line. A complete but malformed line is counted and kept so that verification can report it,
+     * because a crash cannot produce such a line.
      *
      * @param files the log files, oldest first
      */

@@ -13,13 +13,14 @@ import org.bowline.api.audit.AuditEvent;
 
 /**
  * Prevents a flood of refusals or failures from rotating older entries out of the log. The first such event is written
- * immediately. Identical events (same actor, via, action, subject, outcome and cause) in the next ten seconds are only
- * counted, and the count is written as one line. If more than {@value #MAX_DISTINCT} events in that window differ only
- * in actor or subject, the rest share one count, attributed to the system. Successful actions are always written.
+ * immediately. Identical events (same actor, via, action, subject, outcome and cause) in the next ten seconds are
+ * counted instead, and the count is written as one line. If more than {@value #MAX_DISTINCT} events in that window
+ * differ only in actor or subject, the remainder are combined into a single count that is attributed to the system.
+ * Successful actions are always written.
  *
  * <p>An attacker can vary the actor and subject for days, so each kind of event (action, outcome and cause) is also
  * limited to {@value #MAX_PER_HOUR} individual lines per hour and {@value #MAX_PER_DAY} per day. Further events are
- * counted, with one line every ten minutes. Each kind therefore produces fewer than 600 lines per day. Pending counts
+ * summarised in one line every ten minutes. Each kind therefore produces fewer than 600 lines per day. Pending counts
  * are lost if the agent is killed. Thread-safe.
  */
 public final class RepeatFilter {

@@ -19,9 +19,9 @@ import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.connection.ConnectionDeadlines.Deadline;
 
 /**
- * The server side of {@code audit/1}. Buffers one page or one file block per channel. Each peer may run at most one
- * full read and two page requests concurrently. A channel is closed if a response takes longer than a well-behaved
- * client would wait.
+ * The server side of {@code audit/1}. Buffers one page or one file block per channel. Each peer may run up to one full
+ * read and two page requests at a time. A channel is closed if a response takes longer than a well-behaved client would
+ * wait.
  */
 public final class AuditResponder {
     /** The protocol name. */

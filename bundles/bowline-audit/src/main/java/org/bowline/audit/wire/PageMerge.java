@@ -14,7 +14,7 @@ import org.bowline.api.identity.HostId;
 /**
  * Merges lines from many hosts as they arrive, keeping at most the requested number of lines and
  * {@value #MAX_CHARACTERS} characters. If a host's response was truncated, the page ends at that point, so that the
- * next page skips no lines. Thread-safe.
+ * next page does not skip any lines. Thread-safe.
  */
 public final class PageMerge {
     static final long MAX_CHARACTERS = 4 << 20;
@@ -84,7 +84,7 @@ public final class PageMerge {
         missing.put(host, cause);
     }
 
-    /** Returns the time before which no more lines are needed, or empty if the page is not full yet. */
+    /** Returns the timestamp of the oldest line that is still needed, or empty if the page is not full yet. */
     public synchronized Optional<Instant> oldestNeeded() {
         return lines.size() < maxLines
                 ? Optional.empty()

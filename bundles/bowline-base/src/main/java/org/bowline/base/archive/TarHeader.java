@@ -22,7 +22,7 @@ public final class TarHeader {
     /** Like {@link #LONG_NAME}, but for the target of a link. */
     static final char LONG_LINK = 'K';
 
-    /** In an old GNU sparse map block, the offset of the flag that indicates whether another block follows. */
+    /** The offset of the continuation flag in an old GNU sparse map block. */
     static final int SPARSE_MAP_CONTINUES_AT = 504;
 
     /** A GNU extension header whose content is the long name of the next member. */

@@ -17,8 +17,8 @@ import org.bowline.base.io.BulkInputStream;
  * Reads a tar archive in the ustar, GNU or pax format from an untrusted source.
  *
  * <p>Use {@link #next} to unpack an archive. It accepts only files and directories whose paths stay within the target
- * directory. Unlike common tar libraries, it also rejects duplicate paths, too many members, and data after the
- * end-of-archive marker. Use {@link #nextEntry} to inspect an archive without unpacking it.
+ * directory. Unlike common tar libraries, it also rejects duplicate paths, an excessive number of members, and data
+ * after the end-of-archive marker. Use {@link #nextEntry} to inspect an archive without unpacking it.
  *
  * <p>The work is proportional to the bytes read: sparse files are never expanded. Not thread-safe.
  */
@@ -77,8 +77,7 @@ public final class TarReader {
 
     /**
      * @param in the archive, positioned at its first byte; the caller closes it
-     * @param refusal creates the exception for a rejected archive from a phrase that describes the problem, such as "is
-     *     truncated"
+     * @param refusal creates the exception to throw, given a description of the problem such as "is truncated"
      */
     public TarReader(InputStream in, Function<String, ? extends IOException> refusal) {
         this(in, refusal, PATH.asMatchPredicate());
@@ -120,8 +119,8 @@ public final class TarReader {
     }
 
     /**
-     * Returns the next member of any type and with any path, or empty at the end. Skips any unread content of the
-     * previous member. The caller limits the number of members.
+     * Returns the next member regardless of its type or path, or empty at the end. Skips any unread content of the
+     * previous member. The caller must limit the number of members.
      */
     public Optional<Entry> nextEntry() throws IOException {
         Map<String, String> extended = new HashMap<>(); // by pax keyword
@@ -283,7 +282,7 @@ public final class TarReader {
         } catch (EOFException e) {
             throw refusal.apply("is truncated");
         }
-        // The padding is read, not skipped, so that a caller that reads every member can hash the whole stream.
+        // Read the padding instead of skipping it, so that a caller that reads every member can hash the whole stream.
         require(in.readNBytes(padding).length == padding, "is truncated");
         contentEnd += padding;
         position = contentEnd;

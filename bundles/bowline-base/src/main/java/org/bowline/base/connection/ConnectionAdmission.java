@@ -20,7 +20,7 @@ public final class ConnectionAdmission<C> {
     private final Map<InetAddress, Integer> admitted = new HashMap<>(); // guarded by this
 
     /**
-     * @param halfOpen the maximum number of unauthenticated connections; one address may use half of them
+     * @param halfOpen the maximum number of unauthenticated connections; a single address may use up to half
      * @param perAddress the maximum number of connections per address
      * @param address returns the peer's address, even after the connection has closed
      * @param known see {@link HalfOpenConnections}

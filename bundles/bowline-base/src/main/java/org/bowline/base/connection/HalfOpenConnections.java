@@ -19,7 +19,8 @@ import java.util.function.Predicate;
  *
  * <p>Connections from unknown addresses are evicted first, starting with the oldest one from the address that has the
  * most connections. The last remaining connection from an address is protected for one second, which is enough for a
- * legitimate handshake. A burst of connections, such as after a power cut, is therefore served in order of arrival.
+ * legitimate handshake. A burst of connections (after a power cut, for example) is therefore served in order of
+ * arrival.
  *
  * <p>Thread-safe.
  *
@@ -44,7 +45,7 @@ public final class HalfOpenConnections<C> {
     private final Map<C, Slot> slots = new LinkedHashMap<>(); // guarded by this, oldest first
 
     /**
-     * @param maxConnections the maximum number of connections; one address may use half of them
+     * @param maxConnections the maximum number of connections; a single address may use up to half
      * @param known tests whether an address has authenticated before or belongs to an expected peer. It is called with
      *     this object's lock held, so it must not wait for another caller of this object
      * @param close closes an evicted connection; called on the thread that adds the new one

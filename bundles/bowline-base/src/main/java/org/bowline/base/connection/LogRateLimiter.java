@@ -20,7 +20,7 @@ public final class LogRateLimiter {
         this.last = new AtomicLong(nanos.getAsLong() - INTERVAL);
     }
 
-    /** Returns whether a warning may be logged now. Among concurrent callers, only one gets true. */
+    /** Returns whether a warning may be logged now. If threads call this concurrently, only one is allowed to log. */
     public boolean allows() {
         long now = nanos.getAsLong();
         long before = last.get();

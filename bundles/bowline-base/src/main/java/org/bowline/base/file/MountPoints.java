@@ -18,7 +18,8 @@ public final class MountPoints {
     private MountPoints() {}
 
     /**
-     * Returns a mount point at or under an existing directory, or empty if there is none or {@code /proc} is missing.
+     * Returns a mount point at or under an existing directory. Returns empty if there is none, or if {@code /proc} is
+     * missing.
      */
     public static Optional<String> within(Path directory) throws IOException {
         return find(directory.toRealPath() + "/", false);

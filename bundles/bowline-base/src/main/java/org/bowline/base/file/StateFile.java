@@ -174,8 +174,8 @@ public final class StateFile {
     }
 
     /**
-     * Repairs the file's permissions. A careless chmod, or copying the directory, may have exposed the file to other
-     * users or locked out its owner.
+     * Repairs the file's permissions. A careless chmod or directory copy may have exposed the file to other users or
+     * locked out its owner.
      */
     private static void restrictToOwner(Path file) {
         try {
@@ -211,7 +211,7 @@ public final class StateFile {
         FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(FILE_PERMISSIONS);
         AtomicFiles.replace(path, out -> out.write(bytes), mode);
         try {
-            AtomicFiles.write(copy, out -> out.write(bytes), false, mode); // not synced: only needed much later
+            AtomicFiles.write(copy, out -> out.write(bytes), false, mode); // not synced; it is not needed soon
         } catch (IOException e) {
             LOG.debug("Cannot write the backup copy of {}", path, e);
             Files.deleteIfExists(copy); // an outdated copy must never be restored

@@ -43,7 +43,7 @@ public final class Sha256 {
     /**
      * Copies bytes from one stream to another, and returns their hex-encoded hash.
      *
-     * @param maxBytes the number of bytes to copy, unless the stream ends first
+     * @param maxBytes the maximum number of bytes to copy
      */
     public static String copy(InputStream in, long maxBytes, OutputStream out) throws IOException {
         DigestOutputStream hashed = new DigestOutputStream(out, digest());

@@ -19,9 +19,9 @@ public enum InstallPhase {
     INSTALLING,
     /** The features are installed and must pass the health gate. */
     GATE,
-    /** The health gate has passed. The installer is waiting for the verdict, or is monitoring the accepted update. */
+    /** The health gate was passed. The installer is waiting for the verdict or monitoring the accepted update. */
     INSTALLED,
-    /** The update was accepted and monitoring has finished. It is now the fallback for future rollbacks. */
+    /** The update was accepted and monitoring has finished. The update is now the fallback for future rollbacks. */
     WATCHED,
     /** The installer is rolling back to the fallback set. */
     RETURNING,

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param features the complete set of installer-managed features that the agent should have
  * @param repositories the {@code mvn:} URLs of the additional feature repositories that provide these features
  * @param bundles the OSGi bundles that must be active afterwards
- * @param home the installation directory that the agent should run from; empty for any
+ * @param home the installation directory that the agent should run from; empty if any will do
  * @param trial how long a new installation may take to become healthy
  */
 public record InstallRequest(
@@ -73,17 +73,17 @@ public record InstallRequest(
         return file;
     }
 
-    /** Returns the id of a request, even if the rest of it is invalid. */
+    /** Returns the id of a request, even if the request is otherwise invalid. */
     public static String idOf(Properties file) {
         return file.getProperty("id", "").strip();
     }
 
-    /** Returns the installation directory of a request, even if the rest of it is invalid. */
+    /** Returns the installation directory of a request, even if the request is otherwise invalid. */
     public static String installationOf(Properties file) {
         return file.getProperty("home", "").strip();
     }
 
-    /** Returns the repositories of a request, even if the rest of it is invalid. */
+    /** Returns the repositories of a request, even if the request is otherwise invalid. */
     public static Set<String> repositoriesOf(Properties file) {
         return SpaceSeparatedList.parse(file.getProperty("repositories", ""));
     }

@@ -11,7 +11,7 @@ import java.util.Properties;
  * @param since when the current phase started
  * @param features the features that are currently installed
  * @param fallback the last committed set of features
- * @param attempts the number of attempts made at the current task
+ * @param attempts how many times the current task has been attempted
  */
 public record InstallerState(
         String requestId,

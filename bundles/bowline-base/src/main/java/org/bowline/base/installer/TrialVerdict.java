@@ -3,7 +3,8 @@ package org.bowline.base.installer;
 import java.util.Properties;
 
 /**
- * The decision by {@code bowline-update} on whether an installed update works, stored in the file {@link #FILE}.
+ * Records whether {@code bowline-update} considers an installed update to be working. It is stored in the file
+ * {@link #FILE}.
  *
  * @param requestId the id of the install request
  * @param keep whether to keep the update

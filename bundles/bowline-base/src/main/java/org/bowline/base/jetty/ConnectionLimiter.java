@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of connections to a Jetty server. Each open connection uses about 100 KiB of a small heap, but
- * costs the client nothing. Until a connection is {@linkplain #protect protected}, it is one of the
+ * Limits the number of connections to a Jetty server. Each open connection uses about 100 KiB of the agent's small heap
+ * but costs the client nothing. Until a connection is {@linkplain #protect protected}, it is one of the
  * {@link HalfOpenConnections} and can be evicted in favour of a new one. Register the limiter with both the connector
  * and its selector manager.
  *
@@ -102,8 +102,8 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
     }
 
     /**
-     * Protects the connection that carries an authorised request from eviction, and gives its address priority from now
-     * on.
+     * Protects a connection from eviction because it carries an authorised request. From then on, connections from the
+     * same address have priority.
      */
     public void protect(SocketChannelEndPoint socket, String owner) {
         if (socket.getRemoteSocketAddress() instanceof InetSocketAddress source) {
@@ -113,7 +113,7 @@ public final class ConnectionLimiter implements SelectorManager.AcceptListener, 
             boolean fits = !owners.containsKey(socket.getChannel())
                     && owners.size() < maxProtected
                     && Collections.frequency(owners.values(), owner) < maxPerOwner;
-            if (fits && anonymous.leave(socket.getChannel())) { // leave() fails if it was just closed
+            if (fits && anonymous.leave(socket.getChannel())) { // leave() fails if the channel just closed
                 owners.put(socket.getChannel(), owner);
             }
         }

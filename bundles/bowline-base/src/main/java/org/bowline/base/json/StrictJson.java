@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /**
  * A strict parser for untrusted JSON, such as releases and pasted tokens. It limits length and depth, and rejects
- * missing, null and duplicate fields as well as trailing data. Unknown fields are ignored.
+ * trailing data and any field that is missing, null or duplicated. Unknown fields are ignored.
  */
 public final class StrictJson {
     /** The maximum size of a document in bytes. */

@@ -31,7 +31,7 @@ public final class NetworkCards {
                     + "|(podman|nerdctl|virbr|lxcbr|lxdbr|incusbr|cbr)\\d+|kube-.+|flannel.+|cali\\p{XDigit}{11}|.+\\.calico|tunl0"
                     + "|cilium_.+|weave|ovn-k8s-.+|antrea-.+|nodelocaldns|vrrp6?\\..+");
 
-    /** These interfaces are usually the host's end of a container's link, or hold a service address. */
+    /** These interfaces are usually either the host side of a container's link or the holder of a service address. */
     private static final Pattern VIRTUAL_NAME = Pattern.compile("(veth|dummy).*");
 
     /** If the host is itself a container, its uplink is a veth that can be recognised only by its name. */

@@ -9,8 +9,8 @@ public final class AgentRestart {
     private AgentRestart() {}
 
     /**
-     * Returns whether the launcher will start the agent again as soon as it exits: to try a new version, to roll a
-     * version back, or because a restart was requested.
+     * Returns whether the launcher will start the agent again as soon as it exits. This is the case for a trial of a
+     * new version, a rollback or a requested restart.
      *
      * @param data the agent's data directory
      */

@@ -5,7 +5,7 @@ import java.nio.file.FileSystemException;
 
 /** Helps modules report consistently that the agent is not allowed to change the operating system. */
 public final class HostManagement {
-    /** The fix for any error that is caused by {@code system.apply} being off, or by the agent not running as root. */
+    /** The fix for errors that occur because {@code system.apply} is off or the agent is not running as root. */
     public static final String FIX =
             "Run \"bowline manage-host\" as root on the host. If you installed from the tar.gz,"
                     + " set system.apply: true in etc/bowline.yaml and run the agent as root.";

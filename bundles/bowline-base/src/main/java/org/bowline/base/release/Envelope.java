@@ -36,7 +36,7 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
     /**
      * One signature.
      *
-     * @param keyid the id of the key that supposedly made the signature
+     * @param keyid the id of the key that the signature claims to be from
      * @param sig the signature of {@link #toSign}
      */
     public record Signature(String keyid, byte[] sig) {
