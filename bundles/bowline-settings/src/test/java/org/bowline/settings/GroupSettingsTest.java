@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests shared settings, which are changed on a leader, replicated, and protected from lost updates. */
+/** Tests changing shared settings on a leader, replicating them, and preventing lost updates. */
 class GroupSettingsTest {
     private static final String NTP = "bowline.ntp";
     private static final String PROXY = "bowline.proxy";

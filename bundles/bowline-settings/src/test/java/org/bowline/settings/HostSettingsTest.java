@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests host-local settings, and what happens to shared settings when a host joins or leaves a group. */
+/** Tests host-local settings, and how joining or leaving a group affects shared settings. */
 class HostSettingsTest {
     private static final String HOST = "bowline.host";
     private static final String NTP = "bowline.ntp";

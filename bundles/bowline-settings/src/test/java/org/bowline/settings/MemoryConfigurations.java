@@ -11,7 +11,7 @@ import org.bowline.settings.host.Configurations;
 /** An in-memory replacement for one host's Configuration Admin. */
 final class MemoryConfigurations implements Configurations {
     final Map<String, Map<String, Object>> byPid = new ConcurrentHashMap<>();
-    volatile Optional<IOException> fault = Optional.empty(); // thrown by every put
+    volatile Optional<IOException> fault = Optional.empty(); // if set, every put throws this exception
 
     MemoryConfigurations() {
         byPid.put("org.ops4j.pax.logging", Map.of("log4j2.logger.bowline.level", "INFO"));

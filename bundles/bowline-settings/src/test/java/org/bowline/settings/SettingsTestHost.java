@@ -85,7 +85,7 @@ final class SettingsTestHost implements AutoCloseable {
         }
     }
 
-    /** Runs an action once on the module's thread, immediately after that thread's next read of the group view. */
+    /** Runs an action once on the module's thread, right after the thread next reads the group view. */
     void afterNextGroupRead(Callable<?> act) {
         afterNextGroupRead.set(act);
     }

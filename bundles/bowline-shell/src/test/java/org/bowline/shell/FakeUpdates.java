@@ -75,13 +75,13 @@ public final class FakeUpdates implements Updates {
                 Optional.of(new Reason(Refusal.CONTENT_NOT_HERE, "The release is still syncing")));
     }
 
-    /** Returns an entry of the rollout history. */
+    /** Returns a rollout history entry. */
     public static UpdatesView.HistoryEntry ordered(long number, String title, String outcome) {
         Actor ann = new Actor("ann", "rest");
         return new UpdatesView.HistoryEntry(number, title, List.of(KEY), ann, THEN, outcome);
     }
 
-    /** Sets the state of the rollout with the given id. The host beta is the canary. */
+    /** Sets the state of the rollout with the given id. The canary is the host named beta. */
     public void setRollout(String id, RolloutView.State state, HostRollout.State canary, Optional<String> reason) {
         HostRollout other = new HostRollout(FakePairing.OTHER, "beta", 0, canary, reason, THEN);
         HostRollout.State own = canary == HostRollout.State.DONE ? HostRollout.State.DONE : HostRollout.State.WAITING;

@@ -186,7 +186,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
     }
 
     /**
-     * Wakes the installer. If the wake-up service is unavailable, the installer finds the request file by polling
+     * Wakes the installer. If the wake-up service is unavailable, the installer's polling picks up the request file
      * within ten seconds.
      */
     private void wakeInstaller() {

@@ -9,8 +9,8 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * The {@code bowline.publishers} setting, which restricts the installed publisher keys that the group trusts. Releases
- * are verified again when it changes. Thread-safe.
+ * The {@code bowline.publishers} setting, which restricts which of the installed publisher keys the group trusts.
+ * Releases are verified again whenever the setting changes. Thread-safe.
  */
 @Component(
         service = {PublisherAllowList.class, SettingsForm.class},
@@ -50,7 +50,7 @@ public final class PublisherAllowList implements SettingsForm {
         keys = List.of(config.keys());
     }
 
-    /** Returns the ID prefixes of the trusted keys. An empty list trusts all installed keys. */
+    /** Returns the ID prefixes of the trusted keys. An empty list means that all installed keys are trusted. */
     List<String> keys() {
         return keys;
     }

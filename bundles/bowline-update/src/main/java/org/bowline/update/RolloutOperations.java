@@ -19,7 +19,9 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Exposes each rollout seen since this module started as an operation with one step per host. Thread-safe. */
+/**
+ * Exposes rollouts as operations with one step per host, covering all rollouts since this module started. Thread-safe.
+ */
 @Component(immediate = true) // so that rollouts are recorded even while the service is unused
 public final class RolloutOperations implements Operations {
     private static final int MAX_OPERATIONS = 20;

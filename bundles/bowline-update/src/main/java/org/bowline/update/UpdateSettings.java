@@ -37,7 +37,7 @@ public @interface UpdateSettings {
 
     @AttributeDefinition(
             name = "Agent trial timeout (seconds)",
-            description = "A new agent version is rolled back if it is not healthy within this time after it starts.",
+            description = "A new agent version is rolled back if it is not healthy within this time of starting.",
             min = "30")
     int trial_seconds() default 90;
 

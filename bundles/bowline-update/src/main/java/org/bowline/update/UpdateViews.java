@@ -91,7 +91,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 ? new Reason(Refusal.NO_PUBLISHER_KEY, "No *.pem file in etc/publishers contains a key")
                 : new Reason(
                         Refusal.PUBLISHER_UNKNOWN,
-                        "The Trusted publishers setting excludes every key installed on this host: "
+                        "The \"Trusted publishers\" setting excludes every key installed on this host: "
                                 + publishers.barred().stream()
                                         .map(Publishers.Publisher::name)
                                         .collect(Collectors.joining(", ")));
@@ -276,8 +276,8 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     private static List<String> notes(boolean wayBack) {
         List<String> notes = new ArrayList<>();
         notes.add("Links, content, settings, users and keys are not affected.");
-        notes.add("A host rolls back automatically if the update fails on it."
-                + " The rollout stops if more hosts fail than allowed.");
+        notes.add("A host rolls back automatically if its update fails."
+                + " The rollout stops if the failure limit is exceeded.");
         if (!wayBack) {
             notes.add("This release cannot be rolled back, because the current version cannot read its data.");
         }

@@ -54,7 +54,7 @@ class ReleaseSequenceTest {
         Digest older = fleet.share(next("0.1.4", 4));
         String detail = refused(Refusal.RELEASE_OLDER, () -> host.updates().start(older, 0, ADMIN))
                 .detail();
-        assertThat(detail).contains("bowline 0.1.4", "sequence 4", "0.1.5", "sequence 5");
+        assertThat(detail).contains("bowline 0.1.4", "sequence number 4", "0.1.5", "sequence number 5");
         assertThat(host.updates().plan(older).refused().map(Reason::refusal)).contains(Refusal.RELEASE_OLDER);
         assertThat(host.installer.orders()).hasSize(1);
 
@@ -102,7 +102,7 @@ class ReleaseSequenceTest {
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
         assertThat(leader.lane(host).state()).isEqualTo(HostRollout.State.REFUSED);
         assertThat(leader.rollout().reason().orElseThrow())
-                .contains("edge-2", "bowline 0.1.4", "sequence 4", "sequence 5");
+                .contains("edge-2", "bowline 0.1.4", "sequence number 4", "sequence number 5");
         assertThat(host.installer.features()).isEqualTo(BUILT_IN);
         assertThat(leader.installer.orders()).isEmpty();
 

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.bowline.settings.form.FormValues;
 
 /**
- * Sets DNS servers and search domains, through a drop-in file if the host uses systemd-resolved, and otherwise in
- * {@code resolv.conf}. Resolvers use only the first few servers in that file, so it is replaced entirely. The original
- * is backed up, and restored when the setting is cleared.
+ * Sets DNS servers and search domains, using a drop-in file if the host runs systemd-resolved, or {@code resolv.conf}
+ * otherwise. Resolvers use only the first few servers in {@code resolv.conf}, so the whole file is replaced. The
+ * original is backed up, and restored when the setting is cleared.
  */
 record NameServers(SystemRoot root) implements SystemDriver {
     static final String RESOLVED = "/etc/systemd/resolved.conf.d/bowline.conf";

@@ -2,7 +2,7 @@ package org.bowline.settings.system;
 
 import java.io.IOException;
 
-/** Thrown when a setting is not applied yet, but will be applied automatically. */
+/** Thrown when a setting has not been applied yet, but will be applied automatically later. */
 public final class PendingException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -23,7 +23,7 @@ import org.bowline.settings.files.SecureFolder;
 
 /**
  * A user's {@code .ssh} directory. The user can modify it while root is writing to it, so all operations are relative
- * to one open handle and never follow links. This prevents redirection to other users' files.
+ * to one open handle and never follow links. This stops the user from redirecting a write to another user's files.
  */
 final class SshFolder implements Closeable {
     static final String NAME = ".ssh";

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.bowline.settings.form.FormValues;
 
 /**
- * Applies one setting to this host. It is called from a single thread after every change, and also periodically,
- * because another program may have modified its files.
+ * Applies one setting to this host. A single thread calls the driver after every change, and also periodically in case
+ * another program has modified the system files.
  */
 @FunctionalInterface
 public interface SystemDriver {

@@ -24,11 +24,11 @@ public record SystemDrivers(Reach reach, Map<String, SystemDriver> drivers) {
     public enum Reach {
         /** Settings are applied. */
         OPEN,
-        /** {@code system.apply} is off. */
+        /** {@code system.apply} is disabled. */
         OFF,
         /** There are no drivers for this operating system. */
         UNKNOWN,
-        /** {@code system.apply} is on, but the agent cannot write to {@code /etc}. */
+        /** {@code system.apply} is enabled, but the agent cannot write to {@code /etc}. */
         UNPRIVILEGED;
 
         /**

@@ -16,8 +16,8 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.process.SystemProgram;
 
 /**
- * The files of an operating system, either the running one or one in another directory. The agent's umask makes new
- * files private, so this class sets all modes explicitly.
+ * The files of an operating system, under either {@code /} or another root directory. The agent's umask makes new files
+ * private, so this class sets all modes explicitly.
  */
 record SystemRoot(Path root) {
     private static final String DIRECTORY = "rwxr-xr-x";
@@ -33,7 +33,7 @@ record SystemRoot(Path root) {
         return root.resolve(path.substring(1));
     }
 
-    /** Returns whether the agent cannot write to {@code /etc}, because it is not root or the mount is read-only. */
+    /** Returns whether {@code /etc} is unwritable, because the agent is not root or the mount is read-only. */
     boolean isReadOnly() {
         return has("/etc") && !Files.isWritable(of("/etc"));
     }

@@ -33,15 +33,15 @@ record TimeServers(SystemRoot root) implements SystemDriver {
     }
 
     /**
-     * Checks that {@code chrony.conf} includes the sources directory. A custom file may omit it, and a reload would not
-     * report an error.
+     * Checks that {@code chrony.conf} includes the sources directory. A custom file may omit it, in which case a reload
+     * would silently ignore the servers.
      */
     private void requireSourcedir() throws IOException {
         try {
             root.run(CHRONYD + " -p | grep -Eiq '" + SOURCEDIR + "'", true);
         } catch (IOException e) {
             throw new IOException(
-                    "chrony ignores Bowline's time servers. Add \"sourcedir /etc/chrony/sources.d\" to"
+                    "chrony is ignoring Bowline's time servers. Add \"sourcedir /etc/chrony/sources.d\" to"
                             + " chrony.conf and restart chrony",
                     e);
         }

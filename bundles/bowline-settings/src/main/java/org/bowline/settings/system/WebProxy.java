@@ -42,7 +42,7 @@ record WebProxy(SystemRoot root) implements SystemDriver {
         root.write(APT, apt.toString());
     }
 
-    /** Exports the variable in lower and upper case, because programs differ in which one they read. */
+    /** Exports the variable in both lower and upper case, because different programs read different forms. */
     private static String exported(String name, String value) {
         return "export %s='%s' %s='%s'\n".formatted(name, value, name.toUpperCase(Locale.ROOT), value);
     }

@@ -35,7 +35,7 @@ public final class ClusterChangeCommands {
 
     /** The base class of the commands that change the cluster. */
     abstract static class ClusterChangeCommand extends WaitingCommand {
-        /** @param startedMessage printed once the change has been accepted */
+        /** @param startedMessage the message to print once the change has been accepted */
         final int submit(CommandOutput out, ClusterChange change, String question, String startedMessage)
                 throws Exception {
             Clusters clusters = service(Clusters.class);
@@ -48,7 +48,7 @@ public final class ClusterChangeCommands {
                     question,
                     () -> {
                         clusters.change(change, out.actor(), allowed); // the cluster may have changed since the check
-                        return startedMessage + " Follow the progress with cluster:status.";
+                        return startedMessage + " Follow its progress with cluster:status.";
                     },
                     new ClusterFollower(out, clusters, this::hostNames)::follow);
         }
@@ -182,7 +182,7 @@ public final class ClusterChangeCommands {
         }
     }
 
-    /** {@code cluster:remove}: removes one node, even if it is permanently unreachable. */
+    /** {@code cluster:remove}: removes a node, even one that is permanently unreachable. */
     @Service
     @RequiresRole(Role.OPERATOR)
     @Command(
@@ -201,7 +201,7 @@ public final class ClusterChangeCommands {
         }
     }
 
-    /** {@code cluster:replace}: moves the role of a node to another host. */
+    /** {@code cluster:replace}: transfers a node's role to another host. */
     @Service
     @RequiresRole(Role.OPERATOR)
     @Command(scope = "cluster", name = "replace", description = "Replaces a node with another linked host.")
@@ -304,7 +304,7 @@ public final class ClusterChangeCommands {
                     new ClusterChange.Delete(),
                     "Delete the cluster"
                             + cluster.map(running -> " " + running.name()).orElse("") + "?",
-                    "Deleting the cluster. All hosts return to Ready, with this host as the only leader.");
+                    "Deleting the cluster. All hosts will return to Ready, and this host will be the only leader.");
         }
     }
 }

@@ -15,7 +15,7 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 
 /**
- * Waits until the cluster's nodes have settled, and prints each change in a node's state.
+ * Waits for the cluster's nodes to settle, printing their state changes along the way.
  *
  * @param hosts used to find the hosts that have not left the cluster yet
  */

@@ -28,7 +28,7 @@ import org.bowline.spi.shell.UsageException;
 @Command(
         scope = "cluster",
         name = "status",
-        description = "Shows the cluster's nodes and the free hosts. Exits with 9 if a node is unreachable"
+        description = "Shows the cluster's nodes and the available hosts. Exits with 9 if a node is unreachable"
                 + " or has failed.")
 public final class ClusterStatusCommand extends ListingCommand {
     /** A node of the cluster, or a host that could become one. */
@@ -96,7 +96,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    /** Prints the nodes in the order in which they joined, followed by the free hosts. */
+    /** Prints the nodes in the order they joined, followed by the available hosts. */
     private void table(CommandOutput out, ClusterView view) throws UsageException {
         List<Row> rows = new ArrayList<>();
         view.cluster().ifPresent(cluster -> cluster.nodes().forEach(node -> rows.add(Row.of(node))));

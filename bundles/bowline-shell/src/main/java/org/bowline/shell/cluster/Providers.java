@@ -11,19 +11,19 @@ import org.bowline.api.content.Digest;
 import org.bowline.shell.content.ContentLookup;
 import org.bowline.spi.shell.UsageException;
 
-/** Resolves the value of the option {@code --provider}. */
+/** Resolves the value of the {@code --provider} option. */
 final class Providers {
     private Providers() {}
 
     /**
-     * Finds a driver that needs no content, or a content item by its name, digest or digest prefix.
+     * Finds a provider: either a driver that needs no content, or a content item given by name, digest or prefix.
      *
      * @param catalog resolves names; empty while the content module is unavailable
      */
     static ProviderOption find(ClusterView view, Optional<Catalog> catalog, String query)
             throws RefusedException, UsageException {
         if (query.isEmpty()) {
-            throw new UsageException("Specify what the cluster runs with --provider: " + all(view) + ".");
+            throw new UsageException("Use --provider to specify what the cluster runs: " + all(view) + ".");
         }
         for (ProviderOption choice : view.providers()) {
             if (choice.content().isEmpty() && choice.driver().equals(query)) {

@@ -163,7 +163,7 @@ public final class Completers {
         }
     }
 
-    /** Completes the PID of a setting, and then the fields of that setting. */
+    /** Completes a setting's PID, and then its field names. */
     @Service
     public static final class SettingOrField extends WordCompleter {
         @Override
@@ -180,7 +180,7 @@ public final class Completers {
         }
     }
 
-    /** Completes the name or digest of a release, and then the versions of that release. */
+    /** Completes a release's name or digest, and then its version. */
     @Service
     public static final class Release extends WordCompleter {
         @Override

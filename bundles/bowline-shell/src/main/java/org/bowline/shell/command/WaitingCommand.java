@@ -18,7 +18,7 @@ public abstract class WaitingCommand extends ConfirmedCommand {
         int follow(Duration limit) throws Exception;
     }
 
-    /** Shows the plan, asks for confirmation, starts the change, and waits for up to {@code --wait} seconds. */
+    /** Shows the plan, asks for confirmation, starts the change, and waits up to {@code --wait} seconds. */
     protected final int carryOut(
             CommandOutput out, Plan plan, String question, Callable<String> action, Follower follower)
             throws Exception {

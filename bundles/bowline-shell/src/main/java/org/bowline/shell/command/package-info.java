@@ -1,4 +1,4 @@
-/** Base classes and completers that this module's commands share, in addition to {@code org.bowline.spi.shell}. */
+/** Base classes and completers shared by this module's commands. They supplement {@code org.bowline.spi.shell}. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.command;

@@ -48,7 +48,7 @@ public final class ContentAddCommand extends DetailCommand {
     @Nullable
     String name;
 
-    @Option(name = "--digest", description = "The expected digest: sha256: followed by 64 hex digits.")
+    @Option(name = "--digest", description = "The expected digest, in the form sha256:<64 hex digits>.")
     @Nullable
     String digest;
 
@@ -80,9 +80,10 @@ public final class ContentAddCommand extends DetailCommand {
         String itemName = name == null ? Objects.toString(path.getFileName(), "") : name;
         FolderArchive folder = FolderArchive.of(path, itemName);
         int count = folder.members().size();
-        String summary = "%d %s, %s".formatted(count, count == 1 ? "file" : "files", CommandOutput.size(folder.size()));
+        String summary =
+                "%d %s (%s)".formatted(count, count == 1 ? "file" : "files", CommandOutput.size(folder.size()));
         if (dry) {
-            return dryRun(out, itemName, folder.size(), summary + ", would be added to the folder " + itemName + "/.");
+            return dryRun(out, itemName, folder.size(), summary + " would be added to the folder " + itemName + "/.");
         }
         Uploads.UnpackResult unpacked;
         try (InputStream bytes = new ProgressInput(folder.open(), itemName, folder.size(), out)) {
@@ -91,7 +92,7 @@ public final class ContentAddCommand extends DetailCommand {
         unpacked.items().forEach(item -> warnOfNote(out, item));
         warnOfShortages(out, unpacked.added());
         List<ContentItem> items = unpacked.items().stream().map(ContentItem::of).toList();
-        print(out, Map.of("items", items), () -> out.line("Added %s, to the folder %s/.", summary, itemName));
+        print(out, Map.of("items", items), () -> out.line("Added %s to the folder %s/.", summary, itemName));
         return OK;
     }
 
@@ -140,7 +141,7 @@ public final class ContentAddCommand extends DetailCommand {
         try {
             return Optional.ofNullable(digest).map(Digest::new);
         } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage() + ": use sha256: followed by 64 hex digits.");
+            throw new UsageException(e.getMessage() + ". Use the form sha256:<64 hex digits>.");
         }
     }
 

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 @RequiresRole(Role.OPERATOR)
 @Command(scope = "content", name = "get", description = "Downloads content to a file, a directory or standard output.")
 public final class ContentGetCommand extends BowlineCommand {
-    /** The values that {@code -o} accepts in other commands, where the option selects the output format. */
+    /** The values that {@code -o} accepts in other commands, where it selects the output format. */
     private static final Set<String> FORMATS = Set.of("table", "json", "yaml", "csv");
 
     @Argument(
@@ -147,7 +147,7 @@ public final class ContentGetCommand extends BowlineCommand {
     /** Describes the failure, because the message of a file system exception is often only the path. */
     private static String reason(IOException e) {
         if (e instanceof AccessDeniedException) {
-            return "the agent's user has no write permission";
+            return "the agent's user does not have write permission";
         }
         boolean bare = e instanceof FileSystemException file && file.getReason() == null;
         return bare ? "its directory cannot be created or accessed" : String.valueOf(e.getMessage());

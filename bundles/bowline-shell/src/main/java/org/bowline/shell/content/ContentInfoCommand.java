@@ -53,7 +53,7 @@ public final class ContentInfoCommand extends DetailCommand {
     }
 
     /**
-     * Returns the data that the item's images share with other images, or an empty list if this host does not have the
+     * Returns how much data the item's images share with other images, or an empty list if this host does not have the
      * archive yet.
      */
     private List<Images.ImageSharing> sharing(CatalogItem item) throws IOException {
@@ -71,7 +71,7 @@ public final class ContentInfoCommand extends DetailCommand {
         out.line("Image     %s", image.names().isEmpty() ? "(unnamed)" : String.join(", ", image.names()));
         out.line(
                 "  %s%s",
-                image.digest(), image.converted() ? ", differs from the digest in the original registry" : "");
+                image.digest(), image.converted() ? " (differs from the digest in the original registry)" : "");
         out.line("  %s, %s%s", platforms, CommandOutput.size(image.size()), shared);
     }
 

@@ -44,7 +44,7 @@ public final class ContentListCommand extends ListingCommand {
         return OK;
     }
 
-    /** Returns the first image name and a count of the remaining names. {@code content:info} shows all names. */
+    /** Returns the first image name and the number of other names. {@code content:info} shows them all. */
     private static String images(ContentItem item) {
         List<String> names =
                 item.images().stream().flatMap(image -> image.names().stream()).toList();

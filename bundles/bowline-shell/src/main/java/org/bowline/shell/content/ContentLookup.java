@@ -57,7 +57,7 @@ public final class ContentLookup {
         return new RefusedException(Refusal.CONTENT_UNKNOWN, query + " is not in the catalog." + hint);
     }
 
-    /** Whether the query is the given digest or a long enough prefix of it. */
+    /** Whether the query is the given digest or a sufficiently long prefix of it. */
     public static boolean isDigest(Digest digest, String query) {
         String digits = query.startsWith(Digest.PREFIX) ? query.substring(Digest.PREFIX.length()) : query;
         return digits.length() >= MIN_DIGEST_PREFIX && digest.hex().startsWith(digits);

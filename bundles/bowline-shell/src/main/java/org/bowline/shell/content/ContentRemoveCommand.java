@@ -79,7 +79,7 @@ public final class ContentRemoveCommand extends BowlineCommand {
                 CommandOutput.size(item.size()),
                 item.digest(),
                 catalog.statusByHost().size(),
-                names > 1 ? ", but its data is kept under its other names" : "");
+                names > 1 ? ", but its data will be kept under its other names" : "");
         return confirmed(out, item.name(), () -> catalog.remove(item.digest(), Optional.of(item.name()), out.actor()));
     }
 

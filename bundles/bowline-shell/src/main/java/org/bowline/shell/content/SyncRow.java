@@ -12,9 +12,9 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
 import org.bowline.spi.shell.ColouredText;
 
-/** The sync state of one content item on one host, in the same form as in the REST API. */
+/** The sync state of one content item on one host, as represented in the REST API. */
 record SyncRow(HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {
-    /** Returns the rows of all hosts in catalog order, for all content or for one item. */
+    /** Returns the rows for every host in catalog order, covering either all content or a single item. */
     static List<SyncRow> of(Catalog catalog, Optional<Digest> only) {
         Map<HostId, Map<Digest, HostContentStatus>> holdings = new TreeMap<>(catalog.statusByHost());
         return catalog.items().stream()

@@ -11,8 +11,8 @@ import org.bowline.spi.shell.LinkedHosts;
 /**
  * The number of hosts that have a content item.
  *
- * @param done the hosts on which the item is Synced
- * @param all all linked hosts, including those that have not been seen since this agent started
+ * @param done the number of hosts on which the item is Synced
+ * @param all the total number of linked hosts, including those not seen since this agent started
  */
 record SyncedCount(int done, int all) {
     /**

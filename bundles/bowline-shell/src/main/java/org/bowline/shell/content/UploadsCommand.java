@@ -27,7 +27,7 @@ public final class UploadsCommand extends ListingCommand {
     @Nullable
     String drop;
 
-    /** An upload, in the same form as in the REST API. */
+    /** An upload, as represented in the REST API. */
     private record Row(String id, String name, long offset, OptionalLong length, String by, OptionalLong sending) {
         /** Only admins see the whole id, because anyone who knows it can write to the upload. */
         static Row of(Upload upload, Role role) {
@@ -81,7 +81,7 @@ public final class UploadsCommand extends ListingCommand {
                 .toList();
         if (found.size() != 1 || id.isEmpty()) {
             throw new RefusedException(
-                    Refusal.UPLOAD_UNKNOWN, found.size() + " upload ids begin with " + id + ". See content:uploads.");
+                    Refusal.UPLOAD_UNKNOWN, found.size() + " uploads match the id " + id + ". See content:uploads.");
         }
         return found.get(0);
     }

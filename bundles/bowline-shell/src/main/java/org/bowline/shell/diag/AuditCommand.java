@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @RequiresRole(Role.OPERATOR)
 @Command(scope = "diag", name = "audit", description = "Shows the audit log, newest entries first.")
 public final class AuditCommand extends ListingCommand {
-    @Option(name = "--all", description = "Includes all reachable hosts of the group.")
+    @Option(name = "--all", description = "Includes entries from all reachable hosts in the group.")
     boolean all;
 
     @Option(name = "--limit", description = "The maximum number of entries, from 1 to 1000.")
@@ -37,7 +37,7 @@ public final class AuditCommand extends ListingCommand {
     @Nullable
     String before;
 
-    @Option(name = "--action", description = "Shows only this action, such as link.join, or a category, such as link.")
+    @Option(name = "--action", description = "Filters by action (such as link.join) or category (such as link).")
     @Nullable
     String action;
 

@@ -18,7 +18,7 @@ import org.bowline.spi.shell.ColouredText;
  * @param last the number of the newest entry; 0 if the log is empty
  * @param head the hash of the newest entry, in hex
  * @param faults the problems found, one sentence each
- * @param unread the reason why the log could not be read; empty if it was read
+ * @param unread why the log could not be read; empty on success
  */
 record AuditVerifyResult(
         HostId host, String name, long first, long last, String head, List<String> faults, String unread) {

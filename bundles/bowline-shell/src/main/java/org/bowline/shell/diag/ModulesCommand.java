@@ -50,7 +50,7 @@ public final class ModulesCommand extends ListingCommand {
     @Completion(WordCompleter.HostName.class)
     List<String> words;
 
-    @Option(name = "--all", description = "Includes the OSGi bundles of Karaf and of libraries.")
+    @Option(name = "--all", description = "Includes Karaf and library bundles.")
     boolean all;
 
     @Option(name = "--components", description = "Lists components instead of modules.")
@@ -74,10 +74,7 @@ public final class ModulesCommand extends ListingCommand {
         return OK;
     }
 
-    /**
-     * A component that has not been used yet is in the state "satisfied" rather than "active", but still counts as
-     * running.
-     */
+    /** A component that has not been used yet is "satisfied" rather than "active", but still counts as running. */
     private static boolean isRunning(ComponentRow component) {
         return component.state().equals(ACTIVE) || component.state().equals("satisfied");
     }

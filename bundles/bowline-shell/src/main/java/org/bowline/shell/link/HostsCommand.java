@@ -52,7 +52,7 @@ public final class HostsCommand extends ListingCommand {
         return OK;
     }
 
-    /** Returns the host's addresses, preceded by the old ones if they have changed. */
+    /** Returns the host's addresses. If they have changed, the old addresses are shown first. */
     private static String addresses(HostRow row) {
         String current = String.join(" ", row.addresses());
         return row.moved()

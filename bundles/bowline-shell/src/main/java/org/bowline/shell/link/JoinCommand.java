@@ -28,7 +28,7 @@ import org.bowline.spi.shell.UsageException;
 @RequiresRole(Role.ADMIN)
 @Command(scope = "link", name = "join", description = "Links this host to a leader, using the leader's pairing token.")
 public final class JoinCommand extends BowlineCommand {
-    /** The refusals that occur when only the first lines of a token have been read. */
+    /** The refusals that occur when only the first few lines of a token have been read. */
     private static final Set<Refusal> INCOMPLETE = Set.of(Refusal.TOKEN_NOT_BASE64, Refusal.TOKEN_NOT_JSON);
 
     private static final String INCOMPLETE_PROMPT =
@@ -44,8 +44,8 @@ public final class JoinCommand extends BowlineCommand {
 
     @Argument(
             name = "token",
-            description = "The pairing token. Omit it to keep it out of the process list;"
-                    + " you are then prompted for it, or it is read from standard input.",
+            description = "The pairing token. Omit this argument to keep the token out of the process list."
+                    + " The command then prompts for the token or reads it from standard input.",
             censor = true,
             multiValued = true)
     List<String> words;
@@ -76,7 +76,7 @@ public final class JoinCommand extends BowlineCommand {
         if (dry) {
             return OK;
         }
-        // A follower accepts only its own leader's token, and uses it to learn the leader's new address.
+        // A follower accepts a token only from its own leader, and uses it to learn the leader's new address.
         boolean linked = pairing.link().follower();
         String question = linked ? "Reconnect to %s at this address?" : "Link this host to %s?";
         out.confirm(yes, question.formatted(preview.leaderName()));

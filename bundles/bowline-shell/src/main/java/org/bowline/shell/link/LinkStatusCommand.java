@@ -108,7 +108,7 @@ public final class LinkStatusCommand extends DetailCommand {
                                 + " take over again (link:takeover), or unlink the other host."
                         : "Changes are refused until this host follows the other host (link:follow)"
                                 + " or takes over (link:takeover).");
-        out.line("Follow that host only if you know who took over. Otherwise unlink it and revoke your join tokens.");
+        out.line("Follow that host only if you know who took over. Otherwise, unlink it and revoke your join tokens.");
     }
 
     private static String state(Status status, Optional<Reason> reason) {

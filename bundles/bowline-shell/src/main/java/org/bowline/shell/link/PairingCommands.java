@@ -45,7 +45,7 @@ public final class PairingCommands {
     /** {@code link:stop}: stops token generation. */
     @Service
     @RequiresRole(Role.OPERATOR)
-    @Command(scope = "link", name = "stop", description = "Stops token generation, which makes this host standalone.")
+    @Command(scope = "link", name = "stop", description = "Stops generating tokens and makes this host standalone.")
     public static final class StopLeadingCommand extends PairingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -56,7 +56,7 @@ public final class PairingCommands {
         }
     }
 
-    /** {@code link:takeover}: makes this host the leader after its leader was lost, or after another host took over. */
+    /** {@code link:takeover}: makes this host the leader if the old leader is lost or another host has taken over. */
     @Service
     @RequiresRole(Role.ADMIN)
     @Command(
@@ -67,7 +67,7 @@ public final class PairingCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return carryOut(
-                    out, ActionPlan.Action.TAKE_OVER, Optional.empty(), "Take over the group on this host?", () -> {
+                    out, ActionPlan.Action.TAKE_OVER, Optional.empty(), "Take over as this group's leader?", () -> {
                         service(Pairing.class).takeOver(out.actor());
                         return "This host is now the leader. Run link:hosts to see its followers.";
                     });

@@ -83,7 +83,7 @@ public final class SetAsideCommand extends ListingCommand {
         if (dry) {
             return OK;
         }
-        out.confirm(yes, "Delete the set-aside changes " + dropped.id() + "?");
+        out.confirm(yes, "Delete the set-aside changes with id " + dropped.id() + "?");
         service(Group.class).deleteSetAsideChanges(dropped.id());
         String what = dropped.items().size() + " changes of group " + dropped.group();
         services().record(AuditEvent.done(out.actor(), "group.drop-aside", dropped.id(), what));

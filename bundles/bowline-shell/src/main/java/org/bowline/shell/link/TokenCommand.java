@@ -21,7 +21,7 @@ import org.bowline.spi.shell.RequiresRole;
 @Command(
         scope = "link",
         name = "token",
-        description = "Shows a pairing token for linking another host. Makes this host a leader.")
+        description = "Shows a pairing token for linking another host. This host becomes a leader.")
 public final class TokenCommand extends DetailCommand {
     @Option(name = "--no-format", description = "Prints only the token.")
     boolean bare;

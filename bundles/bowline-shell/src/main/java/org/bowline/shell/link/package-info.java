@@ -1,4 +1,4 @@
-/** The {@code link:} commands, which generate tokens, link, list and unlink hosts, and handle takeovers. */
+/** The {@code link:} commands for generating tokens, managing linked hosts and handling takeovers. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.link;

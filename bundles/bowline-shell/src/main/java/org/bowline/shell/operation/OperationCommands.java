@@ -28,7 +28,7 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
-/** The commands for operations, which are actions that continue in the background after the request has returned. */
+/** The commands for managing operations: actions that continue in the background after a request returns. */
 public final class OperationCommands {
     private OperationCommands() {}
 

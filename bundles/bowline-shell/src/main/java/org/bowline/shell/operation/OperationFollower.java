@@ -7,7 +7,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 
-/** Follows one operation. While its module is being replaced, the operation keeps its last known state. */
+/** Follows one operation, and keeps its last known state while the module that runs it is being replaced. */
 final class OperationFollower {
     private static final Duration MISSING_TIMEOUT = Duration.ofMinutes(1); // ample time to replace a module
 

@@ -10,7 +10,7 @@ import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
 import org.bowline.spi.shell.ServiceLookup;
 
-/** Finds the operations of all modules. */
+/** Looks up operations across all modules. */
 record OperationLookup(ServiceLookup services) {
     /** An operation and the module that runs it. */
     record Found(Operations module, Operation operation) {}

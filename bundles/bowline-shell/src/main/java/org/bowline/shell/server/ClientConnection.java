@@ -125,8 +125,8 @@ final class ClientConnection implements Closeable {
     }
 
     /**
-     * Waits until all output has been sent and the end of the session has been audited, or until the deadline passes.
-     * The deadline is a {@code nanoTime} value.
+     * Waits until all output has been sent and the end of the session has been audited. Gives up at the deadline, which
+     * is a {@code nanoTime} value.
      */
     void awaitEnd(long deadline) throws InterruptedException {
         for (Thread thread : session == null ? List.<Thread>of() : threads) {

@@ -25,7 +25,7 @@ import org.bowline.base.shell.ShellFrame;
  * @param output whether the client's standard output is a terminal
  * @param cwd the client's working directory, against which relative file names are resolved
  * @param env the environment variables that affect output
- * @param files the sizes of the files on the command line that the client is able to send
+ * @param files the sizes of the files that are named on the command line and that the client can send
  * @param command a command and its arguments, or a single element with a whole command line; empty for an interactive
  *     session
  */

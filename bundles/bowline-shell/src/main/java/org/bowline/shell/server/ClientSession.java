@@ -12,7 +12,7 @@ interface ClientSession extends ShellClient {
     ClientHello hello();
 
     /**
-     * Runs the session to completion, on its own thread.
+     * Runs the session to completion on its own thread.
      *
      * @return the exit code
      */

@@ -3,7 +3,7 @@ package org.bowline.shell.server;
 import java.io.ByteArrayOutputStream;
 import org.bowline.base.shell.ShellFrame;
 
-/** Buffers bytes and sends them as frames of one type. Thread-safe. */
+/** Buffers bytes and sends them as frames of a single type. Thread-safe. */
 final class FrameOutput extends ByteArrayOutputStream {
     private static final int MAX_FRAME = 16 << 10; // bytes
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes all frames for one client on a dedicated thread. The shell interrupts its own threads on Ctrl-C, and
- * interrupting a thread that writes to a channel would close the channel.
+ * Writes all frames for one client on a dedicated thread. The shell's own threads cannot do this, because Ctrl-C
+ * interrupts them, and an interrupt during a write would close the channel.
  */
 final class FrameWriter implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(FrameWriter.class);

@@ -47,7 +47,7 @@ final class InteractiveSession implements ClientSession {
         configure(session, commands);
         prepare(host.name().replaceAll("[^A-Za-z0-9._-]", "_"));
         banner = (notice.isEmpty() ? "" : notice + "\n")
-                + "Bowline %s on %s. Type help for commands, Tab to complete, Ctrl-D to leave the shell."
+                + "Bowline %s on %s. Type \"help\" for commands. Press Tab to complete, or Ctrl-D to exit."
                         .formatted(host.version(), host.name().replaceAll("\\p{Cntrl}", "_"));
         NamedThreads.start("bowline-shell-input", keyboard);
     }
@@ -57,7 +57,7 @@ final class InteractiveSession implements ClientSession {
         session.put(Session.IS_LOCAL, true); // together with karaf.shell.suppress.welcome, this hides Karaf's banner
         session.put("PROMPT", "\u001B[1mbowline\u001B[0m@" + host + "(${SUBSHELL})> ");
         if (session.get(".jline.reader") instanceof LineReader reader) {
-            // Keep tokens and settings out of the history, because they can be secrets.
+            // Keep tokens and settings out of the history, because they may contain secrets.
             reader.setVariable(LineReader.HISTORY_IGNORE, "*join *:*config-set *");
         }
     }

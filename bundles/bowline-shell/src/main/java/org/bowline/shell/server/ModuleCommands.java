@@ -72,7 +72,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
         }
     }
 
-    /** Whether commands may be missing because a module is being replaced, or is not running. */
+    /** Whether commands may be missing because a module is stopped or being replaced. */
     private boolean isIncomplete() {
         boolean stopped = Stream.of(services.bundles().getBundles())
                 .anyMatch(bundle -> bundle.getState() != Bundle.ACTIVE
@@ -80,10 +80,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
         return stopped || StartupProblem.isUpdating(services.installer());
     }
 
-    /**
-     * Makes the session report an unknown command as unavailable if its module might be stopped or in the middle of an
-     * update.
-     */
+    /** Makes the session report an unknown command as unavailable if its module may be stopped or being updated. */
     void explainMissing(Session session) {
         // gogo calls the function "default" when a command is unknown. A variable whose name starts with # is
         // re-evaluated on every use.
@@ -98,7 +95,7 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
     /** Returns the outcome for a command that is not registered. */
     CommandOutcome missing(String name) {
         return isIncomplete()
-                ? CommandOutcome.of(StartupProblem.refusal(services.installer(), "The module of the command " + name))
+                ? CommandOutcome.of(StartupProblem.refusal(services.installer(), "The module that provides " + name))
                 : CommandOutcome.notFound("Command not found: " + name);
     }
 }

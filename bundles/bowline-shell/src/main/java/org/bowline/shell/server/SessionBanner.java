@@ -6,7 +6,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
 
 /**
- * The text shown at the start of every session, from the group's setting {@code bowline.banner}. Changing it does not
+ * The text shown at the start of every session, taken from the group's {@code bowline.banner} setting. Changes do not
  * affect open sessions. Thread-safe.
  */
 @Component(service = SessionBanner.class, configurationPid = "bowline.banner")

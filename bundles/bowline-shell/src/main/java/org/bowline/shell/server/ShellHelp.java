@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * which mixes in about a hundred of Karaf's own commands and cuts off lines when there is no terminal.
  */
 record ShellHelp(Session session, ModuleCommands commands, ShellClient client) implements Function {
-    /** The headings of Bowline's scopes, in the order in which they are listed. */
+    /** The headings for Bowline's command scopes, in display order. */
     private static final List<Map.Entry<String, String>> TOPICS = List.of(
             Map.entry("link", "Linking hosts"),
             Map.entry("content", "Content"),
@@ -109,10 +109,10 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
     }
 
     private void printFooter() {
-        System.out.println("Run \"help COMMAND\" for a command's options.");
+        System.out.println("Run \"help COMMAND\" to see a command's options.");
         System.out.println(
                 client.remote()
-                        ? "Only the commands that the role " + client.role().label() + " allows are listed."
+                        ? "Only commands available to the " + client.role().label() + " role are listed."
                         : "Run \"help --all\" to also list Karaf's commands.");
         System.out.println("Run \"bowline --help\" for the commands that build and sign releases.");
     }

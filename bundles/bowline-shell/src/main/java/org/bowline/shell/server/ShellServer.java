@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Listens on the Unix socket through which {@code bin/bowline} opens a session of Karaf's shell or runs a single
  * command. Anyone who can open the socket is an admin, so only the owner of the agent's files has access to it. The
- * REST module forwards remote clients, which have the role of their API token.
+ * REST module forwards remote clients, whose role is set by their API token.
  *
  * <p>Owns the thread {@code bowline-shell} and a few threads per client.
  */
@@ -184,8 +184,8 @@ public final class ShellServer implements RemoteShell {
             } else {
                 connections.add(connection);
                 connection.serve();
-                // Keep the slot, or a client could run any number of commands by disconnecting early.
-                // Admins are exempt, because their commands may stop the web server, which waits for this thread.
+                // Keep the slot; otherwise a client could run any number of commands by disconnecting early. Admins are
+                // exempt: their commands may stop the web server, and the server waits for this thread.
                 if (client.role() != Role.ADMIN) {
                     connection.awaitCommand();
                 }

@@ -19,7 +19,7 @@ import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ServiceLookup;
 
 /**
- * The user of a shell session. A local user owns the agent's files, and is therefore an admin without signing in.
+ * The user of a shell session. A local user owns the agent's files, so has admin rights without signing in.
  *
  * @param name the actor name that is recorded with changes
  * @param description describes the user at the start of each audit log message

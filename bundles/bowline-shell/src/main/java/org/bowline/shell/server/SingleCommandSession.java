@@ -37,7 +37,7 @@ final class SingleCommandSession implements ClientSession {
     private static final Pattern NEED_TERMINAL =
             Pattern.compile("(shell:)?(clear|complete|history|keymap|less|ls|more|setopt|tmux|ttop|unsetopt|widget)");
 
-    /** The session variable that holds the command of a remote client. */
+    /** The session variable that holds a remote client's command. */
     private static final String REMOTE_COMMAND = "remoteCommand";
 
     private final ShellUser client;
@@ -50,8 +50,8 @@ final class SingleCommandSession implements ClientSession {
     private final ModuleCommands commands;
     private final FrameWriter writer;
     private final FrameOutput binary;
-    private final Semaphore idle = new Semaphore(1); // held while the command of a remote client runs
-    private volatile List<String> unaudited = List.of(); // a read-only command, not audited so far
+    private final Semaphore idle = new Semaphore(1); // held while a remote client's command is running
+    private volatile List<String> unaudited = List.of(); // a read-only command that has not been audited yet
     private volatile boolean sendsFile;
     private volatile int code; // the exit code of the most recently finished job in the command line
 
@@ -174,7 +174,7 @@ final class SingleCommandSession implements ClientSession {
         return execute(REMOTE_COMMAND);
     }
 
-    /** Waits until the command of a remote client has returned, or prevents it from starting. Call it only once. */
+    /** Waits for a remote client's command to return, or stops it from starting. Call this method only once. */
     void awaitCommand() throws InterruptedException {
         idle.acquire();
     }

@@ -23,7 +23,7 @@ final class TerminalInput implements Runnable {
     private boolean closed;
     private boolean feeding;
 
-    /** Incremented on each Ctrl-C, so that the feeding thread discards the input that it has already taken. */
+    /** Incremented on each Ctrl-C, so that the feeding thread discards any input it has already dequeued. */
     private volatile int drops;
 
     TerminalInput(RemoteTerminal terminal) {

@@ -49,7 +49,7 @@ public final class CertificateCommand extends DetailCommand {
             require(Role.ADMIN);
         }
         if (Stream.of(!words.isEmpty(), piped, remove).filter(given -> given).count() > 1) {
-            throw new UsageException("Specify only one of: files, --stdin or --remove.");
+            throw new UsageException("Specify files, --stdin or --remove, but not more than one of these.");
         }
         if (piped && out.isInteractive()) {
             throw new UsageException(

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @Command(
         scope = "site",
         name = "config-get",
-        description = "Lists the settings of the group and this host, or shows one in detail.")
+        description = "Lists group and host settings, or shows one setting in detail.")
 public final class ConfigGetCommand extends ListingCommand {
     private static final Table<Setting> TABLE = new Table<Setting>()
             .column("setting", Setting::pid)

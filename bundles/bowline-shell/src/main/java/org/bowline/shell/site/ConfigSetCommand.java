@@ -22,7 +22,7 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 
-/** {@code site:config-set}: changes a setting of the group or of this host. */
+/** {@code site:config-set}: changes a group or host setting. */
 @Service
 @RequiresRole(Role.ADMIN)
 @Command(
@@ -35,8 +35,8 @@ public final class ConfigSetCommand extends SettingChangeCommand {
     @Argument(
             name = "change",
             description = "The setting, followed by field=value pairs. Separate multiple values with commas."
-                    + " field= restores the default, field=@FILE reads a file (one value per line for lists),"
-                    + " and field=- prompts for a secret.",
+                    + " Use field= to restore the default, field=@FILE to read a file (one value per line for lists),"
+                    + " or field=- to be prompted for a secret.",
             multiValued = true)
     @Completion(Completers.SettingOrField.class)
     List<String> words;
@@ -44,7 +44,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         if (words.size() < 2) {
-            throw new UsageException("Specify a setting and at least one field=value. See --help.");
+            throw new UsageException("Specify a setting and at least one field=value pair. See --help.");
         }
         Settings settings = service(Settings.class);
         Setting setting = SettingTexts.find(settings.all(), words.get(0));
@@ -92,7 +92,7 @@ public final class ConfigSetCommand extends SettingChangeCommand {
         }
         if (form.filter(one -> one.type() == Setting.Type.SECRET).isPresent()) {
             throw new UsageException(
-                    "Other users can see secrets on a command line. Use %s=- to be prompted, or %s=@file."
+                    "Other users can see secrets on the command line. Use %s=- to be prompted, or use %s=@file."
                             .formatted(field, field));
         }
         return many ? List.of(text.split(",")) : List.of(text);

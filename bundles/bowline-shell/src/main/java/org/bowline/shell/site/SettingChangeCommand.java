@@ -14,7 +14,7 @@ import org.bowline.spi.shell.CommandOutput;
 
 /** The base class of the commands that change settings. They can wait until the hosts have applied the change. */
 abstract class SettingChangeCommand extends WaitingCommand {
-    /** Shows the plan, asks for confirmation, makes the change, and waits for up to {@code --wait} seconds. */
+    /** Shows the plan, asks for confirmation, makes the change, and waits up to {@code --wait} seconds. */
     final int change(CommandOutput out, SettingPlan plan, String question, Callable<String> action) throws Exception {
         Plan shown = new Plan(plan, SettingTexts.lines(plan), plan.refused());
         boolean appliedNowhere = plan.notApplied().size() == plan.hosts().size();

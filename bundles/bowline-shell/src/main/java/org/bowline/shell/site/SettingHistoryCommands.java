@@ -35,7 +35,7 @@ public final class SettingHistoryCommands {
     @Command(scope = "site", name = "history", description = "Lists the changes to settings, newest first.")
     public static final class SettingHistoryCommand extends ListingCommand {
         /**
-         * A change, in the same form as in the REST API.
+         * A change, as represented in the REST API.
          *
          * @param hosts the state of the change on each host; empty if a later change has superseded it
          */

@@ -31,7 +31,7 @@ final class SettingTexts {
                 .filter(setting -> setting.pid().equals(pid))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.SETTING_UNKNOWN, "Unknown setting " + pid + ". Run site:config-get to list them."));
+                        Refusal.SETTING_UNKNOWN, "Unknown setting " + pid + ". Run site:config-get for a list."));
     }
 
     static String scope(Setting setting) {
@@ -62,7 +62,7 @@ final class SettingTexts {
         return text.substring(Math.max(0, text.length() - SUFFIX_LENGTH));
     }
 
-    /** Returns all values that are set, truncated to fit in a table. */
+    /** Returns the configured values, truncated to fit in a table. */
     static String summary(Setting setting) {
         String values = setting.fields().stream()
                 .filter(field ->

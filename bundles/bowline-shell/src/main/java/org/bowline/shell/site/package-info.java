@@ -1,4 +1,4 @@
-/** The {@code site:} commands, which show, change and revert the settings of the group and of this host. */
+/** The {@code site:} commands, which show, change and revert group and host settings. */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
 package org.bowline.shell.site;

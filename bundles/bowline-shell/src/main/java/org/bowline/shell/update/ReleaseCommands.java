@@ -26,13 +26,13 @@ import org.bowline.spi.shell.Table;
 public final class ReleaseCommands {
     private ReleaseCommands() {}
 
-    /** {@code update:list}: lists the releases in the catalog, and whether this host accepts them. */
+    /** {@code update:list}: lists the releases in the catalog and shows whether this host accepts them. */
     @Service
     @RequiresRole(Role.VIEWER)
     @Command(
             scope = "update",
             name = "list",
-            description = "Lists the uploaded releases, and whether this host accepts them.")
+            description = "Lists the uploaded releases and shows whether this host accepts them.")
     public static final class ListReleasesCommand extends ListingCommand {
         private static final Table<ReleaseView> TABLE = new Table<ReleaseView>()
                 .column("name", ReleaseView::name)
@@ -98,7 +98,7 @@ public final class ReleaseCommands {
     @Command(
             scope = "update",
             name = "history",
-            description = "Lists past rollouts, newest first, with who signed and started them.")
+            description = "Lists past rollouts, newest first, including who signed and started each one.")
     public static final class UpdateHistoryCommand extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -120,9 +120,7 @@ public final class ReleaseCommands {
             return OK;
         }
 
-        /**
-         * Returns the name under which this host knows a publisher's key, or a prefix of the key if the key is unknown.
-         */
+        /** Returns this host's name for a publisher key, or a prefix of the key if it is unknown. */
         private static String signer(String key, List<UpdatesView.Publisher> publishers) {
             return publishers.stream()
                     .filter(known -> known.key().equals(key))
@@ -131,7 +129,7 @@ public final class ReleaseCommands {
                     .orElse(key.substring(0, Math.min(12, key.length())));
         }
 
-        /** Only the newest rollout can be without an outcome, in which case it is running, paused or stopped. */
+        /** Only the newest rollout can lack an outcome, in which case it is running, paused or stopped. */
         private static String outcome(UpdatesView.HistoryEntry line, UpdatesView view) {
             return line.outcome().isEmpty()
                     ? view.rollout()

@@ -16,14 +16,14 @@ import org.bowline.spi.shell.UsageException;
 
 /** Finds releases and describes their contents. */
 final class ReleaseLookup {
-    /** The maximum time that a host needs to inspect a release that has just arrived. */
+    /** The maximum time a host needs to inspect a newly arrived release. */
     private static final Duration INSPECTION_TIMEOUT = Duration.ofSeconds(20);
 
     private ReleaseLookup() {}
 
     /**
      * Finds a release by digest, digest prefix, name and version, or unique name. If the catalog contains a release
-     * that has not been inspected yet, waits a few seconds, because that release could be the requested one.
+     * that has not been inspected yet, this method waits a few seconds in case it is the requested one.
      *
      * @param words the arguments as typed
      * @throws UsageException if several releases match

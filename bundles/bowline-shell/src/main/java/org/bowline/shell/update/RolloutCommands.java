@@ -127,15 +127,15 @@ public final class RolloutCommands {
                         || !updates.planRollBack().title().equals(plan.title())) {
                     throw new RefusedException(
                             Refusal.STALE_REVISION,
-                            "Another rollout has started, or the latest one has ended, since the plan was shown");
+                            "Since the plan was shown, another rollout has started or the latest one has ended");
                 }
                 return updates.rollBack(out.actor());
             });
         }
 
         /**
-         * Identifies the latest rollout and whether it has ended. After a rollout has ended, a rollback applies to the
-         * rollout before it.
+         * Identifies the latest rollout and whether it has ended. Once it has ended, a rollback applies to the previous
+         * rollout instead.
          */
         private static Optional<String> newest(Updates updates) {
             return updates.view().rollout().map(rollout -> rollout.id() + (rollout.state() == RolloutView.State.ENDED));

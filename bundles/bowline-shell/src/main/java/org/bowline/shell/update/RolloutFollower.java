@@ -14,9 +14,9 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ServiceLookup;
 
 /**
- * Follows a rollout and prints each change in a host's state.
+ * Follows a rollout and prints each host's state changes.
  *
- * @param updates the update service when following began; the rollout may replace the module that provides it
+ * @param updates the update service at the time of the call; the rollout may replace its module
  */
 record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup services) {
     /**

@@ -77,7 +77,7 @@ public final class ApiTokenCommands {
                 String end =
                         created.expiresAt().map(time -> "expires at " + time).orElse("never expires");
                 out.progress(
-                        "Token %s has the role %s and %s. Copy it now; it will not be shown again:",
+                        "Token %s has the %s role and %s. Copy it now; it will not be shown again:",
                         created.id(), created.role(), end);
                 out.line(created.token());
             });

@@ -99,7 +99,7 @@ public final class UserCommands {
                 throw new UsageException("Specify a user and a role, for example: user:role ann operator");
             }
             service(Accounts.class).changeRole(words.get(0), words.get(1), out.actor());
-            out.line("%s now has the role %s.", words.get(0), words.get(1));
+            out.line("%s now has the %s role.", words.get(0), words.get(1));
             return OK;
         }
     }
@@ -128,7 +128,7 @@ public final class UserCommands {
                 accounts.resetPassword(name, password(out, name), out.actor());
             } catch (RefusedException e) {
                 if (Set.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST).contains(e.refusal())) {
-                    out.warn("Changing a group user's password requires a leader. To sign in without one,"
+                    out.warn("Changing a group user's password requires a leader. To sign in without a leader,"
                             + " add a user on this host: user:add NAME --role admin");
                 }
                 throw e;

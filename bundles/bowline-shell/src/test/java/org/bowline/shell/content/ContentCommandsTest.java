@@ -148,8 +148,8 @@ class ContentCommandsTest {
         Ran dry = shell.run("", "content:add", folder.toString(), "--dry-run", "--name", "sea");
         Ran result = shell.run("", "content:add", folder.toString());
 
-        assertThat(dry.out()).isEqualTo("2 files, 3 B, would be added to the folder sea/.\n");
-        assertThat(result.out()).isEqualTo("Added 2 files, 3 B, to the folder maps/.\n");
+        assertThat(dry.out()).isEqualTo("2 files (3 B) would be added to the folder sea/.\n");
+        assertThat(result.out()).isEqualTo("Added 2 files (3 B) to the folder maps/.\n");
         assertThat(content.acts).containsExactly("cancelled", "added a as maps/a.txt", "added bb as maps/north/b.txt");
     }
 

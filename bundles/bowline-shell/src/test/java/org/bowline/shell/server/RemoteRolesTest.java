@@ -64,7 +64,7 @@ class RemoteRolesTest {
         content.items = List.of(FakeContent.item("etcd.tar", 1, FakeClusters.PROVIDER));
     }
 
-    /** A change to this list is a change to the security model. Compare it with the REST routes. */
+    /** Changing this list changes the security model. Check it against the REST routes. */
     @Test
     void onlyTheseCommandsAreAvailableToRolesBelowAdmin() {
         Map<Role, String> byRole = COMMANDS.stream()

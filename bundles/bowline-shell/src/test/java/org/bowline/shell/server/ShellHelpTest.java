@@ -24,7 +24,7 @@ class ShellHelpTest {
     @AutoClose
     private TestShell shell;
 
-    /** A plug-in's command that declares no role. */
+    /** A plug-in command that does not declare a role. */
     @Service
     @Command(scope = "acme", name = "probe", description = LONG_SUMMARY + " Details follow.")
     public static final class ProbeCommand extends BowlineCommand {

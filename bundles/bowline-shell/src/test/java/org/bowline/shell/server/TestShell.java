@@ -89,7 +89,7 @@ public final class TestShell implements AutoCloseable {
         }
     }
 
-    /** Runs a command as the REST API does for {@code bowline --host}, with an API token of the given role. */
+    /** Runs a command the way the REST API does for {@code bowline --host}, using a token with the given role. */
     public Ran runRemotely(Role role, String... words) throws IOException, InterruptedException {
         Pipe request = Pipe.open();
         Pipe response = Pipe.open();
@@ -121,7 +121,7 @@ public final class TestShell implements AutoCloseable {
             client.awaitScreen("> ");
             client.type(typed + "\t");
             client.awaitScreen(typed);
-            client.type("\u0001echo \r"); // Ctrl-A moves to the start of the line, to echo the completed text
+            client.type("\u0001echo \r"); // Ctrl-A moves to the start of the line so that echo can be inserted
             client.awaitPrompt(2);
             return client.screen();
         }

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Metrics {
     /**
-     * Adds a sample of a gauge.
+     * Adds a gauge sample.
      *
      * @param labels alternating label names and values
      */

@@ -14,8 +14,8 @@ import org.bowline.api.identity.HostId;
  * Checks whether a cluster change needs a higher role than its route requires.
  *
  * <p>Every control-plane node is a leader, and an admin on a leader can create admins for the whole group. Changing the
- * set of leaders therefore requires the admin role. If the cluster runs programs, every other change except a restart
- * installs code, distributes the cluster's secret or erases data, and requires the deployer role.
+ * set of leaders therefore requires the admin role. If the cluster runs programs, all other changes except restarts
+ * require the deployer role, because they install code, distribute the cluster's secret or erase data.
  */
 public final class ClusterRoles {
     /** The only driver that starts no programs. */
@@ -36,7 +36,7 @@ public final class ClusterRoles {
         if (!role.covers(needed)) {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "%s requires the role %s, but you have the role %s"
+                    "%s requires the %s role, but your role is %s"
                             .formatted(action, needed.label(), role.label()));
         }
     }

@@ -27,7 +27,7 @@ public record EventTopic(
     /**
      * A set of clients that receive identical events.
      *
-     * @param reachedAt the IP address of this host that the clients connected to
+     * @param reachedAt the local IP address that the clients connected to
      * @param brief whether the clients requested the short form of large topics
      */
     public record Audience(Role role, String reachedAt, boolean brief) {}

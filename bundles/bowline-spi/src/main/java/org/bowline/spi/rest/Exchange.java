@@ -42,7 +42,7 @@ public interface Exchange {
     Optional<String> header(String name);
 
     /**
-     * Parses the request body as JSON. Blocks for at most 10 s. An empty body is treated as an empty object. Unknown
+     * Parses the request body as JSON. Blocks for up to 10 s. An empty body is treated as an empty object. Unknown
      * fields are rejected. Missing fields are rejected unless their record component is a primitive or an
      * {@link Optional}.
      *
@@ -57,7 +57,7 @@ public interface Exchange {
     /** Sets a response header; call it before responding. */
     void setHeader(String name, String value);
 
-    /** Responds with a value as JSON. A 4xx response is sent as {@code application/problem+json}. */
+    /** Sends a value as a JSON response. A 4xx response is sent as {@code application/problem+json}. */
     void respond(int status, Object value) throws IOException;
 
     /**
@@ -69,7 +69,7 @@ public interface Exchange {
     /** Responds with a status and no body. */
     void setStatus(int status);
 
-    /** Responds with status 200 and a value as JSON. */
+    /** Sends a value as a JSON response with status 200. */
     default void respond(Object value) throws IOException {
         respond(200, value);
     }
@@ -80,7 +80,7 @@ public interface Exchange {
      */
     default void require(Role needed) throws RefusedException {
         if (!role().covers(needed)) {
-            String detail = "This request requires the role " + needed.label();
+            String detail = "This request requires the " + needed.label() + " role";
             throw role() == Role.ANYONE
                     ? new RefusedException(Refusal.SIGN_IN_REQUIRED, detail)
                     : new RefusedException(Refusal.FORBIDDEN, detail + "; yours is " + role().label());
@@ -98,7 +98,7 @@ public interface Exchange {
         return switch (value) {
             case "true", "" -> true;
             case "false" -> false;
-            default -> throw invalid("The parameter " + name + " must be true or false, but is " + value);
+            default -> throw invalid("The parameter " + name + " must be true or false, not " + value);
         };
     }
 
@@ -106,7 +106,7 @@ public interface Exchange {
     default int number(String name, int ifAbsent, int max) throws RefusedException {
         String value = query(name).orElse(String.valueOf(ifAbsent));
         if (!value.matches("[0-9]{1,9}") || Integer.parseInt(value) > max) {
-            throw invalid("The parameter " + name + " must be a number from 0 to " + max + ", but is " + value);
+            throw invalid("The parameter " + name + " must be a number from 0 to " + max + ", not " + value);
         }
         return Integer.parseInt(value);
     }

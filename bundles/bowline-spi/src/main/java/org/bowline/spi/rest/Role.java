@@ -8,7 +8,7 @@ import java.util.Locale;
  * viewer cannot pull images. {@link #METRICS} and {@link #PULL} are single-purpose roles for API tokens.
  */
 public enum Role {
-    /** An anonymous client, which can use only setup, sign-in and health. No user or token has this role. */
+    /** An anonymous client, limited to the setup, sign-in and health routes. No user or token has this role. */
     @JsonProperty("anyone")
     ANYONE,
     /** Can read metrics. */

@@ -69,10 +69,10 @@ public record Route(
      */
     public record Response(int status, Optional<Body> body) {}
 
-    /** A route that still needs its summary. */
+    /** A partially built route that does not have a summary yet. */
     @FunctionalInterface
     public interface Draft {
-        /** Returns the route, without parameters and without a request body. */
+        /** Returns the route, which has no parameters or request body yet. */
         Route describedAs(String summary);
     }
 
@@ -105,7 +105,7 @@ public record Route(
         return with(new Body(JSON, type, false));
     }
 
-    /** Adds a request body of another media type, which the handler reads with {@link Exchange#input}. */
+    /** Adds a non-JSON request body, which the handler reads with {@link Exchange#input}. */
     public Route withBody(String mediaType) {
         return with(new Body(mediaType, void.class, false));
     }
@@ -120,7 +120,7 @@ public record Route(
         return with(new Response(status, Optional.of(new Body(JSON, type, false))));
     }
 
-    /** Adds a response of another media type. */
+    /** Adds a non-JSON response. */
     public Route returns(int status, String mediaType) {
         return with(new Response(status, Optional.of(new Body(mediaType, void.class, false))));
     }

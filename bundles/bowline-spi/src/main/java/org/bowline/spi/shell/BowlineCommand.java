@@ -92,7 +92,7 @@ public abstract class BowlineCommand implements Action {
         return declared == null ? Role.ADMIN : declared.value();
     }
 
-    /** Returns the role of the user who runs the command. */
+    /** Returns the role of the user running the command. */
     protected final Role role() {
         return client().role();
     }
@@ -103,7 +103,7 @@ public abstract class BowlineCommand implements Action {
             Command command = getClass().getAnnotation(Command.class);
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "This use of %s:%s requires the role %s, but you have the role %s"
+                    "Running %s:%s with these arguments requires the %s role, but your role is %s"
                             .formatted(command.scope(), command.name(), needed.label(), role().label()));
         }
         client().onAuthorised(needed);
@@ -166,8 +166,8 @@ public abstract class BowlineCommand implements Action {
      */
     protected final Path file(String word) throws UsageException {
         if (client().remote()) {
-            throw new UsageException("Cannot use " + word + ": --host gives no access to the agent's files. To send a"
-                    + " readable local file, write @FILE. Otherwise, use standard input or output.");
+            throw new UsageException("Cannot use " + word + ": the agent's files are not accessible with --host."
+                    + " To send a readable local file, use @FILE. Otherwise, use standard input or output.");
         }
         return Objects.requireNonNull(session)
                 .currentDir()
@@ -186,9 +186,9 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Opens the file that an argument names; the caller closes it. If the argument is {@code @FILE} and the agent
-     * cannot read the file, the client sends it in place of standard input. The command cannot prompt the user after
-     * that.
+     * Opens the file named by an argument; the caller must close the stream. If the argument is {@code @FILE} and the
+     * agent cannot read the file, the client sends it in place of standard input. The command cannot prompt the user
+     * after that.
      */
     protected final InputStream open(String word) throws IOException, UsageException {
         if (sentByClient(word).isPresent()) {
@@ -239,7 +239,7 @@ public abstract class BowlineCommand implements Action {
     }
 
     /**
-     * Returns the argument of a command that takes at most one; null if there is none.
+     * Returns the command's single optional argument, or null if it was omitted.
      *
      * @param what the name of the argument in error messages, such as {@code host}
      */

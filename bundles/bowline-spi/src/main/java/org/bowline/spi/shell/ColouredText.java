@@ -1,7 +1,7 @@
 package org.bowline.spi.shell;
 
 /**
- * A value with a colour, which is used only in a terminal. {@link CommandOutput} strips control characters from the
+ * A value that is coloured when shown in a terminal. {@link CommandOutput} strips control characters from the
  * value before it adds the colour, so a name from another host cannot inject escape sequences.
  *
  * @param value any value that {@link CommandOutput#text} accepts

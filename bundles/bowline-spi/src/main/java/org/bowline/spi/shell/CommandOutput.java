@@ -27,7 +27,7 @@ import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a command's output and prompts its user. Each run of a command has its own instance. */
+/** Prints a command's output and prompts the user for input. Each invocation has its own instance. */
 public final class CommandOutput {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final String PLAIN = "\u001B[0m";
@@ -74,7 +74,7 @@ public final class CommandOutput {
     public OutputStream binary() throws UsageException {
         return client.binary()
                 .filter(bytes -> !client.terminal() && isSessionStream(1))
-                .orElseThrow(() -> new UsageException("Specify a file with -o, or redirect the output of bowline."));
+                .orElseThrow(() -> new UsageException("Specify a file with -o, or redirect bowline's output."));
     }
 
     /** Whether the stream is connected directly to the session, rather than to a pipe within the shell. */
@@ -83,7 +83,7 @@ public final class CommandOutput {
         return process == null || process.isTty(stream);
     }
 
-    /** Returns the user who runs the command, for the audit log. */
+    /** Returns the user running the command, for the audit log. */
     public Actor actor() {
         return new Actor(session.get("USER") instanceof String user ? user : "local", "shell");
     }
@@ -164,7 +164,7 @@ public final class CommandOutput {
         error.println(formatted(text, values));
     }
 
-    /** Prints a progress line for a subject, such as a host, unless it repeats the subject's previous line. */
+    /** Prints a progress line for a subject, such as a host. Consecutive duplicate lines are skipped. */
     public void progressOf(Object subject, String text, Object... values) {
         String line = formatted(text, values);
         if (!line.equals(lastProgress.put(subject, line))) {
@@ -195,7 +195,7 @@ public final class CommandOutput {
         out.println(cells);
     }
 
-    /** Prints a record or a tree of them as JSON or YAML. */
+    /** Prints a record, or a tree of records, as JSON or YAML. */
     void tree(String format, Object value) {
         JsonNode tree = ApiJson.MAPPER.valueToTree(value);
         out.print(
@@ -223,9 +223,9 @@ public final class CommandOutput {
     }
 
     /**
-     * Asks the user to confirm a change. If the user declines, this throws, and the command exits with code 1.
+     * Asks the user to confirm a change. If the user declines, the command is aborted with exit code 1.
      *
-     * @param yes the value of the option {@code -y}, which skips the prompt
+     * @param yes the value of the {@code -y} option, which skips the prompt
      * @throws UsageException if standard input is not a terminal
      */
     public void confirm(boolean yes, String question) throws IOException, UsageException {

@@ -20,7 +20,7 @@ public abstract class ConfirmedCommand extends DetailCommand {
      *
      * @param record the plan for JSON and YAML output
      * @param lines the plan as human-readable lines
-     * @param refused the reason why the action is not possible; empty if it is possible
+     * @param refused why the action would be refused; empty if it is allowed
      */
     protected record Plan(Object record, List<String> lines, Optional<Reason> refused) {
         public Plan {

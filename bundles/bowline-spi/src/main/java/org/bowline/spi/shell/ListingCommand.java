@@ -34,7 +34,7 @@ public abstract class ListingCommand extends BowlineCommand {
         table.print(out, format, columns, bare, rows, empty);
     }
 
-    /** Like the other {@code print}, but JSON and YAML show {@code all} instead of the rows. */
+    /** Like the other {@code print} overload, but JSON and YAML output contains {@code all} instead of the rows. */
     protected final <T> void print(CommandOutput out, Object all, Table<T> table, List<T> rows, String empty)
             throws UsageException {
         if (format.equals("json") || format.equals("yaml")) {

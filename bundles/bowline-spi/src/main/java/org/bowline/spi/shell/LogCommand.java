@@ -5,12 +5,12 @@ import java.time.Duration;
 import org.apache.karaf.shell.api.action.Option;
 import org.bowline.api.cluster.LogPage;
 
-/** A command that prints the last lines of a log, and can follow it. */
+/** A command that prints the end of a log and can optionally follow it. */
 public abstract class LogCommand extends BowlineCommand {
     /** Hosts do not push new lines, so following a log means polling. */
     private static final Duration POLL_PAUSE = Duration.ofMillis(500);
 
-    @Option(name = "-n", aliases = "--lines", description = "The number of most recent lines to show, up to 1000.")
+    @Option(name = "-n", aliases = "--lines", description = "The number of recent lines to show, up to 1000.")
     String lines = "100";
 
     @Option(name = "-f", aliases = "--follow", description = "Keeps printing new lines until you press Ctrl-C.")

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks up the current services of other modules. Commands do not use injection, because an update may replace a module
- * while a command is waiting for that update, and Karaf would unregister all commands while a module is missing.
+ * Looks up the current services of other modules. Commands do not use injection, because Karaf would unregister them
+ * all whenever a module is missing. That could happen while a command is waiting for an update that replaces the
+ * module.
  */
 public record ServiceLookup(BundleContext bundles) {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLookup.class);

@@ -17,7 +17,7 @@ public interface ShellClient {
     /** The session variable that holds the client. */
     String VARIABLE = "bowline.client";
 
-    /** Whether the client shows colours. */
+    /** Whether the client supports colour. */
     default boolean colours() {
         return false;
     }
@@ -45,7 +45,7 @@ public interface ShellClient {
     /** Called when the client's role does not allow a command, so that the refusal can be audited. Never blocks. */
     default void onForbidden(RefusedException refusal) {}
 
-    /** Called when the role check for a command or one of its options has passed, so that the access can be audited. */
+    /** Called after a command or option passes its role check, so that the access can be audited. */
     default void onAuthorised(Role needed) {}
 
     /** Returns standard output as an unfiltered byte stream. */

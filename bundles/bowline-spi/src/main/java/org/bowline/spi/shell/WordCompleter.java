@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
 /**
- * The base class of completers. Annotate a subclass with {@code @Service}, and name it in a field's
- * {@code @Completion}.
+ * The base class for completers. Annotate a subclass with {@code @Service}. To use it for an option or argument, refer
+ * to it in that field's {@code @Completion} annotation.
  */
 public abstract class WordCompleter implements Completer {
     @Reference

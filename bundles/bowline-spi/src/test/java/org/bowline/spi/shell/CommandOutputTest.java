@@ -32,7 +32,7 @@ class CommandOutputTest {
         return new PrintStream(to, true, StandardCharsets.UTF_8);
     }
 
-    /** Returns a session with a colour terminal, whose user always answers yes. */
+    /** Returns a colour terminal session in which the user always answers yes. */
     private Session session() {
         ShellClient client = (ShellClient) Proxy.newProxyInstance(
                 ShellClient.class.getClassLoader(), new Class<?>[] {ShellClient.class}, (self, method, args) -> true);

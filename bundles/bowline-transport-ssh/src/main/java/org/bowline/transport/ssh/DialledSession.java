@@ -43,7 +43,7 @@ final class DialledSession extends ClientSessionImpl {
     /**
      * Checks the key that the peer presents. Called both before and after the peer proves that it owns the key.
      *
-     * @throws SshException if the key is not that of the expected host
+     * @throws SshException if the key does not belong to the expected host
      */
     void onPeerKey(PublicKey key) throws SshException {
         try {
@@ -55,7 +55,7 @@ final class DialledSession extends ClientSessionImpl {
         }
     }
 
-    /** Adds the session's only channel, which is not open yet. */
+    /** Adds the session's only channel, before it is opened. */
     DialledStream add(DialledStream stream) throws IOException {
         getConnectionService().registerChannel(stream);
         return stream;

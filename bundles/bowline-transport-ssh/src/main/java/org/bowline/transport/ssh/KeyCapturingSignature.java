@@ -8,8 +8,8 @@ import org.apache.sshd.common.signature.Signature;
 import org.apache.sshd.common.signature.SignatureECDSA;
 
 /**
- * An ECDSA P-256 signature that reports the peer's key to the client session before verification. This distinguishes a
- * peer that presents another host's key from one that presents its own.
+ * An ECDSA P-256 signature that reports the peer's key to the client session before verification. This lets the session
+ * tell whether a peer is presenting its own key or another host's.
  */
 final class KeyCapturingSignature extends SignatureECDSA.SignatureECDSA256 {
     static final NamedFactory<Signature> FACTORY = new NamedFactory<>() {

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a channel's received but unread bytes in a ring buffer. The buffer never grows beyond the window granted to the
- * peer, however small the packets are.
+ * A ring buffer for the bytes that a channel has received but that have not been read yet. The buffer never grows
+ * beyond the window granted to the peer, however small the packets are.
  */
 final class ReceiveBuffer extends BulkInputStream {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiveBuffer.class);

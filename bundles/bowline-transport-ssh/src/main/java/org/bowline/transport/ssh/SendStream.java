@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends written bytes immediately, in packets. A write blocks while the peer's window is full, or while too much data
- * is queued for the kernel. The second limit is needed because the peer chooses its window size, so a peer that never
- * reads could otherwise exhaust this host's memory.
+ * Sends data as packets as soon as it is written. A write blocks while the peer's window is full, or while too much
+ * data is queued for the kernel. The second limit is needed because the peer chooses its window size, so a peer that
+ * never reads could otherwise exhaust this host's memory.
  */
 final class SendStream extends BulkOutputStream {
     private static final Logger LOG = LoggerFactory.getLogger(SendStream.class);

@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One SSH connection with its single channel.
+ * An SSH connection and its single channel.
  *
- * <p>{@link #close} returns immediately, and closes the TCP connection once the peer has received the pending data or a
- * timeout expires ({@link SshThreads#closeAfterFlush}). The end of the input therefore does not prove that all data
- * arrived, so protocols must send lengths.
+ * <p>{@link #close} returns immediately. The TCP connection is closed once the peer has received the pending data or a
+ * timeout expires ({@link SshThreads#closeAfterFlush}). Reaching the end of the input therefore does not prove that all
+ * data arrived, so protocols must send explicit lengths.
  */
 final class SshChannel implements Channel {
     private static final Logger LOG = LoggerFactory.getLogger(SshChannel.class);

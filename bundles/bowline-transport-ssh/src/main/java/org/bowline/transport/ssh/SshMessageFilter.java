@@ -13,7 +13,7 @@ final class SshMessageFilter {
     /** A normal handshake needs at most 6 messages, not counting the key exchange. */
     private static final int MAX_BEFORE_CHANNEL = 16;
 
-    /** The limit applies per connection. A key exchange normally takes place after each gigabyte. */
+    /** The limit applies per connection. Keys are normally exchanged once per gigabyte. */
     private static final int MAX_KEY_EXCHANGES_PER_MINUTE = 60;
 
     private final long begun = System.nanoTime();

@@ -39,7 +39,7 @@ final class SshProfile {
     /** The channel type. */
     static final String CHANNEL = "direct-tcpip";
 
-    /** The number of unread bytes that a peer may send. They are buffered in memory. */
+    /** The number of unread bytes that a peer may have outstanding. They are buffered in memory. */
     static final long WINDOW = 512 << 10;
 
     /** The window for a peer that is not a member. */
@@ -94,7 +94,7 @@ final class SshProfile {
         CoreModuleProperties.MAX_PACKET_SIZE.set(side, PACKET);
         CoreModuleProperties.REKEY_BYTES_LIMIT.set(side, bytesPerKey);
         CoreModuleProperties.AUTH_TIMEOUT.set(
-                side, Duration.ZERO); // ConnectionDeadlines enforces this without the wall clock
+                side, Duration.ZERO); // ConnectionDeadlines enforces this with a monotonic clock
         CoreModuleProperties.IDLE_TIMEOUT.set(side, Duration.ZERO);
         CoreModuleProperties.NIO2_READ_TIMEOUT.set(side, Duration.ZERO);
         CoreModuleProperties.TCP_NODELAY.set(side, true);

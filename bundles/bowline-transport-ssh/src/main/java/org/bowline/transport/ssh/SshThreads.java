@@ -34,10 +34,10 @@ import org.bowline.base.thread.NamedThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that MINA uses, shared by server and client: {@code bowline-ssh-io} (one per processor) reads, decrypts
- * and performs handshakes; {@code bowline-ssh-connect} (one per pending connection) blocks while connecting; and
- * {@code bowline-ssh-deadline} enforces timeouts. The I/O threads are all started on first use, because the JDK's
- * polling thread dies permanently if it fails to create one.
+ * The threads that MINA uses, shared by the server and the client. The {@code bowline-ssh-io} threads (one per
+ * processor) read, decrypt and perform handshakes. Each pending connection blocks one {@code bowline-ssh-connect}
+ * thread, and {@code bowline-ssh-deadline} enforces timeouts. The I/O threads are all started on first use, because the
+ * JDK's polling thread dies permanently if it fails to create one.
  */
 final class SshThreads {
     /** How long a closed connection may keep sending pending data. */
@@ -78,7 +78,7 @@ final class SshThreads {
     }
 
     /**
-     * Closes a connection after giving it time to send pending data. The timeout is longer as long as the peer is a
+     * Closes a connection after giving it time to send pending data. The peer gets a longer timeout while it remains a
      * member.
      *
      * @throws IOException if the transport is being stopped

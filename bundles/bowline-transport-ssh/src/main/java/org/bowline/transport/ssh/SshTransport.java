@@ -21,9 +21,9 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
  * SSH with mutual key authentication ({@link SshProfile}). Each channel has its own connection, even though SSH
- * supports multiplexing. As a result, a stalled peer, a lost packet or rekeying delays only one channel, trust is
- * checked in every handshake, an untrusted peer's connection closes when its pairing finishes, and closing never
- * blocks.
+ * supports multiplexing. This way, a stalled peer, a lost packet or rekeying delays only one channel, and closing never
+ * blocks. It also means that trust is checked for every channel, and that an untrusted peer is disconnected as soon as
+ * pairing finishes.
  *
  * <p>Stopping the transport closes all incoming and outgoing channels.
  */
@@ -39,12 +39,12 @@ public final class SshTransport implements Transport {
         @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
         int port();
 
-        @AttributeDefinition(name = "Listen address", description = "An IP address, not a host name; 0.0.0.0 for all.")
+        @AttributeDefinition(name = "Listen address", description = "An IP address (not a name), or 0.0.0.0 for all.")
         String bind() default "0.0.0.0";
 
         @AttributeDefinition(
                 name = "Maximum connections per address",
-                description = "Connections beyond the limit are closed. A host needs about ten per peer.",
+                description = "Connections beyond this limit are closed. A host needs about ten connections per peer.",
                 min = "1")
         int connections_per_source() default 256;
 

@@ -31,7 +31,7 @@ class PausingServerSocketTest {
         return told;
     }
 
-    /** Returns a socket that fails like the JDK's when the process is out of file descriptors. */
+    /** Returns a socket that fails the way a JDK socket does when the process runs out of file descriptors. */
     private AsynchronousServerSocketChannel starved() throws IOException {
         return new PausingServerSocket(AsynchronousServerSocketChannel.open(), timer) {
             @Override

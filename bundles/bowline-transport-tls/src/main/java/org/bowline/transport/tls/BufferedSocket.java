@@ -10,8 +10,8 @@ import org.bowline.base.io.BulkOutputStream;
 
 /**
  * The TCP socket underneath TLS. JSSE makes one system call to write each 16 KiB record and two to read it, whereas
- * this socket makes one call for every four records. Buffers are allocated when the first large message is transferred,
- * so idle channels do not have any.
+ * this socket makes one call for every four records. Buffers are not allocated until the first large message is
+ * transferred, so idle channels do not pay for them.
  */
 final class BufferedSocket extends Socket {
 

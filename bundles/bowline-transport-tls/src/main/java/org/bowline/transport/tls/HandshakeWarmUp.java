@@ -11,13 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs in-memory handshakes at startup, so that the first peer does not wait for class loading and for the elliptic
- * curve code to be compiled.
+ * Performs in-memory handshakes at startup, so that the first peer does not have to wait for class loading or for
+ * compilation of the elliptic curve code.
  *
- * <p>Measured on JDK 17 with SerialGC and two cores, the warm-up takes 0.45 s of CPU. It cuts the first handshake from
- * 0.40 s of CPU (0.3 to 1.3 s elapsed) to 0.10 to 0.16 s (0.06 s elapsed). Bulk transfer is not warmed up: the first 13
- * MB take only half a second longer, whereas the 6 MB each way needed to compile the ciphers would cost another 0.7 s
- * of CPU at every start.
+ * <p>Measured on JDK 17 with SerialGC and two cores, the warm-up takes 0.45 s of CPU time. It reduces the CPU time of
+ * the first handshake from 0.40 s to 0.10-0.16 s, and the elapsed time from 0.3-1.3 s to 0.06 s.
+ *
+ * <p>Bulk transfer is not warmed up. Compiling the ciphers would mean sending 6 MB each way, at a cost of another 0.7 s
+ * of CPU time on every start. That would save only half a second over the first 13 MB.
  *
  * <p>Owns the thread {@code bowline-tls-warmup}, which exits when done.
  */

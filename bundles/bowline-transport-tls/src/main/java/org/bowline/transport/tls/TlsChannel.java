@@ -22,7 +22,7 @@ import org.bowline.base.io.BulkOutputStream;
  *
  * <p>{@link #close} closes the underlying TCP socket immediately, because closing the TLS socket would block behind a
  * stalled writer. No {@code close_notify} is sent, so the end of the input does not prove that all data arrived, and
- * protocols must send lengths.
+ * protocols must send explicit lengths.
  */
 final class TlsChannel implements Channel {
     /** The maximum number of bytes per TLS read or write. The platform's cipher is slow with much larger buffers. */

@@ -51,12 +51,12 @@ public final class TlsTransport implements Transport {
         @AttributeDefinition(name = "TCP port", min = "1", max = "65535")
         int port();
 
-        @AttributeDefinition(name = "Listen address", description = "An IP address, not a host name; 0.0.0.0 for all.")
+        @AttributeDefinition(name = "Listen address", description = "An IP address (not a name), or 0.0.0.0 for all.")
         String bind() default "0.0.0.0";
 
         @AttributeDefinition(
                 name = "Maximum connections per address",
-                description = "Connections beyond the limit are closed. A host needs about ten per peer.",
+                description = "Connections beyond this limit are closed. A host needs about ten connections per peer.",
                 min = "1")
         int connections_per_source() default 256;
 

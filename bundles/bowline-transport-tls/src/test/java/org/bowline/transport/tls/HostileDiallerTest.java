@@ -178,7 +178,7 @@ class HostileDiallerTest extends HostileDiallerContract {
                 .count();
     }
 
-    /** Returns the certificate with an expiry in 2001. This breaks its signature, which is never checked. */
+    /** Returns a copy of the certificate that expired in 2001. Its signature is invalid, but is never checked. */
     private static X509Certificate expired(X509Certificate certificate) throws Exception {
         String der = new String(certificate.getEncoded(), StandardCharsets.ISO_8859_1);
         byte[] changed = der.replace("99991231235959Z", "20010101000000Z").getBytes(StandardCharsets.ISO_8859_1);

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks which installation directory ("home") the agent is running from, and which one it should run from. A home is
- * either {@link #OWN} or an unpacked release, identified by its version. If the two versions differ, the newer one is
- * used. Used only by the {@code bowline-update} thread.
+ * either {@link #OWN} or an unpacked release, identified by its version. If the operator's version and the release's
+ * version differ, the newer one is used. Used only by the {@code bowline-update} thread.
  */
 public final class ActiveInstallation {
     /** The name of the installation directory that the operator unpacked. */

@@ -54,7 +54,7 @@ public final class HttpsProbe {
         return get("/").findAny().isPresent();
     }
 
-    /** Returns the bodies of the responses with status 200. Addresses are queried lazily. */
+    /** Returns the bodies of all 200 responses. Addresses are queried lazily. */
     private Stream<String> get(String path) {
         return addresses.get().stream().map(ip -> get(ip, path)).flatMap(Optional::stream);
     }

@@ -48,7 +48,7 @@ public record InstallSubmitter(
         for (ReleaseManifest manifest : prepared.byDigest().values()) {
             next = next.seen(manifest.name(), manifest.sequence());
         }
-        // save the attempt first: if the agent crashes before writing the request, the request is created again
+        // save the attempt first, so that the request is recreated if the agent crashes before writing it
         state.save(next.withNewAttempt(
                 round.attempt(id, UpdateAttempt.Outcome.OPEN, "", title, probe.reached(), probe.servesUi())));
         installer.submit(request);
@@ -94,7 +94,7 @@ public record InstallSubmitter(
         return longer ? afterRestart : timing.verdict();
     }
 
-    /** Returns the versions of the OSGi bundles that must become active, by symbolic name. */
+    /** Returns the versions of the OSGi bundles that must become active, keyed by symbolic name. */
     private Map<String, String> bundlesOfParts(ReleasePreparation.Prepared prepared) throws IOException {
         Map<String, String> bundles = new TreeMap<>();
         for (ExtraFeature part : prepared.parts()) {

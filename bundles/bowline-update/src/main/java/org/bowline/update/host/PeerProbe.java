@@ -22,7 +22,7 @@ public final class PeerProbe {
     /** How long to wait for the Local UI, whose web server may restart. The installer waits 30 s for a verdict. */
     static final Duration UI_TIMEOUT = Duration.ofSeconds(22);
 
-    /** How long to wait after an agent restart. This is longer because peers reconnect with increasing backoff. */
+    /** How long to wait after an agent restart. This is longer because peers back off between connection attempts. */
     static final Duration RESTART_TIMEOUT = Duration.ofSeconds(40);
 
     private final Presence presence;

@@ -199,8 +199,8 @@ public record ReleasePreparation(ContentStore content, ReleaseStore releases, Ac
         if (!manifest.older() && manifest.sequence() < newest) {
             throw new RefusedException(
                     Refusal.RELEASE_OLDER,
-                    manifest.title() + " has sequence " + manifest.sequence()
-                            + ", but this host has already seen sequence " + newest);
+                    manifest.title() + " has sequence number " + manifest.sequence()
+                            + ", but this host has already seen sequence number " + newest);
         }
     }
 }

@@ -194,7 +194,7 @@ public final class ReleaseReconciler {
     private Duration install(Round round, String home) throws IOException {
         HostTarget target = round.target();
         ReleaseSlice.Snapshot now = round.group();
-        preparation.clear(target, home, now, state.get(), round.installer()); // files of a failed release may conflict
+        preparation.clear(target, home, now, state.get(), round.installer()); // a failed release's files may conflict
         Set<Digest> settled = Stream.of(now.desiredReleases(), state.get().has())
                 .flatMap(DesiredReleases::releases)
                 .collect(Collectors.toSet());

@@ -58,7 +58,7 @@ record UpdateAttempt(
     }
 
     /**
-     * Returns whether this attempt failed for the given target, in which case retrying is pointless.
+     * Returns whether this was a failed attempt at the given target, in which case retrying is pointless.
      *
      * @param from the installation directory to restart from; empty if no restart is needed
      */

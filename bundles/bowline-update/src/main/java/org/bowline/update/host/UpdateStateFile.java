@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state that must survive a crash or a replacement of this module. Stored in {@code update/host.json}.
+ * The state that must survive a crash or an update of this module. Stored in {@code update/host.json}.
  *
  * @param count the attempt counter, which starts at a random value to keep request IDs unique
  * @param last the last attempt; null if there was none
@@ -66,7 +66,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, DesiredReleases
         return lines.getOrDefault(line, 0L);
     }
 
-    /** Returns a copy with a new last attempt, and records the current releases as installed. */
+    /** Returns a copy with the given attempt as the latest one and the current releases recorded as installed. */
     UpdateStateFile withNewAttempt(UpdateAttempt next) {
         return new UpdateStateFile(count + 1, next, installedOrInstalling().orElse(DesiredReleases.NOTHING), lines);
     }

@@ -58,7 +58,7 @@ public final class Inventories implements ProtocolHandler {
     }
 
     /**
-     * Returns the inventory of a member. Blocks for at most 10 s after connecting.
+     * Returns the inventory of a member. Blocks for up to 10 s after connecting.
      *
      * @throws RefusedException {@code HOST_UNKNOWN}, {@code PEER_UNREACHABLE}
      */

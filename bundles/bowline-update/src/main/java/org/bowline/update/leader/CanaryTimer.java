@@ -15,7 +15,7 @@ final class CanaryTimer {
     private final RolloutHosts hosts;
     private String attemptId = "";
     private boolean begun;
-    private long since; // valid only if begun is true
+    private long since; // valid only once the timer has started
     private boolean hasElapsed;
 
     CanaryTimer(Duration period, RolloutHosts hosts) {

@@ -146,7 +146,7 @@ public record RolloutChecks(
         return now.desiredReleases().with(parts);
     }
 
-    /** Checks that this host can currently start a removal that leaves only the given releases. */
+    /** Checks that this host can currently start a removal after which only the given releases remain. */
     public void requireRemoval(ReleaseSlice.Snapshot now, DesiredReleases rest) throws RefusedException {
         requireRollbackAllowed(now);
         RefusedException.throwIf(now.run().filter(run -> !run.finished()).map(RolloutChecks::inProgress));
@@ -177,7 +177,7 @@ public record RolloutChecks(
         if (newer.isPresent()) {
             throw new RefusedException(
                     Refusal.RELEASE_OLDER,
-                    "%s has sequence %d, but version %s was already rolled out with sequence %d"
+                    "%s has sequence number %d, but version %s was already rolled out with sequence number %d"
                             .formatted(
                                     manifest.title(),
                                     manifest.sequence(),
@@ -216,8 +216,8 @@ public record RolloutChecks(
     }
 
     /**
-     * Checks that the features that remain installed are still trusted, because each host verifies them again. Agent
-     * releases are exempt, since the new agent may include those features.
+     * Checks that the remaining features are still trusted, because each host verifies them again. Agent releases are
+     * exempt, since the new agent may include those features.
      */
     private void requireTrusted(ReleaseSlice.Snapshot now, VerifiedRelease release) throws RefusedException {
         ReleaseManifest manifest = release.required();

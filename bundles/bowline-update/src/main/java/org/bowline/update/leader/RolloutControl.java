@@ -37,8 +37,8 @@ import org.bowline.update.state.UpdateFreeze;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, pauses, resumes and rolls back rollouts. Each command is a single commit whose preconditions cover all the
- * state that the decision was based on. Thread-safe.
+ * Starts, pauses, resumes and rolls back rollouts. Each command is a single commit, which succeeds only if the state it
+ * was based on has not changed. Thread-safe.
  *
  * @param millis the wall clock, in milliseconds since the epoch
  */
@@ -226,7 +226,7 @@ public record RolloutControl(
         });
     }
 
-    /** Resumes the rollout and retries the failed hosts. If the rollout is stopped concurrently, it stays stopped. */
+    /** Resumes the rollout and retries the failed hosts. A concurrent stop takes precedence. */
     public Rollout resume(Actor actor) throws IOException {
         return retrying(run -> run.id() + run.state(), now -> {
             Rollout run = inProgress(now);

@@ -27,8 +27,8 @@ final class RolloutHosts {
     static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(30);
 
     /**
-     * How long to wait for an unreachable canary. If a release causes the agent to hang, recovery takes as long as the
-     * installation timeout plus an agent restart.
+     * How long to wait for an unreachable canary. If a release hangs the agent, recovery takes the full installation
+     * timeout plus the time needed to restart the agent.
      */
     static final Duration LOST_AFTER = Duration.ofMinutes(4);
 
@@ -38,7 +38,7 @@ final class RolloutHosts {
      */
     static final Duration IDLE_AFTER = Duration.ofMinutes(5);
 
-    /** The maximum age at which a report still counts as recent. Hosts report once a second. */
+    /** The maximum age of a report that still counts as recent. Hosts report once a second. */
     private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(2);
 
     private final Presence presence;
@@ -143,7 +143,7 @@ final class RolloutHosts {
         return host.equals(self) || fresh && reachable(host);
     }
 
-    /** Returns whether the host has been unreachable for so long that the rollout should skip it. */
+    /** Returns whether the host has been unreachable long enough for the rollout to skip it. */
     boolean timedOut(HostId host) {
         PresenceReport status = reports.get(host);
         boolean stale = status != null && status.age().compareTo(UNREACHABLE_AFTER) >= 0;
@@ -155,7 +155,7 @@ final class RolloutHosts {
         return !reachable(host) && isPast(lostSince, host, LOST_AFTER);
     }
 
-    /** Returns whether the host has been idle for so long that the rollout should stop waiting for it. */
+    /** Returns whether the host has been idle long enough for the rollout to stop waiting for it. */
     boolean idle(HostId host) {
         return isPast(idleSince, host, IDLE_AFTER);
     }

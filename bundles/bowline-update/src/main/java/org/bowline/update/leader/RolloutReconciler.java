@@ -101,9 +101,9 @@ public final class RolloutReconciler {
     }
 
     /**
-     * Removes unlinked hosts from the rollout. Newly linked hosts normally all update at once when the rollout
-     * completes. However, an agent update requires a restart, so in that case new voters are added to the rollout and
-     * updated one at a time.
+     * Removes unlinked hosts from the rollout. Newly linked hosts normally update together once the rollout completes.
+     * An agent update requires a restart, however, so new voters are instead added to the rollout and updated one at a
+     * time.
      */
     private Rollout withCurrentMembers(Rollout run, GroupView view) {
         List<HostRolloutValue> lanes = new ArrayList<>(run.lanes());

@@ -68,7 +68,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
         return state == HostRollout.State.RETURNED || state == HostRollout.State.REFUSED;
     }
 
-    /** Stops a rollout that failed on more hosts than allowed. */
+    /** Stops a rollout that has exceeded its failure limit. */
     private Rollout stopped(Rollout run) {
         boolean canStop = run.state() == State.RUNNING || run.state() == State.PAUSED;
         if (!canStop) {
@@ -120,9 +120,9 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
     }
 
     /**
-     * Returns whether the rollout can stop waiting for the host because the host is done, unreachable or idle, or its
-     * failure is tolerated. The rollout keeps waiting for an unreachable host if the release is unproven and may have
-     * caused the outage, or if the host is restarting for an agent update.
+     * Returns whether the rollout can stop waiting for the host. It can if the host is done, unreachable or idle, or
+     * has failed within the failure limit. However, the rollout keeps waiting for an unreachable host if the release is
+     * unproven and may have caused the outage, or if the host is restarting for an agent update.
      */
     private boolean settled(Rollout run, HostRolloutValue lane) {
         boolean awaited = lane.lost() && (!isProven(run) || run.replacesAgent() && !hosts.lost(lane.host()));
@@ -156,7 +156,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
     }
 
     /**
-     * Returns whether the other voters keep a quorum without this one. Voters that are installing are not counted,
+     * Returns whether the group would keep its quorum without this voter. Voters that are installing are not counted,
      * because they may restart at any moment. With fewer than three voters, waiting cannot help, so this returns true.
      */
     private boolean canSpare(HostId voter, GroupView view) {

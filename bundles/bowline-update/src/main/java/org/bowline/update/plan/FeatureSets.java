@@ -29,7 +29,7 @@ public final class FeatureSets {
 
     private FeatureSets() {}
 
-    /** Returns the versions of all features that a host with the given agent should have, by name. */
+    /** Returns the version of each feature that a host with the given agent should have, keyed by name. */
     public static SortedMap<String, String> full(InstalledAgent agent, List<ExtraFeature> parts) {
         SortedMap<String, String> full = new TreeMap<>(agent.features());
         List<ExtraFeature> beyond = stillNeeded(agent, parts);
@@ -150,8 +150,8 @@ public final class FeatureSets {
     }
 
     /**
-     * Refuses a release whose jars have changed although their version has not. Hosts compare only names and versions,
-     * so they would skip those jars.
+     * Refuses a release whose jars have changed without a version change. Hosts compare only names and versions, so
+     * they would skip those jars.
      */
     private static void requireOtherVersions(
             List<ExtraFeature> parts, ReleaseManifest release, Function<Digest, Optional<ReleaseManifest>> known)
@@ -180,7 +180,7 @@ public final class FeatureSets {
                 .collect(Collectors.toSet());
     }
 
-    /** Refuses a feature that is older than the agent's built-in version, which would immediately supersede it. */
+    /** Refuses a feature that is older than the version built into the agent, since it would never be used. */
     private static void requireNotSuperseded(InstalledAgent agent, ReleaseManifest release) throws RefusedException {
         for (ReleaseManifest.Feature feature : release.features()) {
             String own = agent.features().get(feature.name());
@@ -226,7 +226,7 @@ public final class FeatureSets {
      * Returns the refusal for an installed feature that can no longer be verified.
      *
      * @param release the title of the release that contains the feature
-     * @param reason the reason that the release is not trusted
+     * @param reason why the release is not trusted
      */
     public static RefusedException distrusted(ExtraFeature part, String release, String reason) {
         return new RefusedException(
@@ -247,7 +247,7 @@ public final class FeatureSets {
                 .orElse(UpdateImpact.HOT);
     }
 
-    /** Returns an identifier for a set of features that does not depend on their order. */
+    /** Returns an order-independent identifier for a set of features. */
     public static String hash(List<ExtraFeature> parts) {
         String all = parts.stream()
                 .map(part -> part.feature() + "/" + part.version() + "@" + part.release())

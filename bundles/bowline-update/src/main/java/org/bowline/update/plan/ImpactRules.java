@@ -20,7 +20,7 @@ final class ImpactRules {
     private static final List<String> PLATFORM =
             List.of("org.apache.", "org.ops4j.", "org.osgi.", "org.eclipse.", "com.fasterxml.");
 
-    /** Prefixes of libraries that match {@link #PLATFORM} but are used by a single module only. */
+    /** Prefixes of libraries that match {@link #PLATFORM} but are used by only one module. */
     private static final List<String> MODULE_LIBRARIES = List.of("org.apache.sshd.", "org.apache.felix.healthcheck.");
 
     private ImpactRules() {}

@@ -14,8 +14,8 @@ import org.bowline.update.release.FeatureXml;
 import org.osgi.framework.Version;
 
 /**
- * The version and features of an agent. They are read from the installation directory, so deleting the data directory
- * or the cache does not affect them.
+ * The version and features of an agent. They are read from the installation directory, so they survive deletion of the
+ * data directory or the cache.
  *
  * @param version the agent version
  * @param features the versions of Bowline's own features, by name

@@ -53,8 +53,8 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
     }
 
     /**
-     * Returns the sorted names of the unchanged features that will restart because they import packages from a feature
-     * that is changed or restarted.
+     * Returns the features that are unchanged but will restart, sorted by name. A feature restarts if it imports
+     * packages from one that is changed or restarted.
      */
     public List<String> restarts() {
         Set<BundleIdentity> old = all(before.values());
@@ -78,7 +78,7 @@ public record PackageWiring(Map<String, List<BundleIdentity>> before, Map<String
     }
 
     /**
-     * Refuses a change that removes a package that is still imported, or adds an OSGi bundle with unresolvable imports.
+     * Refuses a change if it removes a package still in use or adds an OSGi bundle with unresolvable imports.
      *
      * @param added the OSGi bundles of the requested release
      * @param running the OSGi bundles of this agent; those outside any feature belong to the platform and stay

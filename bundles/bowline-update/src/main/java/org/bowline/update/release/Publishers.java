@@ -110,7 +110,7 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
                     barred.stream()
                             .filter(one -> keys.contains(one.id()))
                             .findFirst()
-                            .map(one -> "The Trusted publishers setting excludes " + one.name())
+                            .map(one -> "The \"Trusted publishers\" setting excludes " + one.name())
                             .orElse("Signed with " + String.join(", ", keys)));
         }
         return signers;

@@ -17,7 +17,7 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the files of a release match its manifest, after their hashes have been verified. */
+/** Checks that a release's files match its manifest. Runs after their hashes have been verified. */
 public final class ReleaseContentsCheck {
     private static final int MAX_DETAIL_LENGTH = 1000; // characters; the text comes from the release
 

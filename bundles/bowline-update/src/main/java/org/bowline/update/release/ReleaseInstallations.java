@@ -19,8 +19,8 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.release.ReleaseManifest;
 
 /**
- * Stores the agents unpacked from releases. Each is in {@code <version>/home}, next to its runtime files such as
- * Karaf's cache. Installation directories are created atomically. Calls block on disk I/O. Not thread-safe.
+ * Stores the agents unpacked from releases. Each agent is kept in {@code <version>/home}, next to its runtime files,
+ * such as Karaf's cache. Installation directories are created atomically. Calls block on disk I/O. Not thread-safe.
  */
 public final class ReleaseInstallations {
 

@@ -49,7 +49,7 @@ public final class ReleaseStore {
     }
 
     /**
-     * Returns the manifest of a release if it is staged, signed by a trusted publisher and unmodified.
+     * Returns a release's manifest if the release is staged, unmodified and signed by a trusted publisher.
      *
      * @param withHome whether the agent in the release must be staged too
      * @throws RefusedException if the envelope is stored on this host but {@link Publishers#signers} rejects it
@@ -109,7 +109,7 @@ public final class ReleaseStore {
     }
 
     /**
-     * Deletes the files of all releases except the needed ones. After a crash, the next call finishes the cleanup.
+     * Deletes the files of all releases that are no longer needed. After a crash, the next call finishes the cleanup.
      *
      * @param repositories feature repositories whose releases are also kept
      */

@@ -28,7 +28,7 @@ import org.bowline.base.release.ReleaseReader;
  */
 public final class ReleaseVerifier {
     private static final int MAX_KEYS = 8;
-    /** The maximum number of refused releases whose manifests are cached, since users can upload thousands. */
+    /** Limits how many manifests of refused releases are cached, since users can upload thousands of releases. */
     private static final int MAX_DETAILED = 100;
 
     private final ContentStore store;
@@ -172,10 +172,10 @@ public final class ReleaseVerifier {
     }
 
     /**
-     * Returns the unverified manifest of a release without a trusted signature, so that the release can be listed with
-     * the reason for its refusal. The manifest is for display only: {@link VerifiedRelease#required} never returns it,
-     * and releases are verified again before installation. Because the input is untrusted, it is parsed within the
-     * limits of {@link Envelope#parse} and only a summary is kept.
+     * Returns the unverified manifest of a release that has no trusted signature, so that the release can be listed
+     * along with the reason it was refused. The manifest is for display only: {@link VerifiedRelease#required} never
+     * returns it, and releases are verified again before installation. Because the input is untrusted, it is parsed
+     * within the limits of {@link Envelope#parse} and only a summary is kept.
      */
     private static Optional<ReleaseManifest> claimed(Envelope envelope) {
         try {

@@ -49,8 +49,8 @@ public final class StagingFolder {
     }
 
     /**
-     * Returns the free disk space, rounded down to a multiple of 32 MB and capped at 1 GB, which exceeds the size of
-     * any release. The value is coarse because every change is sent to the other hosts.
+     * Returns the free disk space, rounded down to a multiple of 32 MB and capped at 1 GB (more than any release
+     * needs). The value is deliberately coarse, because every change is sent to the other hosts.
      */
     public int freeMegabytes() {
         try {

@@ -45,7 +45,7 @@ public record VerifiedRelease(
                 .toList();
     }
 
-    /** Returns the manifest, or throws the refusal if the release is refused. */
+    /** Returns the manifest, or throws if the release was refused. */
     public ReleaseManifest required() throws RefusedException {
         RefusedException.throwIf(refused);
         return manifest.orElseThrow();

@@ -7,8 +7,7 @@ import org.bowline.api.update.RolloutView;
 
 /**
  * The completed rollouts that have not been rolled back, newest first. Per-host progress is omitted. Each rollback
- * undoes one of these rollouts. The value stored under {@link #KEY} is the list as it was when the latest rollout
- * started.
+ * undoes one of these rollouts. {@link #KEY} holds a snapshot of the list from when the latest rollout started.
  */
 public record CompletedRollouts(List<Rollout> rollouts) {
     public static final String KEY = "kept";
@@ -22,7 +21,7 @@ public record CompletedRollouts(List<Rollout> rollouts) {
         rollouts = List.copyOf(rollouts);
     }
 
-    /** Returns the list updated for the given rollout. The list is unchanged unless that rollout has completed. */
+    /** Returns the list with the given rollout taken into account. Only a completed rollout changes the list. */
     CompletedRollouts after(Rollout run) {
         if (run.state() != RolloutView.State.DONE) {
             return this;
