@@ -9,7 +9,7 @@ const DEFAULT_ORDER = 100;
 const PATH = /^\/(?!(api|v2|assets|docs)(\/|$))([a-z0-9-]+(\/[a-z0-9-]+)*)?$/;
 
 /**
- * Registers a module's contributions. Throws without registering anything if they are invalid.
+ * Registers a module's contributions. If any are invalid, throws an error and registers nothing.
  *
  * @param key identifies this version of the module
  * @param module the module name, for error messages
@@ -35,7 +35,7 @@ export function unregister(key: string) {
   write({ extensions });
 }
 
-/** A component that throws is replaced by an error message, and the rest of the page continues to work. */
+/** Replaces a component that throws with an error message, so that the rest of the page continues to work. */
 function guarded<T extends Contribution>(module: string, one: T): T {
   const { component: Component, role } = one as Contribution;
   if (typeof Component !== 'function') throw new Error('Each page, card and button needs a component.');
@@ -59,7 +59,7 @@ function collect<T extends Contribution>(state: State, select: (extension: Exten
     .sort((a, b) => (a.order ?? DEFAULT_ORDER) - (b.order ?? DEFAULT_ORDER));
 }
 
-/** Returns why the user may not see the contribution, or null if they may. */
+/** Returns the reason the contribution is hidden from the user, or null if it is visible. */
 export const hidden = (state: State, { role }: Contribution) => (role ? needsRole(state, role) : null);
 
 /** Returns all pages in menu order, including those that are {@link hidden}. */

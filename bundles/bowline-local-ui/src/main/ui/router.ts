@@ -10,7 +10,7 @@ export function go(path: string) {
 
 export const usePath = () => useStore().path;
 
-/** Navigates without a reload on a plain click. Modified clicks keep the browser's default behaviour. */
+/** Handles a plain click by navigating without a reload. Clicks with a modifier key behave as usual. */
 export function follow(event: MouseEvent, path: string) {
   if (event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey) return;
   event.preventDefault();

@@ -25,7 +25,7 @@ export interface State {
   phase: Phase;
   /** The path of the current page. */
   path: string;
-  /** The error that currently prevents signing in. */
+  /** The error that currently prevents the user from signing in. */
   startupError: Problem | null;
   host: HostName | null;
   session: Session | null;
@@ -138,7 +138,7 @@ export const uiModules = (state: State) => (state.topics.ui as Items<UiModuleVie
 export const documents = (state: State) =>
   (uiModules(state) ?? []).flatMap((module) => module.documents).sort((a, b) => a.title.localeCompare(b.title));
 
-/** Returns a message if the signed-in user lacks the required role, or null if they have it. */
+/** Returns an error message if the signed-in user lacks the required role, or null otherwise. */
 export function needsRole(state: State, needed: UserRole): string | null {
   const own = ROLES.findIndex((role) => role === state.session?.role);
   return own >= ROLES.indexOf(needed) ? null : `This requires the ${needed} role. Ask an admin.`;
@@ -147,20 +147,20 @@ export function needsRole(state: State, needed: UserRole): string | null {
 /** Whether the user may deploy code to the hosts and roll it back. */
 export const mayDeploy = (state: State) => needsRole(state, 'deployer') === null;
 
-/** Returns an actor's display name. When the actor is a host, the audit log contains its ID. */
+/** Returns an actor's display name. The audit log identifies a host actor by its ID. */
 export const actorName = (state: State, name: string) =>
   state.hosts.find((host) => host.id === name)?.name ?? name;
 
 const UNREACHABLE = 5; // seconds without a heartbeat, the same threshold that the agents use
 
-/** Returns how many seconds the leader has been unreachable, or 0 if that time is below the threshold. */
+/** Returns the number of seconds for which the leader has been unreachable, or 0 if this is below the threshold. */
 export function leaderLost(state: State): number {
   if (state.leaderLostAt === null) return 0;
   const lost = (performance.now() - state.leaderLostAt) / 1000;
   return lost < UNREACHABLE ? 0 : lost;
 }
 
-/** Describes which control-plane nodes are unreachable and since when. Empty until the agent reports it. */
+/** Describes which control-plane nodes are unreachable and since when. Empty until the agent reports the outage. */
 export function majorityLost({ leader }: State): string {
   const refusal = leader?.cannotStart;
   return refusal?.code === 'majority-lost' ? sentence(refusal.detail) : '';

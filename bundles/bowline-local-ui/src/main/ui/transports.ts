@@ -27,7 +27,7 @@ export function useTransports(): [Transports | null, (now: Transports) => void] 
   return [known, setKnown];
 }
 
-/** Describes the transports over which a host is currently connected. */
+/** Describes the transports currently used to connect to a host. */
 export function describeTransports(known: Transports | null, host: string): string {
   if (!known) return '…';
   const over = known.hosts.find((one) => one.host === host)?.transports ?? [];

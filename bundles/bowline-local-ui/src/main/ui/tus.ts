@@ -3,7 +3,7 @@ import { unreachable, csrfToken, problemOf, withCsrfRetry, refused, problemIn, u
 
 /** A tus 1.0 client. An upload resumes at the offset that the agent reports. */
 const TUS = '1.0.0';
-export const SLICE = 8 << 20; // bytes; the maximum amount of data that an interruption can lose
+export const SLICE = 8 << 20; // bytes; at most this much data is lost if an upload is interrupted
 
 interface TusResponse {
   status: number;
@@ -51,7 +51,7 @@ export async function append(
   return Number(response.header('Upload-Offset') ?? from + slice.size);
 }
 
-/** Uploads a tar archive in which each file becomes a content item. This does not use tus and cannot be resumed. */
+/** Uploads a tar archive whose files each become a content item. This does not use tus and cannot be resumed. */
 export async function unpack(
   archive: File,
   progress: (bytes: number) => void,

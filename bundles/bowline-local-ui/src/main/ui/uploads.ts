@@ -16,8 +16,8 @@ export type UploadState =
   | 'done';
 
 /**
- * An upload from this browser. Its URL is kept in local storage, so it survives a reload. After a reload, only the name
- * and size are known until the user selects the file again.
+ * An upload from this browser. Its URL is kept in local storage so that the upload survives a reload. After a reload,
+ * only the name and size are known until the user selects the file again.
  */
 export interface Upload {
   key: string;
@@ -45,7 +45,7 @@ let archives = 0;
 addEventListener('beforeunload', (event) => {
   if ([...uploads.values()].some(({ state }) => state === 'waiting' || state === 'sending')) {
     event.preventDefault();
-    event.returnValue = true; // required by browsers older than 2024
+    event.returnValue = true; // required by browsers released before 2024
   }
 });
 
@@ -60,7 +60,7 @@ export function useUploads(): Upload[] {
   return seen;
 }
 
-/** Restores the uploads that a reload interrupted, except those that have since completed or expired. */
+/** Restores the uploads that were interrupted by a reload, except those that have since completed or expired. */
 async function restoreInterrupted() {
   const elsewhere = await activeUploadKeys();
   const keys = Array.from({ length: localStorage.length }, (_, i) => localStorage.key(i) ?? '');
@@ -75,7 +75,7 @@ async function restoreInterrupted() {
 
 async function checkInterrupted(key: string, size: number) {
   const address = localStorage.getItem(key) ?? '';
-  const readOffset = () => tus.offset(address); // retried, because the agent refuses this while verifying
+  const readOffset = () => tus.offset(address); // retried, because it is refused during verification
   const offset = await withRetries(readOffset, new AbortController().signal).catch(() => 0);
   if (uploads.get(key)?.state !== 'left') return;
   if (offset === null || (offset === size && size > 0)) forget(key);
@@ -151,7 +151,7 @@ export function drop(key: string) {
   else void cancel(key);
 }
 
-/** Retries, because the agent refuses to cancel while it is still storing a slice from an aborted request. */
+/** Cancels an upload, with retries: the agent refuses while it is still storing a slice from an aborted request. */
 async function cancel(key: string) {
   const address = localStorage.getItem(key);
   try {
@@ -173,7 +173,7 @@ function forget(key: string) {
   else notify();
 }
 
-/** Uploads one file at a time, because the network to the agent is the bottleneck. */
+/** Uploads one file at a time, because the connection to the agent is the bottleneck. */
 async function work() {
   if (running) return;
   running = true;

@@ -3,7 +3,7 @@ import { many } from './format';
 import { EMPTY, read, useStore, write, type State } from './store';
 
 const KEY = 'bowline.seen.';
-const NAMED = 3; // with more changes than this, only their count is shown
+const NAMED = 3; // above this many changes, only the count is shown
 const DIGEST_END = -10; // enough digits to distinguish content items
 
 /** Object names, keyed by ID. */

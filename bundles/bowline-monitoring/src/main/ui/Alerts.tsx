@@ -27,7 +27,7 @@ export function Alerts() {
   return (
     <Card
       title="Alerts"
-      hint="Alerts notify a webhook or a command when a problem needs attention. Set them up under Configuration."
+      hint="Alerts report problems to a webhook or a command. Set them up on the Configuration page."
       actions={button}
     >
       <ProblemNotice problem={failed} />

@@ -11,7 +11,7 @@ import { RestReference, SettingsReference } from './References';
 /** The number of characters that a search result shows on each side of the match. */
 const CONTEXT = 80;
 
-/** A documentation page, rendered by the agent. Links between documents do not reload the page. */
+/** A documentation page, rendered by the agent. Links to other documents open without a reload. */
 export function Docs({ name, url }: { name: string; url: string }) {
   const [html, show] = useState('');
   const [query, setQuery] = useState('');
@@ -103,7 +103,7 @@ function excerpt(text: string, word: string): string {
   return `…${text.slice(Math.max(0, at - CONTEXT), at + word.length + CONTEXT)}…`;
 }
 
-/** Strips the tags first, so that the browser only decodes entities and loads no images. */
+/** Strips the tags first, so that the browser decodes the entities without loading any images. */
 function plainText(html: string): string {
   const element = document.createElement('div');
   element.innerHTML = html.replace(/<[^>]*>/g, '');

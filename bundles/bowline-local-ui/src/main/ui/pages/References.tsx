@@ -49,7 +49,7 @@ export function SettingsReference() {
   );
 }
 
-/** Formats the first cell of each row as code. */
+/** A table in which the first cell of each row is formatted as code. */
 function ReferenceTable({ columns, rows }: { columns: string[]; rows: string[][] }) {
   return (
     <table>

@@ -21,7 +21,7 @@ export function Setup() {
     await post('/setup', { code: code.trim(), name: name.trim(), password });
     await post<Session>('/session', { name: name.trim(), password }).then(enter);
   });
-  // Someone else has completed the setup, or the response to an earlier attempt was lost.
+  // Setup is already complete: either someone else finished it, or the response to an earlier attempt was lost.
   useEffect(() => void (failed?.type.endsWith('setup-done') && write({ phase: 'sign-in' })), [failed]);
   const submit = (event: Event) => {
     event.preventDefault();

@@ -3,7 +3,7 @@ import { ROLE_WORDS, type NodeRole } from '../cluster';
 import type { Tone } from '../parts/Chip';
 import { Icon, type IconName } from '../parts/Icon';
 
-/** The maximum number of followers to draw. If there are more, those that need attention come first. */
+/** The maximum number of followers to draw. Followers that need attention take priority. */
 const MAX_FOLLOWERS = 24;
 
 /** A diagram of the group, with the leaders above the followers. */

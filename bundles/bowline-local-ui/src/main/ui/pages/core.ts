@@ -23,7 +23,7 @@ const HELP = {
     doc: 'linking',
     about:
       'To link two hosts, generate a token on one and paste it on the other, which becomes a follower. ' +
-      'A token is valid for two minutes and works once. Linked hosts share content, settings and updates.',
+      'A token is valid for two minutes and is single-use. Linked hosts share content, settings and updates.',
     commands: {
       'link:token': 'Become the leader and show a token',
       'link:join TOKEN': 'Link this host to the leader that generated the token',
@@ -62,7 +62,7 @@ const HELP = {
     doc: 'updates',
     about:
       'A rollout installs a signed release on a canary host first and on the leaders last. If the release ' +
-      'fails on a host, that host rolls back automatically. The rollout stops if more hosts fail than you allow.',
+      'fails on a host, that host rolls back automatically. The rollout stops if the failure limit is exceeded.',
     commands: {
       'update:list': 'List the available releases',
       'update:apply RELEASE': 'Roll out a release',

@@ -16,9 +16,7 @@ const CONTENT = { path: '/content', action: 'Content' };
 const UPDATES = { path: '/updates', action: 'Updates' };
 const CLUSTER = { path: '/cluster', action: 'Cluster' };
 
-/**
- * Suggests the next step. Problems come first, followed by the setup steps that lead from a single host to a cluster.
- */
+/** Suggests the next step. Problems come first, followed by the steps for turning a single host into a cluster. */
 export const nextStep = (state: State): Step =>
   leaderTrouble(state) ??
   stoppedRollout(state) ??
@@ -48,7 +46,7 @@ function leaderTrouble(state: State): Step | null {
       title: `${challenge.name} has taken over this group`,
       text: state.leader?.cannotStart
         ? 'This host refuses changes until it follows the new leader or takes over.'
-        : 'This host is still a leader. Follow the other leader, take over, or unlink it.',
+        : 'This host is still a leader. Follow the other leader, unlink it, or take over.',
       ...HOSTS,
     };
   }
@@ -93,7 +91,7 @@ function failedNode(state: State): Step | null {
 
 function toLink(state: State): Step | null {
   const where = groupRole(state);
-  if (state.cluster?.cluster) return null; // do not suggest linking to a single-node cluster
+  if (state.cluster?.cluster) return null; // do not suggest linking if this host is a single-node cluster
   const blocked = state.link?.cannotLink;
   if (where === 'standalone' && blocked) {
     return {

@@ -24,8 +24,8 @@ export const because = (reason: Reason | string) =>
     : [reason.title, reason.detail, reason.fix].map(sentence).join(' ').trim();
 
 /**
- * A button that explains why it is disabled and remains focusable while disabled. The second click of a double click is
- * ignored, because the first click may have put another button in the same place.
+ * A button that stays focusable when disabled and explains why it is unavailable. The second click of a double-click is
+ * ignored, because the first may have put another button in the same place.
  */
 export function Button(props: Props) {
   const id = useId();

@@ -11,7 +11,7 @@ interface Props {
   title: string;
   onClose: () => void;
   children: ComponentChildren;
-  /** The buttons at the bottom of the dialog. Defaults to a Close button. */
+  /** The buttons at the bottom of the dialog. Defaults to a "Close" button. */
   actions?: ComponentChildren;
   wide?: boolean;
   /** Keeps the dialog open while an action runs, so that the user sees any error. */
@@ -67,7 +67,7 @@ export function Dialog({ title, onClose, children, actions, wide, busy: begun }:
   );
 }
 
-/** Moves the focus to the table or the page heading if the action has removed the button that started it. */
+/** Moves the focus to the table or the page heading if the action removed the button that triggered it. */
 function keepFocus(table: Element | null | undefined) {
   if (document.activeElement !== document.body || document.querySelector('dialog[open]')) return;
   const next = table?.isConnected ? table : document.querySelector('h1');
@@ -77,7 +77,8 @@ function keepFocus(table: Element | null | undefined) {
 }
 
 /**
- * Keeps a dialog open while its action runs. Releases it if the connection is lost, because the host may never respond.
+ * Keeps a dialog open while its action runs. The dialog can be closed again if the connection is lost, because the host
+ * may never respond.
  */
 function useHeld(busy = false): boolean {
   const { connected } = useStore();
@@ -91,7 +92,7 @@ interface ActionProps extends Omit<Props, 'actions'> {
   /** Why the main button is disabled. */
   reason?: Reason | string | null;
   danger?: boolean;
-  /** The text of the secondary button. Defaults to Cancel or Back. */
+  /** The text of the secondary button. Defaults to "Cancel" or "Back". */
   back?: string;
   /** Goes to the previous step. If omitted, the secondary button closes the dialog. */
   onBack?: () => void;

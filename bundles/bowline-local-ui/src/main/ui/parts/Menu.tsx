@@ -7,7 +7,7 @@ import { Icon, type IconName } from './Icon';
 export interface Entry {
   text: string;
   icon: IconName;
-  /** A URL to open in a new tab. An entry has either this or an action. */
+  /** A URL to open in a new tab. An entry has either a URL or an action. */
   href?: string;
   action?: () => void;
   danger?: boolean;
@@ -23,7 +23,9 @@ interface Props {
   header?: ComponentChildren;
 }
 
-/** A button that opens a menu. Arrow keys move the focus, Escape closes it, and disabled entries show a reason. */
+/**
+ * A button that opens a menu. Arrow keys move the focus, and Escape closes the menu. Disabled entries show a reason.
+ */
 export function Menu({ label, entries, children, header, class: style = 'icon-button' }: Props) {
   const [open, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);

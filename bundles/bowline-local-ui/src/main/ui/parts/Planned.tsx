@@ -6,7 +6,7 @@ import { call } from '../http';
 import { Fact } from './Fact';
 import { Notice, ProblemNotice, Loading } from './Notice';
 
-/** A modifying REST call. With `dryRun=true`, it returns a plan instead. */
+/** A REST call that makes changes. With `dryRun=true`, it returns a plan instead. */
 export interface Call {
   method: 'POST' | 'DELETE';
   path: string;
@@ -28,14 +28,14 @@ interface Refusable {
   refused: Reason | null;
 }
 
-/** A plan, the error that prevented loading it, or null while it is loading. */
+/** A plan, the error that prevented it from loading, or null while it is loading. */
 export type DryRun<T> = T | { failed: Problem } | null;
 
 /**
- * Loads a plan, and keeps reloading it while it is refused, because the obstacle may be temporary: a host may still be
- * syncing, for example.
+ * Loads a plan, and reloads it for as long as the action is refused. The cause may be temporary, such as a host that is
+ * still syncing.
  *
- * @param key identifies the planned action, or null to load nothing yet
+ * @param key identifies the planned action; if null, nothing is loaded yet
  * @param request performs the dry run with the given extra headers
  */
 export function useDryRun<T extends Refusable>(
@@ -54,7 +54,7 @@ export function useDryRun<T extends Refusable>(
   return planned;
 }
 
-/** Returns why the planned action cannot run, or null if it can. */
+/** Returns the reason the planned action cannot run, or null if there is none. */
 export function whyNot(planned: DryRun<Refusable>, open?: string | null) {
   if (open) return open;
   if (planned === null) return 'The changes are still being calculated.';

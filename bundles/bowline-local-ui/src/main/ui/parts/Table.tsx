@@ -11,7 +11,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** In a narrow window, the cells of a row are stacked, and each shows its `data-label`. */
+/** A responsive table. In a narrow window, each row's cells are stacked and labelled with their `data-label`. */
 export function Table({ label, columns, actions, class: style = '', children }: Props) {
   return (
     <div class="scroll" tabIndex={0} role="group" aria-label={label}>

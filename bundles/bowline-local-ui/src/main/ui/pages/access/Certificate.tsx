@@ -54,7 +54,7 @@ export function Certificate() {
 }
 
 function Facts({ served }: { served: ServedCertificate }) {
-  // Use the browser's clock, because the browser validates the certificate.
+  // Use the browser's clock, because it is the browser that validates the certificate.
   const left = Date.parse(served.expiresAt) - Date.now();
   return (
     <>
@@ -85,7 +85,7 @@ function Install({ after, onClose }: { after: () => Promise<void>; onClose: () =
     <FormDialog title="Install a certificate" verb="Install" action={action} onClose={onClose}>
       <Field rows={5} label="Certificate chain (server certificate first)" value={chain} onInput={setChain} />
       <Field rows={5} label="Private key" value={key} onInput={setKey} />
-      <p class="hint">Paste both in PEM format. Users stay signed in. The key will not be shown again.</p>
+      <p class="hint">Both must be in PEM format. Users stay signed in. The key will not be shown again.</p>
     </FormDialog>
   );
 }

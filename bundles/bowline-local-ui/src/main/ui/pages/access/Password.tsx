@@ -7,8 +7,8 @@ import { Field } from '../../parts/Field';
 import { FormDialog } from './parts';
 
 /**
- * A hook for entering and confirming a new password. Returns the password, a validation message or null, and the two
- * fields.
+ * A hook for entering and confirming a new password. Returns the password, a validation message (null if the input is
+ * valid), and the two input fields.
  */
 export function useNewPassword(): [string, string | null, ComponentChildren] {
   const [password, setPassword] = useState('');

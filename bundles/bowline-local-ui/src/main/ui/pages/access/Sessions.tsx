@@ -30,7 +30,7 @@ export function Sessions() {
               {session.id === own ? (
                 <span class="hint">This browser</span>
               ) : (
-                <Button label={`End the session of ${session.user}`} onClick={() => select(session)}>
+                <Button label={`End ${session.user}’s session`} onClick={() => select(session)}>
                   End
                 </Button>
               )}
@@ -40,7 +40,7 @@ export function Sessions() {
       />
       {selected && (
         <Confirm
-          title={`End the session of ${selected.user}?`}
+          title={`End ${selected.user}’s session?`}
           danger
           action={() => remove(`/sessions/${selected.id}`).then(after)}
           onClose={() => select(null)}

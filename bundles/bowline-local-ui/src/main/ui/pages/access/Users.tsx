@@ -136,7 +136,7 @@ function ChangeRole({ user, after, onClose }: Props) {
   const [role, setRole] = useState(user.role);
   const action = () => call('PUT', `${path(user)}/role`, { role }).then(after);
   return (
-    <FormDialog title={`Change the role of ${user.name}`} verb="Change" action={action} onClose={onClose}>
+    <FormDialog title={`Change ${user.name}’s role`} verb="Change" action={action} onClose={onClose}>
       <RoleChoice role={role} onPick={setRole} />
       <p class="hint">{user.name} will be signed out and must sign in again.</p>
     </FormDialog>

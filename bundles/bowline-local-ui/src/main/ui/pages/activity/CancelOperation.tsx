@@ -30,7 +30,7 @@ export function CancelOperation({ operation, after }: Props) {
   );
 }
 
-/** Returns why the user may not cancel the operation, or null if they may. */
+/** Returns the reason the user cannot cancel the operation, or null if it is allowed. */
 function missingRole(state: State, { kind }: Operation): string | null {
   const cluster = kind === 'cluster' ? state.cluster?.cluster : null;
   if (mayDeploy(state)) return cluster ? missingRoleToDelete(state, cluster) : null;

@@ -49,7 +49,7 @@ export function Filters({ filter, onFilter, lines }: Props) {
   );
 }
 
-/** Remembers all values seen so far, so that applying a filter does not remove the other options from the list. */
+/** Remembers all values seen so far, so that the other options stay in the list when a filter is applied. */
 function useSeen(values: string[]): Option[] {
   const seen = useRef(new Set<string>());
   values.forEach((value) => seen.current.add(value));

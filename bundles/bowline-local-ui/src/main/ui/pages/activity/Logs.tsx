@@ -15,7 +15,7 @@ export function Logs({ missing }: { missing: Record<string, string> }) {
       <h2 id="logs-title">Audit logs</h2>
       <p class="hint">
         Each entry contains the hash of the previous one, and hosts exchange their latest hashes.
-        Click Verify to check a host’s log for removed or modified entries.
+        Click “Verify” to check a host’s log for removed or modified entries.
       </p>
       <ul>
         {hosts.map((host) => (

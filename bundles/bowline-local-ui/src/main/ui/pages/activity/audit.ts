@@ -44,7 +44,7 @@ export function query(filter: Filter): string {
 
 export const exported = (filter: Filter) => url(`/audit?format=jsonl&${query(filter)}`);
 
-/** Lets each request check whether it is still the latest, because responses may arrive out of order. */
+/** Lets each request check whether a newer one has superseded it, because responses may arrive out of order. */
 function useNewest(): () => () => boolean {
   const last = useRef(0);
   return () => {
@@ -76,7 +76,7 @@ export function useLog(filter: Filter): [Log, () => Promise<void>, () => Promise
       const response = await poll<Items<Operation>>('/operations');
       if (newest()) show((now) => ({ ...now, operations: response.items }));
     } catch {
-      // The audit entries still show that each operation was requested.
+      // Safe to ignore: the audit entries still show that each operation was requested.
     }
   };
   const all = async () => {

@@ -1,4 +1,4 @@
-/** Titles of the audited actions of the core features. */
+/** Display titles for the core features' audit actions. */
 export const AUDIT_TITLES: Record<string, string> = {
   'audit.dropped': 'Audit entries dropped',
   'audit.gap': 'Gap in the audit log',

@@ -4,7 +4,7 @@ import { because } from '../../parts/Button';
 import { useStore } from '../../store';
 import { missingRoleToLead } from './actions';
 
-/** The selected role of each host, by host ID. Hosts that are not selected have no role. */
+/** The role chosen for each host, keyed by host ID. Unselected hosts have no role. */
 export type Roles = Record<string, NodeRole | undefined>;
 
 /** Returns the selected roles, ignoring hosts that are no longer candidates. */

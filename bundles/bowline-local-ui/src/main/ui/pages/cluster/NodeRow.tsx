@@ -121,7 +121,7 @@ function Facts({ facts }: { facts: Record<string, string> }) {
   );
 }
 
-/** Turns the URLs in a text into links. */
+/** Turns any URLs in the text into links. */
 function linked(text: string) {
   return text.split(/(https?:\/\/[^\s,]+)/).map((part, index) =>
     index % 2 === 0 ? (

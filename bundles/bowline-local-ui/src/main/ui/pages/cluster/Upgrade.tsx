@@ -12,7 +12,7 @@ interface Props {
   cluster: Cluster;
 }
 
-/** The Upgrade button, and the Roll back button if there is a previous version. */
+/** The "Upgrade" button, plus a "Roll back" button if there is a previous version. */
 export function VersionButtons({ clusters, cluster }: Props) {
   const state = useStore();
   const [selected, select] = useState<'upgrade' | 'rollback' | null>(null);
@@ -91,7 +91,7 @@ function Upgrade({ cluster, versions, onClose }: UpgradeProps) {
   );
 }
 
-/** Reports that an upgrade has stopped, and how to proceed. */
+/** Reports that an upgrade has stopped and explains how to proceed. */
 export function UpgradeStopped({ cluster }: { cluster: Cluster }) {
   if (cluster.state !== 'upgrade-stopped') return null;
   return (

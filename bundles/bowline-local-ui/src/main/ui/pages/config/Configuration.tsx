@@ -53,7 +53,7 @@ function Settings({ all }: { all: Setting[] }) {
 function summary(all: Setting[]): string {
   const set = all.filter((setting) => setting.revision > 0);
   const failing = set.filter((setting) => setting.hosts.some((host) => host.state === 'failed'));
-  if (failing.length > 0) return `Not applied on every host: ${failing.map((one) => one.name).join(', ')}.`;
+  if (failing.length > 0) return `Settings that failed on some hosts: ${failing.map((one) => one.name).join(', ')}.`;
   if (set.length === 0) return 'All settings have their default values.';
   return `${many(set.length, 'setting')} changed from the defaults.`;
 }

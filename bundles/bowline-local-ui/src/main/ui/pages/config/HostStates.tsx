@@ -10,7 +10,7 @@ const STYLES: Record<HostState, [Tone, IconName, string]> = {
   failed: ['bad', 'cross', 'Failed'],
 };
 
-/** Groups the hosts by state, and shows the reason wherever the setting is not applied. */
+/** Groups the hosts by state. For hosts that have not applied the setting, shows the reason. */
 export function HostStates({ setting }: { setting: Setting }) {
   return (
     <ul class="host-states">

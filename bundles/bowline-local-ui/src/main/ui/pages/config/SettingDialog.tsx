@@ -101,7 +101,7 @@ function Review({ planned }: { planned: SettingPlan }) {
   );
 }
 
-/** Shows a conflict: the values that someone else has saved, next to the user's own. */
+/** Shows a conflict by placing the values that someone else has saved next to the user's own. */
 function Stale({ stale }: { stale: StaleSetting }) {
   return (
     <Notice kind="warn">
@@ -114,7 +114,7 @@ function Stale({ stale }: { stale: StaleSetting }) {
           </Fact>
         ))}
       </dl>
-      <p class="fix">Your change was not saved. To overwrite the current values, click Review again.</p>
+      <p class="fix">Your change was not saved. To overwrite the current values, click “Review” again.</p>
     </Notice>
   );
 }

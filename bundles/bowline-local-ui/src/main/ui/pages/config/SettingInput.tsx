@@ -88,7 +88,7 @@ function Open({ id, field, values, onInput }: OpenProps) {
 
 type SecretProps = Omit<Props, 'field'> & { id: string };
 
-/** Treats a cleared input as unchanged, so that clearing it does not remove the secret. */
+/** Treats an empty input as unchanged, so that clearing the field does not remove the secret. */
 const typed = (text: string) => (text === '' ? undefined : [text]);
 
 /** The input for a secret. The stored value is never shown, and is kept until it is replaced or removed. */

@@ -10,7 +10,7 @@ const DRY = '?dryRun=true';
 export const plan = (pid: string, values: Values) =>
   call<SettingPlan>('PUT', `${ROOT}/${pid}${DRY}`, { values });
 
-/** Changes a setting. The request is rejected if someone else has changed it since the given revision. */
+/** Changes a setting. The request is rejected if someone else has changed the setting since the given revision. */
 export async function change(pid: string, values: Values, revision: number) {
   await call<Setting>('PUT', `${ROOT}/${pid}`, { values }, { 'If-Match': `"${revision}"` });
   await refresh(['config']).catch(() => {});
@@ -24,6 +24,6 @@ export async function revert(id: string) {
   await refresh(['config']).catch(() => {});
 }
 
-/** Returns why the user may not change settings, or null if they may. */
+/** Returns the reason the user cannot change settings, or null if it is allowed. */
 export const missingRole = (state: State) =>
   state.session?.role === 'admin' ? null : 'Only admins can change settings.';

@@ -90,7 +90,7 @@ function Empty({ blocked }: { blocked: string | null }) {
       <p>
         {blocked
           ? `Content uploaded on the leader appears here. ${blocked}`
-          : 'To add images, charts or any other files, click Upload or drop them anywhere on this page.'}
+          : 'To add images, charts or any other files, click “Upload” or drop them anywhere on this page.'}
       </p>
     </section>
   );

@@ -12,7 +12,7 @@ import { needsRole, self, useStore, type State } from '../../store';
 import { cannotUpload } from './actions';
 import { ImageNames } from './Images';
 
-/** The content item or the name of the folder to remove. */
+/** What to remove: a content item or a folder name. */
 type Selected = ContentItem | string;
 
 export function ContentList({ content }: { content: ContentItem[] }) {
@@ -94,7 +94,7 @@ function foldersOf(name: string): string[] {
   return [...ends].filter((end) => end > 0).map((end) => name.slice(0, end + 1));
 }
 
-/** Returns why the item cannot be downloaded from this host, or null if it is fully synced here. */
+/** Returns the reason the item cannot be downloaded from this host, or null if it is fully synced here. */
 function notHere(state: State, item: ContentItem): string | null {
   const row = state.holdings.of(item.digest, self(state)?.id ?? '');
   if (!row || row.state === 'synced') return null;
@@ -102,7 +102,7 @@ function notHere(state: State, item: ContentItem): string | null {
   return [here, sentence(row.reason), row.fix].filter(Boolean).join(' ');
 }
 
-/** Shows how many hosts have the item, and why the others do not have it yet. */
+/** Shows how many hosts have the item, and why it has not reached the others yet. */
 function SyncProgress({ item }: { item: ContentItem }) {
   const { hosts, holdings } = useStore();
   const statuses = hosts.map((host) => ({ name: host.name, ...holdings.of(item.digest, host.id) }));

@@ -10,7 +10,7 @@ import { isOwn } from '../../uploads';
 
 const POLL_MS = 5000;
 
-/** Lists unfinished uploads from other clients to this host. An admin can discard them. */
+/** Lists other clients' unfinished uploads to this host. An admin can discard them. */
 export function OtherUploads() {
   const admin = useStore().session?.role === 'admin';
   const [uploads, show] = useState<OpenUpload[]>([]);

@@ -8,7 +8,7 @@ import { useStore } from '../../store';
 import { HoldingCell } from './HoldingCell';
 import { HoldingDialog } from './HoldingDialog';
 
-/** With more hosts than this, adjacent synced hosts are merged into one cell. */
+/** Above this number of hosts, adjacent synced hosts are merged into one cell. */
 const MANY = 30;
 
 type Selected = { item: ContentItem; host: HostRow } | null;

@@ -107,7 +107,7 @@ function Replicated({ upload, state }: { upload: Upload; state: State }) {
     digests.every((digest) => state.holdings.of(digest, host.id)?.state === 'synced'),
   ).length;
   const done = item && item.size !== size ? 'verified, decompressed' : 'verified';
-  const busy = listed && synced < state.hosts.length; // an item that was removed is no longer syncing
+  const busy = listed && synced < state.hosts.length; // a removed item is no longer syncing
   return (
     <Chip
       tone={busy ? 'busy' : 'good'}

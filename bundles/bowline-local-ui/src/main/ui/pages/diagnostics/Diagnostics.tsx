@@ -6,7 +6,7 @@ import { PageHead } from '../../parts/PageHead';
 import { useStore } from '../../store';
 import { Bundles } from '../updates/Bundles';
 
-/** The Diagnostics page. It consists of cards that are registered by the core and by other modules. */
+/** The Diagnostics page, which consists of cards registered by the core and other modules. */
 export function Diagnostics() {
   return (
     <PageHead title="Diagnostics">

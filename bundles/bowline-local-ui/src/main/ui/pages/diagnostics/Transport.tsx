@@ -26,7 +26,7 @@ export function Transport() {
         Prefer {transportName(transport)}
       </Button>
     ));
-  const hint = `This host prefers ${transportName(known.preferred)}, and uses it when the other host supports it.`;
+  const hint = `This host prefers ${transportName(known.preferred)} and uses it if the other host supports it.`;
   return (
     <Card title="Transport" hint={hint} actions={buttons}>
       {others.length > 0 && (

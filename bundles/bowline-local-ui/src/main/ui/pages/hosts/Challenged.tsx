@@ -8,7 +8,7 @@ import { needsRole, self, useStore } from '../../store';
 
 const after = () => refresh(['leader', 'link', 'hosts', 'content', 'sync']);
 
-/** Shown on a leader after another host has taken over its group. Offers to follow that host or take over again. */
+/** Shown on a leader after another host has taken over its group. The user can follow that host or take over again. */
 export function Challenged() {
   const challenge = useStore().leader?.challenge;
   return challenge ? <ChallengedBy challenge={challenge} /> : null;
@@ -34,7 +34,7 @@ function ChallengedBy({ challenge }: { challenge: Challenge }) {
         </p>
         <p>
           Follow {name} only if you trust whoever took over, because a leader can run programs on every host.
-          Otherwise unlink {name} and revoke your join tokens.
+          Otherwise, unlink {name} and revoke your join tokens.
         </p>
         <div class="notice-actions">
           <Button

@@ -10,7 +10,7 @@ import { ProblemNotice, Loading } from '../../parts/Notice';
 import { Steps } from '../../parts/Steps';
 import { self, useStore } from '../../store';
 
-/** Tests the connection from this host to each address of another host. */
+/** Tests the connection from this host to each of another host's addresses. */
 export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
   const [found, setFound] = useState<HostCheck | null>(null);
   const [busy, failed, check] = useAction(() => post<HostCheck>(`/hosts/${host.id}/check`).then(setFound));
@@ -55,7 +55,7 @@ function Found({ check, host, here }: { check: HostCheck; host: HostRow; here: s
           title: one.endpoint,
           status: one.failed ? 'failed' : 'completed',
           detail: one.failed
-            ? `${one.failed.title}. ${sentence(one.failed.detail)} (After ${one.millis} ms.)`
+            ? `${one.failed.title}. ${sentence(one.failed.detail)} Failed after ${one.millis} ms.`
             : `responded in ${one.millis} ms`,
           fix: one.failed?.fix,
         }))}

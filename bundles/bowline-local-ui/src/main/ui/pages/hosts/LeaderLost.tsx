@@ -19,7 +19,7 @@ export function LeaderLost({ onFind }: { onFind: () => void }) {
   const lost = leaderLost(state);
   const blocked = state.leader?.cannotTakeOver ?? null;
   useEffect(() => {
-    // Poll, because no event is sent when Take over becomes available after the delay.
+    // Poll, because no event is sent when the delay ends and "Take over" becomes available.
     if (blocked && lost >= TAKEOVER_DELAY && Math.floor(lost) % 5 === 0) {
       void refresh(['leader', 'link']).catch(() => {});
     }

@@ -25,7 +25,7 @@ export function LinkDialog({ onClose }: { onClose: () => void }) {
   const [failed, setFailed] = useState<Problem | null>(null);
   const [busy, setBusy] = useState(false);
   const { link } = useStore();
-  const [title] = useState(link?.follower ? FIND : TITLE); // keep the title when linking makes this host a follower
+  const [title] = useState(link?.follower ? FIND : TITLE); // keep this title after the host links
   const result = usePreview(token);
   useNow(); // re-render every second, because the token may expire
   const paste = (text: string) => {
@@ -91,15 +91,15 @@ function TokenField({ token, wrong, onInput }: FieldProps) {
         onInput={(event) => onInput(event.currentTarget.value)}
       />
       <p id="token-hint" class="hint">
-        Copy the token from the leader’s Linked Edge Hosts page. Each token works once.
+        Copy the token from the leader’s Linked Edge Hosts page. Tokens are single-use.
       </p>
     </div>
   );
 }
 
 /**
- * Asks the agent to check the token with the leader that generated it. Retries as long as the hosts cannot reach each
- * other. A refusal is not retried, because the leader counts attempts that use unknown tokens.
+ * Asks the agent to check the token with the leader that generated it. Keeps retrying while the hosts cannot reach each
+ * other. A refusal is not retried, because the leader counts every attempt with an unknown token.
  */
 function usePreview(token: string): PreviewState {
   const [result, setResult] = useState<PreviewState>(null);

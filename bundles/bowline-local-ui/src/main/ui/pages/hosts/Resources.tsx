@@ -10,8 +10,8 @@ const LABELS = ['CPU', 'Memory', 'Disk'];
 const POLL_MS = 15000;
 
 /**
- * Returns a function that formats a host's resource usage, with one string per label. The usage is polled, because
- * changes to it do not trigger events.
+ * Returns a function that formats a host's resource usage as one string per label. Usage is polled because it does not
+ * trigger events when it changes.
  */
 function useResources(): (host: HostRow) => string[] {
   const [polled, failed] = useGet<Items<HostRow>>('/hosts', POLL_MS);

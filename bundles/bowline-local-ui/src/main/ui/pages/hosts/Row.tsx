@@ -51,7 +51,7 @@ export function Row({ host, onAction }: { host: HostRow; onAction: (action: Host
   );
 }
 
-/** Shows the host's address, or both the old and the new one if it was changed outside Bowline. */
+/** Shows the host's address. If it was changed outside Bowline, shows both the old and new addresses. */
 export function Address({ host }: { host: HostRow }) {
   const { moved } = host;
   if (!moved) return <>{host.addresses[0]}</>;
@@ -65,8 +65,8 @@ export function Address({ host }: { host: HostRow }) {
 }
 
 /**
- * A reachable host sends a heartbeat every second, but heartbeats do not trigger events, so its `lastContact` value is
- * stale.
+ * Shows when a host was last heard from. Heartbeats arrive every second but do not trigger events, so `lastContact` is
+ * stale for a reachable host.
  */
 export function LastContact({ host }: { host: HostRow }) {
   if (host.health.state !== 'unreachable') return <>now</>;

@@ -27,8 +27,8 @@ function LeadCard() {
       </span>
       <h2>Lead a group</h2>
       <p>
-        Generate tokens here and paste them on the other hosts. Content uploaded and settings
-        changed on this host are then synced to all of them.
+        Generate tokens here and paste them on the other hosts. This host’s content and settings
+        are then synced to all of them.
       </p>
       <ProblemNotice problem={failed} />
       <Button kind="primary" busy={busy} reason={blocked} reasonAs="note" onClick={lead}>

@@ -11,7 +11,7 @@ import { Ring } from '../../parts/Ring';
 import { needsRole, leaderLost, self, useNow, useStore } from '../../store';
 
 const LIFETIME = 120; // the lifetime of a token, in seconds
-const MIN_TIME_TO_PASTE = 30; // with fewer seconds than this left, Copy requests a fresh token
+const MIN_TIME_TO_PASTE = 30; // seconds; with less time left, "Copy" requests a fresh token
 const JOIN = 'bowline link:join';
 
 /** Shows the current pairing token as text and as a QR code, with its remaining time. */

@@ -55,7 +55,7 @@ function BundleState({ bundle }: { bundle: BundleRow }) {
   }
   if (state === 'resolved' && !ours) {
     return (
-      <StateWithReason tone="calm" text={state} reason="A fragment of another OSGi bundle, or not started." fix="" />
+      <StateWithReason tone="calm" text={state} reason="Either an OSGi fragment or not started." fix="" />
     );
   }
   return (

@@ -8,7 +8,7 @@ import { actorName, useStore } from '../../store';
 import type { Freeze } from '../../updates';
 import { cannotFreeze, freeze, unfreeze } from './actions';
 
-/** Blocks rollouts, with a reason that all users can see. */
+/** Lets an admin block rollouts and give a reason that all users can see. */
 export function FreezeButton() {
   const state = useStore();
   if (state.updates?.frozen) return null;
@@ -43,7 +43,7 @@ function FreezeDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** Shows who froze updates and why, for as long as they are frozen. */
+/** While updates are frozen, shows who froze them and why. */
 export function Frozen() {
   const frozen = useStore().updates?.frozen;
   return frozen ? <FrozenBy frozen={frozen} /> : null;

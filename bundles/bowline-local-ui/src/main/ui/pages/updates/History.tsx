@@ -8,7 +8,7 @@ import { RolloutChip } from './RolloutCard';
 
 const COLUMNS = ['Number', 'Rollout', 'Signed by', 'Started by', 'Time', 'Outcome'];
 
-/** Lists past rollouts, with who signed each release and who started its rollout. */
+/** Lists past rollouts, showing who signed each release and who rolled it out. */
 export function History({ updates }: { updates: Updates }) {
   const state = useStore();
   const { rollout } = updates;

@@ -56,7 +56,7 @@ const STYLES: Record<LaneState, StateStyle> = {
     word: 'Rolled back',
     progress: 2,
     description: 'The release failed, so this host returned to its previous version.',
-    fix: 'Click Resume to retry, or Roll back to end the rollout.',
+    fix: 'Click “Resume” to retry, or “Roll back” to end the rollout.',
   },
   refused: {
     tone: 'bad',
@@ -64,7 +64,7 @@ const STYLES: Record<LaneState, StateStyle> = {
     word: 'Refused',
     progress: 1,
     description: 'This host did not install anything.',
-    fix: 'Fix the problem and click Resume, or roll back.',
+    fix: 'Fix the problem and click “Resume”, or roll back.',
   },
 };
 

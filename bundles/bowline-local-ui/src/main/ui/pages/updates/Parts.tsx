@@ -8,7 +8,7 @@ interface StateStyle {
   tone: Tone;
   /** The effect of updating one part with this grade. */
   part: string;
-  /** The effect of a release whose highest grade is this one. */
+  /** The effect of a release that has this as its highest grade. */
   release: string;
 }
 

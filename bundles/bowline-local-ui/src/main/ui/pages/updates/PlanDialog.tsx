@@ -19,7 +19,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** Previews a rollout: what will change, the order of the hosts, and what is kept. Confirm starts the rollout. */
+/** Previews a rollout: what will change, the order of the hosts, and what is kept. Confirming starts the rollout. */
 export function PlanDialog({ request: given, title, onClose }: Props) {
   const [first, setFirst] = useState('');
   const request = 'release' in given && first ? { ...given, first: [first] } : given;
@@ -45,7 +45,7 @@ export function PlanDialog({ request: given, title, onClose }: Props) {
           label="Hosts that may fail"
           value={failures}
           onInput={setFailures}
-          hint="A host that fails rolls back automatically. The rollout stops if this number is exceeded."
+          hint="If a host fails, it rolls back automatically. The rollout stops if this limit is exceeded."
         />
       )}
     </Confirm>

@@ -124,14 +124,14 @@ function Trusted({ publishers }: { publishers: Publisher[] }) {
   );
 }
 
-/** Returns the release's name and version, or its file name until its manifest can be read. */
+/** Returns the release's name and version, or its file name if the manifest cannot be read yet. */
 function titleOf(release: Release, { content }: State): string {
   if (release.name) return `${release.name} ${release.version}`;
   const item = content.find((one) => one.digest === release.digest);
   return item?.name ?? shortDigest(release.digest);
 }
 
-/** Shows the name of the key's publisher, or the first few characters of the key if this host does not know it. */
+/** Shows the name of the key's publisher, or the start of the key if the publisher is unknown to this host. */
 export function KeyName({ id, publishers }: { id: string; publishers: Publisher[] }) {
   const known = publishers.find((publisher) => publisher.key === id);
   return known ? (

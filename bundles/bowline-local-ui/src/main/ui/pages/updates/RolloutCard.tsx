@@ -21,8 +21,9 @@ const STYLES: Record<RolloutState, [Tone, IconName, string]> = {
 };
 
 const DESCRIPTIONS: Partial<Record<RolloutState, string>> = {
-  paused: 'Hosts that are already updating will finish, but no others will start. Click Resume to continue.',
-  stopped: 'No more hosts will be updated. Click Resume to retry the failed hosts, or Roll back to end the rollout.',
+  paused: 'Hosts that are already updating will finish, but no others will start. Click “Resume” to continue.',
+  stopped:
+      'No more hosts will be updated. Click “Resume” to retry the failed hosts, or “Roll back” to end the rollout.',
   ended: 'All hosts are running their previous release.',
 };
 

@@ -76,7 +76,7 @@ function desired(updates: UpdatesView): string {
 function NoPublisher({ updates }: { updates: UpdatesView }) {
   const { config } = useStore();
   if (updates.publishers.length > 0) return null;
-  const refusal = updates.cannotOrder; // any other reason to block rollouts takes precedence over these two
+  const refusal = updates.cannotOrder; // any other reason for blocking rollouts overrides these two
   const barred = refusal?.code === 'publisher-unknown' ? refusal.detail : null;
   const narrowed = valuesOf(config, 'bowline.publishers', 'keys').length > 0;
   if (barred || (narrowed && refusal?.code !== 'no-publisher-key')) {
@@ -84,7 +84,7 @@ function NoPublisher({ updates }: { updates: UpdatesView }) {
       <Notice kind="warn">
         <strong>This host has no key for any of the group’s trusted publishers</strong>
         <p>{sentence(barred ?? 'This host has none of the keys listed in the group’s settings')}</p>
-        <p class="fix">Check Trusted publishers on the Configuration page.</p>
+        <p class="fix">Check “Trusted publishers” on the Configuration page.</p>
       </Notice>
     );
   }

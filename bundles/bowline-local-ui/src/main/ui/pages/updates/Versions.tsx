@@ -56,7 +56,7 @@ export function Versions({ updates }: { updates: Updates }) {
   );
 }
 
-/** Returns the features whose actual or desired version differs from the agent's built-in version on any host. */
+/** Returns the features for which any host's actual or desired version differs from the built-in version. */
 function beyond(updates: Updates): string[] {
   const found = new Set(desiredFeatures(updates));
   updates.hosts.forEach((host) => Object.keys(host.beyond).forEach((feature) => found.add(feature)));
@@ -105,7 +105,7 @@ interface VersionProps {
   desired: string | undefined;
 }
 
-/** A host that the rollout has already updated is ahead of the group's desired version, which is not an error. */
+/** A host that has already been updated in a rollout is ahead of the group's desired version. This is normal. */
 function Version({ host, feature, desired }: VersionProps) {
   const has = host.beyond[feature];
   if (has === desired) return <>{has ?? BUILT_IN}</>;

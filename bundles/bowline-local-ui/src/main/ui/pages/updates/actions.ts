@@ -8,8 +8,8 @@ const ROOT = '/updates';
 const DRY = '?dryRun=true';
 
 /**
- * A request to roll out a release (by digest, with the hosts to update first and the number that may fail), to roll
- * back a rollout (by ID), or to remove a plug-in (by name).
+ * A request to roll out a release (by digest), undo a rollout (by ID) or remove a plug-in (by name). A release request
+ * also specifies which hosts to update first and how many hosts are allowed to fail.
  */
 export type RolloutRequest =
   | { release: string; first?: string[]; maxFailures?: number }
@@ -36,7 +36,7 @@ async function then(action: Promise<unknown>) {
   await refresh(['updates']).catch(() => {});
 }
 
-/** Returns why the user may not deploy releases, or null if they may. */
+/** Returns the reason the user cannot deploy releases, or null if it is allowed. */
 export function missingRole(state: State): string | null {
   if (mayDeploy(state)) return null;
   return `The ${state.session?.role ?? ''} role cannot deploy releases. Ask a deployer or an admin.`;
@@ -45,15 +45,15 @@ export function missingRole(state: State): string | null {
 /** The refusal codes that block new rollouts but do not affect a rollout in progress. */
 const BLOCK_NEW_ROLLOUTS = ['rollout-under-way', 'updates-frozen', 'no-publisher-key', 'publisher-unknown'];
 
-/** Returns why this host cannot change the group's updates at all, or null if it can. */
+/** Returns the reason no update actions are possible on this host, or null if they are possible. */
 export function cannotChangeHere(state: State): Reason | null {
   const blocked = state.updates?.cannotOrder ?? null;
   return blocked && !BLOCK_NEW_ROLLOUTS.includes(blocked.code) ? blocked : null;
 }
 
-/** Returns why the rollout cannot be controlled from this host, or null if it can. */
+/** Returns the reason the rollout cannot be controlled from this host, or null if there is none. */
 export const cannotControl = (state: State) => missingRole(state) ?? cannotChangeHere(state);
 
-/** Returns why the user cannot freeze or unfreeze updates on this host, or null if they can. */
+/** Returns the reason the user cannot freeze or unfreeze updates on this host, or null if it is allowed. */
 export const cannotFreeze = (state: State) =>
   state.session?.role === 'admin' ? cannotChangeHere(state) : 'Only admins can freeze or unfreeze updates.';

@@ -90,7 +90,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         Optional<GroupReport> reportedGroup = groups.of(member.id());
         if (!groups.reachable(member.id())) {
             return view.voters().contains(member.id())
-                    ? "is lost; when it reconnects, it becomes a follower or asks its operator to decide"
+                    ? "is lost; when it reconnects, it will become a follower or ask its operator to decide"
                     : "is unreachable and will follow the new leader when it reconnects";
         }
         boolean newer = reportedGroup
@@ -128,7 +128,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                                         + " users must sign in again"),
                         new Change(
                                 "all others",
-                                "keep listing the machine with the old key; if that machine"
+                                "still list the machine that has the old key; if that machine"
                                         + " no longer exists, forget it on the leader")),
                 List.of(self + " keeps its content, settings and users"),
                 Optional.empty());

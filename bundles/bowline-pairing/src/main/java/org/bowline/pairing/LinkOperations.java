@@ -68,7 +68,7 @@ public final class LinkOperations implements Operations {
         throw inProgress
                 ? new RefusedException(
                         Refusal.LINK_IN_PROGRESS,
-                        "A link cannot be cancelled. Wait up to a minute for it to finish, then unlink")
+                        "Linking cannot be cancelled. Wait for it to finish (up to a minute), then unlink")
                 : new RefusedException(Refusal.NOT_FOUND, "The link operation has already finished");
     }
 

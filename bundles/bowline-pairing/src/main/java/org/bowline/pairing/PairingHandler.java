@@ -24,7 +24,10 @@ import org.bowline.pairing.wire.PairingMessages;
 /** Serves {@code pair/1}, the only protocol that untrusted hosts may open. */
 final class PairingHandler {
 
-    /** The maximum number of concurrent exchanges, counted from their first message. Further hosts must retry. */
+    /**
+     * The maximum number of concurrent exchanges. An exchange counts from its first message. Any additional hosts must
+     * retry.
+     */
     private static final int MAX_EXCHANGES = 32;
 
     private static final Duration WAIT = Duration.ofSeconds(2);

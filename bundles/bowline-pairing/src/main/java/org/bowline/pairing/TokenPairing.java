@@ -92,7 +92,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     private final ReconcileLoop leaderRounds;
     private final ReconcileLoop followerRounds;
 
-    /** Held while this host is changing its role as a leader or a follower. */
+    /** Held while this host changes its leader or follower role. */
     private final Object roleLock = new Object();
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
@@ -314,7 +314,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         LinkView.Operation operation;
         synchronized (roleLock) {
             RefusedException.throwIf(linkClient.running().or(() -> linkClient.cannotUse(token)));
-            factsUpdater.publish(); // presence must not be older than the facts sent in the link
+            factsUpdater.publish(); // presence must be at least as recent as the facts sent while linking
             operation = linkClient.start(token, actor);
         }
         changed();
@@ -360,7 +360,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         incoming.removed(host);
     }
 
-    /** Always refuses: a linked host's address is fixed, and a standalone host sets it in its configuration file. */
+    /** Always refuses: a linked host's address is fixed, and a standalone host's is set in its configuration file. */
     @Override
     public void changeAddresses(HostId host, List<String> addresses, Actor actor) throws IOException {
         audited(actor, "host.addresses", host, () -> {

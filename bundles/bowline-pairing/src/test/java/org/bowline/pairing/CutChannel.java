@@ -9,7 +9,7 @@ import java.io.OutputStream;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.ForwardingChannel;
 
-/** A channel whose reads fail after a given number of messages has been sent. */
+/** A channel whose reads start to fail once it has sent a given number of messages. */
 final class CutChannel extends ForwardingChannel {
     private final int messages;
     private int sent;

@@ -223,7 +223,7 @@ class GroupLeaveTest extends TwoHosts {
             b.pairing().followerRound();
             return queried.get();
         });
-        b.pairing().followerRound(); // waits for any query that b's own thread has in progress
+        b.pairing().followerRound(); // waits for any query in progress on b's own thread
     }
 
     private static ProtocolHandler membershipHandler(MembershipStatus response, AtomicBoolean queried) {

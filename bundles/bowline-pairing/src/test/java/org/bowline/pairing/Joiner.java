@@ -10,7 +10,7 @@ import org.bowline.pairing.token.TokenCodec;
 final class Joiner {
     private Joiner() {}
 
-    /** Gets the host admitted with the token, but never confirms the link. */
+    /** Uses the token to get the host admitted, but never confirms the link. */
     static void admittedOnly(TestAgent agent, String token) throws IOException {
         try (LinkClientChannel exchange = LinkClientChannel.dial(agent.services(), read(token))) {
             exchange.hello(false);

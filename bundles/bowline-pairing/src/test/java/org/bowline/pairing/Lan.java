@@ -42,7 +42,7 @@ public final class Lan implements Closeable {
         return add(new TestAgent(this, name, data.resolve(name), at, all));
     }
 
-    /** Creates a host that is unreachable at the addresses that it advertises. */
+    /** Creates a host that cannot be reached at its advertised addresses. */
     TestAgent hostBehindFirewall(String name) throws IOException {
         return add(new TestAgent(
                 this, name, data.resolve(name), network.reserve(), List.of(network.reserve(), network.reserve())));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In all tests, b is a follower of a. */
+/** In all tests, host {@code b} is a follower of host {@code a}. */
 class LeaderRediscoveryTest {
     private static final Optional<Duration> LOST = Optional.of(Duration.ofSeconds(3));
 

@@ -305,9 +305,7 @@ class RefusalTest extends TwoHosts {
         assertThat(a.state() + firewalled.state()).isEqualTo(before);
     }
 
-    /**
-     * Waits for the refusal, because the leader records it only after the link has already failed on the other host.
-     */
+    /** Waits for the leader to record the refusal, which happens only after the link has failed on the other host. */
     private void awaitRefused(Refusal expected) {
         await().untilAsserted(() -> assertThat(a.pairing().leader().joining())
                 .extracting(one -> one.reason().map(Reason::refusal))

@@ -145,7 +145,7 @@ final class TestAgent implements Closeable {
         pairing.leaderRound();
     }
 
-    /** Returns this host's view of the group, for asserting that a refusal changed nothing. */
+    /** Returns this host's view of the group, so that tests can assert that a refusal changed nothing. */
     String state() {
         return group.view()
                 + " "

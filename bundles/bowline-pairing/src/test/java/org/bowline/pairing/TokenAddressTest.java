@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first address in a token is the one at which the operator reached the leader. */
+/** Tests that a token lists first the address that the operator used to reach the leader. */
 class TokenAddressTest {
     private static final List<String> ADDRESSES =
             List.of("127.0.0.1", "192.0.2.1", "2001:db8::1", "192.0.2.3", "192.0.2.4", "192.0.2.5");

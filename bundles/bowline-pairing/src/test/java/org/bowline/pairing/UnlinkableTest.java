@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A host whose configuration does not allow linking generates no tokens, because other hosts would refuse them. */
+/** A host does not generate tokens if its configuration forbids linking, because other hosts would refuse them. */
 class UnlinkableTest {
     @TempDir
     Path data;

@@ -6,7 +6,7 @@ import org.bowline.api.transport.Channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first byte on every channel, sent by the accepting side. It tells the connecting side that it is trusted and that
+ * The first byte on every channel, sent by the accepting side. It confirms that the connecting side is trusted and that
  * the requested protocol is available.
  */
 enum ChannelAck {
@@ -45,7 +45,7 @@ enum ChannelAck {
         }
     }
 
-    /** Creates the exception for an acknowledgement that was not received in time. */
+    /** Creates the exception to throw when an acknowledgement does not arrive in time. */
     static IOException timeoutException(Channel channel, @Nullable IOException cause) {
         return new IOException(channel.peer() + " connected, but did not respond in time", cause);
     }

@@ -125,7 +125,7 @@ public final class ChannelRegistry {
 
     /**
      * Sets whether this host has withdrawn from the group because another machine is using its key. A withdrawn host
-     * may use only pairing and presence, which lets it detect when the other machine is gone.
+     * may use only the pairing and presence protocols, so that it can still detect when the other machine is gone.
      */
     public void withdraw(boolean now) {
         if (withdrawn != now) {

@@ -10,8 +10,8 @@ import org.bowline.base.connection.ConnectionAdmission;
 
 /**
  * Limits inbound channels, so that no host can occupy every thread. A stranger (a non-member) can generate any number
- * of keys, so strangers are also limited by address. At the limit, a new channel evicts one from the address with the
- * most channels.
+ * of keys, so strangers are also limited by address. When the limit is reached, each new channel evicts a channel from
+ * the address that has the most.
  */
 final class InboundChannelLimiter {
     private final int perHost;

@@ -34,8 +34,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = KnownAddresses.class)
 public final class KnownAddresses {
     /**
-     * How long a missed member is remembered. A leader tries unreachable members in rotation, and a full rotation can
-     * take this long in a large group.
+     * How long to remember that a member failed to respond. A leader tries unreachable members in rotation, and a full
+     * rotation can take this long in a large group.
      */
     private static final Duration MISSED_RETENTION = Duration.ofMinutes(10);
 
@@ -149,8 +149,8 @@ public final class KnownAddresses {
     }
 
     /**
-     * Returns the endpoints for one connection attempt. The fallback endpoints are rotated on each attempt, so that all
-     * are eventually tried even if one attempt times out.
+     * Returns the endpoints for one connection attempt. The fallback endpoints are rotated on each attempt, so that
+     * every endpoint is eventually tried even if attempts time out.
      */
     DialRoute route(TrustedHost host) {
         List<Endpoint> inOrder = of(host);
@@ -165,7 +165,7 @@ public final class KnownAddresses {
         return new DialRoute(List.copyOf(inOrder.subList(0, best)), List.copyOf(others));
     }
 
-    /** Returns the number of hosts with stored data. */
+    /** Returns the number of hosts for which data is stored. */
     int count() {
         return (int) remembered().flatMap(Set::stream).distinct().count();
     }

@@ -35,10 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds members that are unreachable at all known addresses, for example after the group was moved to another subnet.
+ * Finds members that are unreachable at all known addresses, for example after the group has moved to another subnet.
  * While a member is missing, this host announces its own addresses at increasing intervals and listens for
- * announcements. It connects to a missing member at the announced address, where the member must authenticate. While no
- * member is missing, nothing runs and no port is open.
+ * announcements. When a missing member announces an address, this host connects to it and the member must authenticate.
+ * If no member is missing, nothing runs and no port is open.
  *
  * <p>Owns one {@code bowline-discovery} thread per connection attempt.
  */

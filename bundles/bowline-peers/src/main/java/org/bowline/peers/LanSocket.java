@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends and receives datagrams on this machine's local networks, over IPv4 or IPv6. It uses the all-hosts multicast
- * groups (224.0.0.1, ff02::1), which are never forwarded by routers and are delivered by switches without a
- * subscription. Non-blocking and not thread-safe.
+ * groups (224.0.0.1, ff02::1), which routers never forward and switches deliver without a subscription. Non-blocking
+ * and not thread-safe.
  */
 final class LanSocket implements Closeable {
     /** The UDP port, which is the same on all hosts. Agents on the same machine share it. */

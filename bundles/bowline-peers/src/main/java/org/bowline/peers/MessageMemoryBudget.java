@@ -9,9 +9,9 @@ import java.util.Map;
 import org.bowline.api.identity.HostId;
 
 /**
- * Limits the memory used by incoming messages across all channels and protocols. When the limit is exceeded, the
- * largest channel of the host using the most memory is evicted, regardless of which channel caused the overflow. A host
- * that leaves messages unfinished therefore harms only itself.
+ * Limits the memory used by incoming messages across all channels and protocols. When the limit is exceeded, the host
+ * using the most memory loses its largest channel, regardless of which channel caused the overflow. A host that leaves
+ * messages unfinished therefore harms only itself.
  */
 final class MessageMemoryBudget {
     private final long maxBytes;

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Selects this host's primary address, which is used to communicate with other members and by the cluster. If the
+ * Selects this host's primary address, which is used for the cluster and for communication with other members. If the
  * machine loses that address, all channels are closed and reopened, because TCP would take minutes to detect the dead
  * connections.
  */

@@ -4,8 +4,8 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * Limits on the resources that other hosts can use on this host. The configuration has the PID {@value #PID}, is
- * optional, and is shared by all components that open or accept channels.
+ * Limits on the resources that other hosts can use on this host. This optional configuration has the PID {@value #PID}
+ * and is shared by all components that open or accept channels.
  */
 @ObjectClassDefinition(name = "Bowline peers", description = "Resource limits for connections with other hosts")
 public @interface PeerLimits {
@@ -23,7 +23,7 @@ public @interface PeerLimits {
 
     @AttributeDefinition(
             name = "Maximum inbound channels from non-members",
-            description = "At the limit, a new channel evicts one from the address with the most channels.",
+            description = "When the limit is reached, the address with the most channels loses one to the new channel.",
             min = "2")
     int stranger_channels() default 32;
 
@@ -38,7 +38,7 @@ public @interface PeerLimits {
 
     @AttributeDefinition(
             name = "Memory limit for incoming messages (bytes)",
-            description = "Above this limit, the largest channel of the host that uses the most memory is closed."
+            description = "If this limit is exceeded, the host using the most memory loses its largest channel."
                     + " The heap needs about three times this amount.",
             min = "1")
     long message_bytes() default 16 << 20;
@@ -51,7 +51,7 @@ public @interface PeerLimits {
 
     @AttributeDefinition(
             name = "Connect timeout per endpoint (ms)",
-            description = "Applies to the connection and handshake, and separately to the peer's first byte.",
+            description = "Applies once to connecting (with the handshake), and again to receiving the first byte.",
             min = "1")
     long dial_timeout_ms() default 3_000;
 

@@ -90,10 +90,10 @@ class AccessIT {
         ui.seeNo("Reset the password for bob");
         assertThat(signIn("bob", OTHER).status()).isEqualTo(200);
 
-        ui.go("/access").press("End the session of bob");
+        ui.go("/access").press("End bob’s session");
         ui.look("access-end-session");
         ui.press("Confirm");
-        ui.seeNo("End the session of bob?");
+        ui.seeNo("End bob’s session?");
         assertThat(alpha.rest().get("/sessions").findValuesAsText("user")).containsExactly("admin");
     }
 

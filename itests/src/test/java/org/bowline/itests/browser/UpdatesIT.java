@@ -220,7 +220,7 @@ class UpdatesIT {
 
         Files.move(key, folder.resolve("tests.pem"));
 
-        a.see(ROLLOUT, "Stopped", "Refused", "Fix the problem and click Resume");
+        a.see(ROLLOUT, "Stopped", "Refused", "Fix the problem and click “Resume”");
         a.look("updates-stopped");
         a.lookNarrow("updates-stopped");
         a.menu("Overview");

@@ -45,7 +45,7 @@ class ActivityTest extends PageTest {
         browser.see("Too many hosts rolled back.");
 
         agent.state.set("cancelled");
-        agent.state.set("rollout-done"); // the event
+        agent.state.set("rollout-done"); // triggers the event
 
         browser.seeNo("Too many hosts rolled back.");
     }

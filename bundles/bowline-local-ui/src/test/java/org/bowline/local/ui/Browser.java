@@ -47,10 +47,10 @@ final class Browser implements AutoCloseable {
     private final WebClient client = new WebClient(BrowserVersion.CHROME);
     private final String url;
 
-    /** Replaces the HTML page that the agent serves, if present. */
+    /** If present, replaces the HTML page that the agent serves. */
     private volatile Optional<String> otherPage = Optional.empty();
 
-    /** Replaces the time that the agent reports, if present. */
+    /** If present, replaces the time that the agent reports. */
     private volatile Optional<Instant> clock = Optional.empty();
 
     private volatile boolean unplugged;
@@ -81,7 +81,7 @@ final class Browser implements AutoCloseable {
         otherPage = Optional.of(html);
     }
 
-    /** Fixes the agent's clock at the given time. */
+    /** Freezes the agent's clock at the given time. */
     void setClock(Instant time) {
         clock = Optional.of(time);
     }
@@ -163,7 +163,7 @@ final class Browser implements AutoCloseable {
         interact(button::click);
     }
 
-    /** Sends the second click of a double click to whichever button now has this name. */
+    /** Sends the second click of a double-click to whichever button now has this name. */
     void pressAgain(String name) {
         HtmlElement button = button(name);
         interact(() -> button.fireEvent(
@@ -178,7 +178,7 @@ final class Browser implements AutoCloseable {
         return button(name).getAttribute("aria-disabled").equals("true");
     }
 
-    /** Returns the reason why a button is disabled, even if it is visible only on hover or focus. */
+    /** Returns the reason a button is disabled, even if that reason is shown only on hover or focus. */
     String why(String name) {
         HtmlElement button = button(name);
         String id = button.getAttribute("aria-describedby");

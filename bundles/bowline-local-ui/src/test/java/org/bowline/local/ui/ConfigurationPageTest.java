@@ -20,7 +20,7 @@ class ConfigurationPageTest extends PageTest {
         browser.see("Failed on edge-2", "No space left on device", "Fix the problem on that host");
         browser.see("Pending on edge-3", "when it reconnects");
         browser.see("Not applied on any host", "Set system.apply: true");
-        browser.see("Not applied on every host: Time servers.");
+        browser.see("Settings that failed on some hosts: Time servers.");
     }
 
     @Test

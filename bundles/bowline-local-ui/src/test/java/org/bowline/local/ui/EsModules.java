@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts an ES module into a plain script that evaluates to an object containing the module's exports, because
- * HtmlUnit does not support ES modules. It handles the syntax that esbuild emits and that the tests use: named imports
- * from {@code bowline}, an export list, a default export, and {@code import()}, which {@code htmlunit.js} replaces.
+ * Converts an ES module into a plain script, because HtmlUnit does not support ES modules. The script evaluates to an
+ * object containing the module's exports. Only the syntax used by esbuild and the tests is supported: named imports
+ * from {@code bowline}, an export list, a default export, and {@code import()} (replaced by {@code htmlunit.js}).
  */
 final class EsModules {
     private static final Pattern IMPORT = Pattern.compile("import ?\\{([^}]*)} ?from ?[\"']bowline[\"']");

@@ -18,8 +18,8 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * A fake agent that serves the real {@link UiServlet} and a REST API with canned responses on a loopback port. Run
- * {@link #main} to view the Local UI in a browser; {@code /fake/<state>} switches its state.
+ * A fake agent on a loopback port. It serves the real {@link UiServlet} and a REST API with canned responses. Run
+ * {@link #main} to view the Local UI in a browser, and request {@code /fake/<state>} to switch states.
  */
 final class FakeAgent implements AutoCloseable {
     /** The size of a real agent's HTTP thread pool. */

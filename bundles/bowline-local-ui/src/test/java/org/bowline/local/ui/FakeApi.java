@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.bowline.base.archive.TarReader;
 
-/** Serves {@code /api/v1/*} from a {@link FakeState}. Modifying requests switch to the next state. */
+/** Serves {@code /api/v1/*} from a {@link FakeState}. Write requests advance it to the next state. */
 final class FakeApi extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
@@ -90,7 +90,7 @@ final class FakeApi extends HttpServlet {
         }
     }
 
-    /** Whether this is a modifying request without the session's CSRF token. */
+    /** Whether this is a write request that lacks the session's CSRF token. */
     private boolean failsCsrfCheck(String call, HttpServletRequest request) {
         boolean open = call.matches("(GET|HEAD) .*|POST /(session|setup)");
         String csrf = state.get("session").path("csrf").asText("");

@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** Serves {@code /api/v1/cluster}. Modifying requests switch to the next state and record their body. */
+/** Serves {@code /api/v1/cluster}. A write request advances the state, and its body is recorded. */
 record FakeClusterApi(FakeState state) {
     void respond(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response)
             throws IOException {

@@ -18,8 +18,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The fake agent's responses, by subject. Named states in {@code states.json}, {@code faults.json},
- * {@code updates.json}, {@code cluster.json} and {@code config.json} each replace some of them. Thread-safe.
+ * The fake agent's responses, by subject. Each named state overrides some of these responses. The states are defined in
+ * {@code states.json}, {@code faults.json}, {@code updates.json}, {@code cluster.json} and {@code config.json}.
+ * Thread-safe.
  */
 final class FakeState {
     static final List<String> SUBJECTS = List.of(
@@ -39,7 +40,7 @@ final class FakeState {
     /** Guarded by this. */
     private final Map<String, JsonNode> now = new LinkedHashMap<>();
 
-    /** All events since the start, for browsers that poll. Guarded by this. */
+    /** All events so far, for browsers that poll. Guarded by this. */
     private final ArrayNode history = json.createArrayNode();
 
     FakeState() {
@@ -77,7 +78,7 @@ final class FakeState {
         return now.getOrDefault(subject, json.nullNode());
     }
 
-    /** Sets a flag that controls the fake agent's behaviour. An empty text clears it. */
+    /** Sets a flag that controls the fake agent's behaviour. An empty string clears it. */
     void put(String subject, String text) {
         put(subject, TextNode.valueOf(text));
     }

@@ -6,7 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** Serves {@code /api/v1/updates} and {@code /api/v1/hosts/<id>/bundles}. Modifying requests switch the state. */
+/** Serves {@code /api/v1/updates} and {@code /api/v1/hosts/<id>/bundles}. Write requests change the state. */
 record FakeUpdates(FakeState state) {
     void respond(String call, HttpServletRequest request, FakeApi api, HttpServletResponse response)
             throws IOException {

@@ -84,7 +84,7 @@ class HostMenuTest extends PageTest {
         browser.press("Run check");
 
         browser.see("Connection check for edge-4-warehouse", "192.0.2.13:5082", "Connection timed out.");
-        browser.see("After 3004 ms", "Check that the host is running", "responded in 4 ms");
+        browser.see("Failed after 3004 ms", "Check that the host is running", "responded in 4 ms");
         browser.see("edge-4-warehouse follows edge-1 in generation 1");
     }
 

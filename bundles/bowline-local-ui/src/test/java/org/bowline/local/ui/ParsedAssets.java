@@ -7,7 +7,7 @@ import org.htmlunit.WebRequest;
 import org.htmlunit.WebResponse;
 
 /**
- * A browser cache that keeps the app's parsed script and style sheet for later tests, because parsing them takes a
+ * A browser cache that shares the app's parsed script and style sheet between tests, because parsing accounts for a
  * third of a test's CPU time. The browser still requests both files.
  */
 final class ParsedAssets extends Cache {

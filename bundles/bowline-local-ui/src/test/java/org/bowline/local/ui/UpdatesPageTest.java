@@ -51,7 +51,7 @@ class UpdatesPageTest extends PageTest {
         agent.state.put("config", config);
         browser.open("/updates");
 
-        browser.see("Check Trusted publishers on the Configuration page.");
+        browser.see("Check “Trusted publishers” on the Configuration page.");
         browser.seeNo("This host has no trusted publisher");
     }
 
@@ -130,7 +130,7 @@ class UpdatesPageTest extends PageTest {
 
         browser.see("Stopped", "edge-2 rolled back, and no failures are allowed.", "Rolled back");
         browser.see("DiskContentStore failed: cannot read the index (java.io.IOException).");
-        browser.see("Click Resume to retry, or Roll back");
+        browser.see("Click “Resume” to retry, or “Roll back”");
         browser.see("edge-4-warehouse has no publisher key. Fix the problem");
         browser.seeNo(" d ago"); // relative times would depend on another host's clock
     }
@@ -326,7 +326,7 @@ class UpdatesPageTest extends PageTest {
         browser.see("DiskContentStore failed", "cannot read the index", "Check the host’s log");
         browser.see("GroupCatalog unsatisfied", "starts automatically");
         browser.pick("Show", "All OSGi bundles");
-        browser.see("org.apache.felix.framework", "A fragment of another OSGi bundle");
+        browser.see("org.apache.felix.framework", "Either an OSGi fragment");
         browser.type("Name contains", "EventHub");
         browser.seeNo("org.apache.felix.framework");
         browser.press("All components of org.bowline.rest");

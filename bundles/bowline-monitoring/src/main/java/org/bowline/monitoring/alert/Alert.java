@@ -23,7 +23,7 @@ record Alert(String kind, String subject, String status, String summary, String 
         return new Alert(kind, subject, FIRING, summary, detail, fix);
     }
 
-    /** Returns a key that is the same for an alert and its resolution. */
+    /** Returns a key that is shared by an alert and its resolution. */
     String key() {
         return kind + "/" + subject;
     }

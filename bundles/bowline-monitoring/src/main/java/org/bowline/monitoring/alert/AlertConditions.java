@@ -70,7 +70,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                         "See the Updates page."));
     }
 
-    /** Returns the conditions for a host that has lost its leader, or for a voter that has lost the quorum. */
+    /** Returns the conditions for a host that has lost its leader, or for a voter that has lost quorum. */
     static AlertConditions leaderLost(GroupView view) {
         String self = view.name(view.self());
         Alert lost = Alert.firing(
@@ -78,7 +78,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                 view.id(),
                 "The group has no leader",
                 view.voter() ? self + " cannot reach a quorum of control-plane nodes" : self + " cannot reach a leader",
-                "Bring the missing hosts back online, or use Take over on the Linked Edge Hosts page.");
+                "Bring the missing hosts back online, or click \"Take over\" on the Linked Edge Hosts page.");
         return new AlertConditions(List.of(lost), alert -> false);
     }
 }

@@ -25,17 +25,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which alerts this host sends for its group. The Raft leader sends all alerts except the lost-leader alert.
- * The other hosts take turns trying to send the lost-leader alert until one of them claims it in its presence report.
- * Not thread-safe.
+ * The other hosts take turns trying to send that one, until a host claims it in its presence report. Not thread-safe.
  */
 final class AlertSender {
     /**
-     * The presence key under which this host lists the receivers that it is notifying, or has already notified, about a
-     * lost leader.
+     * The presence key for this host's claims: the receivers that it has notified, or is notifying, of a lost leader.
      */
     private static final String CLAIMS = "alerts";
 
-    /** The extra time that each host waits compared with the previous host in line. */
+    /** How much longer each host waits than the one before it in line. */
     static final Duration STAGGER = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertSender.class);
@@ -89,7 +87,7 @@ final class AlertSender {
                 ? tracker.due(AlertConditions.leaderLost(view), delay.plus(STAGGER.multipliedBy(rank(view))))
                 : tracker.due(AlertConditions.NONE, delay);
         if (lost && !notified && isClaimedByAnother(view, receiver.name())) {
-            due = List.of(); // keep the timer running so that a host that cannot deliver does not keep resetting it
+            due = List.of(); // leave the timer running, or a host that cannot deliver would keep resetting it
         }
         claim(receiver.name(), notified || !due.isEmpty());
         send(receiver, tracker, due);

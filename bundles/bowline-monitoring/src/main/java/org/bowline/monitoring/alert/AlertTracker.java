@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the current problems with the alerts already sent to one receiver, to find what to send next. Not
+ * Works out what to send to one receiver by comparing the current problems with the alerts already sent. Not
  * thread-safe.
  */
 final class AlertTracker {
@@ -41,8 +41,8 @@ final class AlertTracker {
     }
 
     /**
-     * Returns the alerts and resolutions that have lasted for at least the given delay. Returns an empty list while a
-     * retry is pending.
+     * Returns the alerts and resolutions whose state has been stable for at least the given delay. Returns an empty
+     * list while a retry is pending.
      */
     List<Alert> due(AlertConditions now, Duration delay) {
         save();

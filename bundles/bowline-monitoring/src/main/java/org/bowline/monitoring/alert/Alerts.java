@@ -66,7 +66,7 @@ public final class Alerts implements Routes {
             "no-alert-receiver",
             409,
             "No alert receiver is configured",
-            "Set a webhook or a command under Alerts, on the Configuration page.");
+            "Set a webhook or a command under \"Alerts\" on the Configuration page.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Alerts.class);
     private static final String PID = AlertsForm.PID;

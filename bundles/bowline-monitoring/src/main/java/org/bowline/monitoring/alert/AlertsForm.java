@@ -17,8 +17,8 @@ public final class AlertsForm implements SettingsForm {
     @ObjectClassDefinition(
             id = PID,
             name = "Alerts",
-            description = "Sends alerts when a host is unreachable or unhealthy, a sync or rollout fails, or the leader"
-                    + " is lost. Send a test alert from the Diagnostics page.")
+            description = "Sends alerts about unreachable or unhealthy hosts, failed syncs and rollouts, and the"
+                    + " loss of the leader. Send a test alert from the Diagnostics page.")
     @interface Config {
         @AttributeDefinition(
                 name = "Webhook",
@@ -28,7 +28,7 @@ public final class AlertsForm implements SettingsForm {
 
         @AttributeDefinition(
                 name = "Token",
-                description = "Replaces {token} in the URL; otherwise it is sent as a bearer token.",
+                description = "Replaces {token} in the URL. Without that placeholder, it is sent as a bearer token.",
                 type = AttributeType.PASSWORD,
                 max = "200")
         String token() default "";
@@ -63,13 +63,13 @@ public final class AlertsForm implements SettingsForm {
     }
 
     /**
-     * Whether the text is an HTTP or HTTPS URL without credentials. Its path and query may contain <code>{token}</code>
-     * .
+     * Whether the text is an HTTP or HTTPS URL without credentials. The <code>{token}</code> placeholder is allowed in
+     * its path and query.
      */
     private static boolean isWebhook(String text) {
         try {
             URI uri =
-                    new URI(text.replace("{token}", "%20")); // invalid in a host name, so the token cannot appear there
+                    new URI(text.replace("{token}", "%20")); // %20 is invalid in a host name, ruling out a token there
             return List.of("http", "https").contains(String.valueOf(uri.getScheme()))
                     && uri.getHost() != null
                     && uri.getUserInfo() == null

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a program for each message, without a shell and without arguments.
+ * Runs a program for each message, with no shell and no arguments.
  *
- * @param allowed whether this host's local configuration allows the group's settings to run programs on it
+ * @param allowed whether this host's local configuration permits running programs named in the group's settings
  */
 record CommandReceiver(String program, boolean allowed, Duration limit, ConnectionDeadlines deadlines)
         implements AlertReceiver {

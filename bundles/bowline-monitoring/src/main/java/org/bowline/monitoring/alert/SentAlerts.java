@@ -14,9 +14,7 @@ import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stores the unresolved alerts that were sent to one receiver, so that none is repeated or forgotten after a restart.
- */
+/** Stores the unresolved alerts that were sent to one receiver, so that a restart does not repeat or lose any. */
 interface SentAlerts {
     /** The stored value. */
     record Stored(List<Alert> alerts) {

@@ -26,7 +26,7 @@ import javax.net.ssl.X509TrustManager;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Posts messages to a URL, without a proxy and without following redirects. Thread-safe. */
+/** Posts messages to a URL. Does not use a proxy or follow redirects. Thread-safe. */
 final class WebhookReceiver implements AlertReceiver {
     private static final String PLACEHOLDER = "{token}";
 
@@ -68,7 +68,7 @@ final class WebhookReceiver implements AlertReceiver {
         try {
             response = client().send(request, BodyHandlers.ofInputStream());
             response.body().close(); // discard the body, to save memory and time
-        } catch (IOException | IllegalArgumentException e) { // some malformed headers cause the latter
+        } catch (IOException | IllegalArgumentException e) { // the latter is thrown for some malformed headers
             throw new IOException(
                     host + " did not respond: " + (e instanceof HttpTimeoutException ? "timed out" : e), e);
         } catch (InterruptedException e) {

@@ -18,7 +18,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
  * Registers each plug-in's Felix health checks as Bowline health checks, so that they affect the host's health. Owns
- * the {@code bowline-health-check} threads while these checks are running.
+ * the {@code bowline-health-check} threads, which exist only while these checks are running.
  */
 @Component(service = {})
 public final class FelixCheckImporter {

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the health checks that determine whether this host is shown as Healthy in the table of linked hosts.
+ * Runs the health checks that determine whether this host is shown as "Healthy" in the table of linked hosts.
  * Thread-safe. Calls block until the checks finish, but never wait for other hosts.
  */
 @Component(service = HealthChecks.class)

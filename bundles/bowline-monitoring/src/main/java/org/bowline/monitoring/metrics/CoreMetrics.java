@@ -135,7 +135,7 @@ public final class CoreMetrics {
         public void collect(Metrics out) {
             ContentStore.Space space = store.space();
             out.gauge("bowline_store_used_bytes", "Bytes used by chunks and uploads.", space.used());
-            out.gauge("bowline_store_free_bytes", "Bytes that can still be stored.", space.free());
+            out.gauge("bowline_store_free_bytes", "Bytes available in the store.", space.free());
             List<CatalogItem> items = catalog.items();
             Set<Digest> held = store.digests();
             out.gauge("bowline_content_items", "Content items in the catalog.", items.size());
@@ -219,7 +219,7 @@ public final class CoreMetrics {
         out.gauge(name, help, value ? 1 : 0);
     }
 
-    /** Writes a count for each state. An unused state is reported as 0, so that no series appears or disappears. */
+    /** Writes a count for each state. Unused states are reported as 0, so that the set of series stays constant. */
     private static void states(Metrics out, String name, String help, List<String> possible, Stream<String> found) {
         Map<String, Integer> counts = new TreeMap<>();
         possible.forEach(state -> counts.put(state, 0));

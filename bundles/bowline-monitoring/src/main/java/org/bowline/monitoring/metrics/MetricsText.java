@@ -6,7 +6,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.bowline.spi.metrics.Metrics;
 
-/** Writes samples in Prometheus' text format 0.0.4, grouped by metric as the format requires. Not thread-safe. */
+/** Writes samples in the Prometheus text format (0.0.4), grouped by metric as required. Not thread-safe. */
 final class MetricsText implements Metrics {
     static final String MEDIA_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 

@@ -22,12 +22,15 @@ import org.bowline.api.cluster.LogPage;
  * @param file the path of {@code log/bowline.log}; rotated files have a numeric suffix
  */
 record AgentLog(Path file) {
-    private static final int PAGE = 512 << 10; // bytes that are read for one page
+    private static final int PAGE = 512 << 10; // bytes read per page
 
     /** Complete lines, and the offset after the last one. */
     private record Lines(String text, long end) {}
 
-    /** A cursor consists of a hash of the file's identity and an offset. A cursor for another file is ignored. */
+    /**
+     * Returns a page of the log. The cursor holds an offset and a hash of the file's identity, and is ignored if it
+     * refers to another file.
+     */
     LogPage page(int maxLines, String after) throws IOException {
         if (!Files.exists(file)) {
             return LogPage.EMPTY;

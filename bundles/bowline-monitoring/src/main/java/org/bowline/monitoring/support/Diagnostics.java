@@ -41,7 +41,7 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = Diagnostics.class)
 public final class Diagnostics {
-    private static final int MAX_CONCURRENT = 4; // hosts, each with one file in memory
+    private static final int MAX_CONCURRENT = 4; // hosts queried at once; each holds one file in memory
     private static final int MAX_CURSOR = 64; // characters
     private static final String PRIVACY = "Private keys, passwords and their hashes, tokens, the setup code and secret"
             + " settings are removed, and no content is included. Host names, user names, content names"
@@ -196,8 +196,9 @@ public final class Diagnostics {
     }
 
     /**
-     * @throws UncheckedIOException if the archive cannot be written. If the host fails to respond, that is only noted
-     *     in the archive
+     * Adds a host's files to the archive. If the host fails to respond, the archive notes this and nothing is thrown.
+     *
+     * @throws UncheckedIOException if the archive cannot be written
      */
     private void collect(GroupView view, HostId host, SupportArchive archive) {
         try {

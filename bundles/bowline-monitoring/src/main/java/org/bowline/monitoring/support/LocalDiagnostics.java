@@ -44,10 +44,10 @@ import org.slf4j.LoggerFactory;
 @Component(service = {LocalDiagnostics.class, ProtocolHandler.class})
 public final class LocalDiagnostics implements ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LocalDiagnostics.class);
-    private static final int MAX_FILE_LENGTH = 1 << 20; // characters per file, so that its JSON fits into a response
+    private static final int MAX_FILE_LENGTH = 1 << 20; // characters per file, so that the JSON fits in a response
     private static final int AUDIT_LINES = 500;
 
-    /** The idle timeout. It is long because the client may be held up by a slow download between two requests. */
+    /** The idle timeout. It is long because a slow download may hold up the client between requests. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)

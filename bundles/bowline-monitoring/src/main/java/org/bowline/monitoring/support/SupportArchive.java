@@ -36,7 +36,7 @@ final class SupportArchive implements Closeable {
         zip = new Zip(new BufferedOutputStream(out));
     }
 
-    /** Adds a file to a host's directory. The host name may contain any character and does not have to be unique. */
+    /** Adds a file to a host's directory. The host name may contain any character and need not be unique. */
     void add(String name, HostId host, SupportFile file, String text) throws IOException {
         String plain = name.replaceAll("[^A-Za-z0-9_-]", "_");
         String folder = plain.substring(0, Math.min(plain.length(), 64)) + "-" + host.value();

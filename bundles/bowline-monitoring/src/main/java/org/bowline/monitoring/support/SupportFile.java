@@ -12,7 +12,7 @@ enum SupportFile {
     UPDATES("updates.json", "Releases and rollouts"),
     BUNDLES("bundles.json", "OSGi bundles and their components"),
     AUDIT("audit.json", "The last 500 lines of the audit log"),
-    THREADS("threads.txt", "What each thread of the agent is doing");
+    THREADS("threads.txt", "A thread dump of the agent");
 
     final String file;
     final String content;

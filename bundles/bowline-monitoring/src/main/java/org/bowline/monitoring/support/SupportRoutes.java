@@ -33,7 +33,7 @@ public final class SupportRoutes implements Routes {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/logs/{id}", Role.OPERATOR, this::logs)
-                        .describedAs("Shows a host's agent log, with secrets masked. Use self for this host."
+                        .describedAs("Shows a host's agent log, with secrets masked. Use 'self' for this host."
                                 + " A follower can show only its own log.")
                         .withQuery("lines", "The number of lines, up to 1000. Default: 100.")
                         .withQuery("after", "The cursor from an earlier response, to get only newer lines.")
@@ -68,7 +68,7 @@ public final class SupportRoutes implements Routes {
         exchange.respond(diagnostics.plan(requestedHost(exchange)));
     }
 
-    /** Streams the archive, so that this works even if the disk is full. */
+    /** Streams the archive, so that the download works even if the disk is full. */
     private void bundle(Exchange exchange) throws IOException {
         Optional<HostId> host = requestedHost(exchange);
         diagnostics.plan(host); // refuse before the download headers are set

@@ -114,9 +114,7 @@ class AlertReceiversTest {
         }
     }
 
-    /**
-     * Sends a response so slowly that each byte arrives within the timeout, but the whole response takes far longer.
-     */
+    /** Sends a response slowly: each byte arrives within the timeout, but the whole response takes far longer. */
     private static void trickle(ServerSocket server) {
         try (Socket client = server.accept()) {
             for (byte next : "HTTP/1.1 200 OK".getBytes(StandardCharsets.US_ASCII)) {

@@ -171,7 +171,7 @@ public final class HostFactsUpdater {
 
     /**
      * Returns the address change to display, or empty if the display should stay the same. An empty {@code from} list
-     * means that the host is back at its old address. Getting a first address does not count as a change.
+     * means that the host is back at its old address. A host's first address does not count as a change.
      */
     private Optional<MovedHost> move(Member member, HostFacts facts) {
         List<String> from = member.facts().addresses();
@@ -194,8 +194,8 @@ public final class HostFactsUpdater {
     }
 
     /**
-     * Whether any active network interface has an external address. If so, a host that advertises only loopback
-     * addresses must have been configured to do so.
+     * Whether any active network interface has an external address. If one does and the host still advertises only
+     * loopback addresses, it must have been configured that way.
      */
     public static boolean isOnline() {
         try {

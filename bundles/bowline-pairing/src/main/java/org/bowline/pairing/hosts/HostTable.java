@@ -137,10 +137,10 @@ public final class HostTable {
         // Health reports can be up to five seconds old, so they may not reflect the group's state yet.
         Set<String> keys = reported.map(one -> one.values().keySet()).orElse(Set.of());
         if (keys.contains(GroupReport.RESTORED)) {
-            return new Cell("unhealthy", 100, "The host is recovering the state of its group", WAIT);
+            return new Cell("unhealthy", 100, "The host is recovering its group's state", WAIT);
         }
         if (!self && !keys.contains(GroupReport.KEY)) {
-            return new Cell("unhealthy", 100, "The host has not loaded the state of its group yet", WAIT);
+            return new Cell("unhealthy", 100, "The host has not loaded its group's state yet", WAIT);
         }
         return new Cell("healthy", 100, "", "");
     }
@@ -162,6 +162,6 @@ public final class HostTable {
                                 + "; this host is in generation " + view.generation() + ")",
                         reportedGroup.generation() < view.generation()
                                 ? "Wait a minute. The host should switch automatically; if not, check its leader."
-                                : "Another host has taken over. Check Linked Edge Hosts on the affected host."));
+                                : "Another host has taken over. Check the affected host's Linked Edge Hosts page."));
     }
 }

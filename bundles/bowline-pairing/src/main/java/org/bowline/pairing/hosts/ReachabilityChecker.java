@@ -58,7 +58,7 @@ public record ReachabilityChecker(PairingServices services) {
             return switch (membership.state()) {
                 case MEMBER -> "The remote host recognises this host as a member";
                 case OUT -> "The remote host does not recognise this host as a member";
-                case RETIRED -> "The remote host follows generation " + membership.generation() + " of this group";
+                case RETIRED -> "The remote host is in generation " + membership.generation() + " of this group";
                 case OTHER_GROUP -> "The remote host is in another group: " + membership.groupId();
             };
         } catch (IOException e) {

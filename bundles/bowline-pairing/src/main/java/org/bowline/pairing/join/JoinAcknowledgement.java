@@ -52,7 +52,7 @@ final class JoinAcknowledgement {
             } catch (IOException e) {
                 boolean removed = e instanceof RefusedException refused && refused.refusal() == Refusal.HOST_UNKNOWN;
                 if (removed || !retry.awaitNextAttempt()) {
-                    if (closed.getCount() > 0) { // if the agent is stopping, it will confirm after it restarts
+                    if (closed.getCount() > 0) { // if the agent is stopping, confirm after the restart instead
                         leaving.leave(LeaveNotice.to(invitation, services.self()));
                     }
                     throw RetryPolicy.interrupted(e);

@@ -31,7 +31,7 @@ final class LeaderRediscovery {
         this.eligibility = eligibility;
     }
 
-    /** Whether the token was issued by this host's leader and was pasted while that leader was unreachable. */
+    /** Whether the token was issued by this host's leader and pasted while the leader was unreachable. */
     boolean issued(PairingToken token) {
         GroupView view = services.group().view();
         boolean own =

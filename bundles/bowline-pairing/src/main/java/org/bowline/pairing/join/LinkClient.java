@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The joining host's side of a link: previews a token and links this host with it. Only one link runs at a time, on the
- * {@code bowline-link} thread.
+ * The joining host's side of a link. Previews a token and uses it to link this host. Only one link runs at a time, on
+ * the {@code bowline-link} thread.
  */
 public final class LinkClient implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkClient.class);
@@ -87,7 +87,7 @@ public final class LinkClient implements Closeable {
         return runs().stream().anyMatch(run -> !run.isFinished());
     }
 
-    /** Returns the reason for refusing actions while a link is in progress, or empty if no link is in progress. */
+    /** Returns the reason to refuse other actions if a link is in progress, or empty otherwise. */
     public Optional<Reason> running() {
         return isRunning()
                 ? Optional.of(new Reason(Refusal.LINK_IN_PROGRESS, "This host is currently being linked"))
@@ -114,8 +114,8 @@ public final class LinkClient implements Closeable {
     }
 
     /**
-     * Returns the reason why this host cannot use the token, if any. A follower accepts a token only from its own lost
-     * leader, to learn the leader's new address.
+     * Returns the reason why this host cannot use the token, if any. A follower accepts a token only from its own
+     * leader, and only to find that leader's new address after losing contact.
      */
     public Optional<Reason> cannotUse(PairingToken token) {
         return lostLeader.issued(token) ? Optional.empty() : eligibility.cannotLink();
@@ -150,7 +150,7 @@ public final class LinkClient implements Closeable {
         }
     }
 
-    /** Starts a link. The caller must ensure that no other link is running or starts concurrently. */
+    /** Starts a link. The caller must ensure that no other link is running or being started. */
     public Operation start(PairingToken token, Actor actor) {
         boolean rediscover = lostLeader.issued(token);
         LinkProgress run = new LinkProgress(
@@ -301,7 +301,9 @@ public final class LinkClient implements Closeable {
         }
     }
 
-    /** Verifies that the invitation matches this host, the group and the leader, and that each key matches its id. */
+    /**
+     * Verifies that the invitation names this host and the expected group and leader, and that each key matches its id.
+     */
     private void verifyInvitation(PairingToken token, Invitation invitation) throws IOException {
         Optional<Member> self = invitation.members().stream()
                 .filter(member -> member.id().equals(services.self()))

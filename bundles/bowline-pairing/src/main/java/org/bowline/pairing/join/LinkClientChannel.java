@@ -86,8 +86,8 @@ public final class LinkClientChannel implements Closeable {
     }
 
     /**
-     * Tells the leader why this host is aborting the link. The leader may already have disconnected for the same
-     * reason.
+     * Tells the leader why this host is aborting the link. The leader may have found the same problem and already
+     * disconnected.
      */
     void refuse(RefusedException refusal) {
         try {

@@ -22,7 +22,7 @@ public final class LinkProgress {
         JOIN("Join the group"),
         CONFIRM("Confirm the link with the leader"),
 
-        /** The only stage when a follower reconnects to a lost leader at a new address. */
+        /** Used on its own when a follower reconnects to a lost leader at a new address. */
         FIND("Find the leader at its new address");
 
         /** The stages of a normal link. */

@@ -59,7 +59,7 @@ public final class IncomingLinks {
         find(host).ifPresent(previous -> put(with(previous, Status.FAILED, previous.checks(), Optional.of(reason))));
     }
 
-    /** Fails the link of a host that was removed while linking. Ignored if the link has already finished. */
+    /** Marks the link as failed because its host was removed. Ignored if the link has already finished. */
     public void removed(HostId host) {
         if (find(host)
                 .filter(previous -> previous.status() == Status.IN_PROGRESS)

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * host.
  */
 public final class LinkServer {
-    /** How long a host that did not receive the leader's response may retry with the same key and token. */
+    /** How long a host may retry with the same key and token if it did not receive the leader's response. */
     static final Duration RETRY_WINDOW = Duration.ofSeconds(60);
 
     /** The total timeout for connecting back to the joining host, across all of its endpoints. */
@@ -66,7 +66,7 @@ public final class LinkServer {
     private final IncomingLinks incoming;
     private final SecureRandom random = new SecureRandom();
 
-    /** Held while a token is being consumed and the host admitted, so that a retry sees the final outcome. */
+    /** Held while consuming a token and admitting the host, so that a retry sees the final outcome. */
     private final Object admitting = new Object();
 
     public LinkServer(
@@ -86,7 +86,7 @@ public final class LinkServer {
         this.incoming = incoming;
     }
 
-    /** Runs the whole exchange, starting from a hello message. Throws a refusal if the host is not admitted. */
+    /** Runs the whole exchange, starting with the hello message. Throws a refusal if the host is not admitted. */
     public void serve(PairingChannel stream, PairingMessages.Envelope first) throws IOException {
         PairingMessages.Hello hello = stream.body(first, PairingMessages.Hello.class);
         if (hello.token() == null || hello.nonce() == null || !LinkRules.isValid(hello.facts())) {
@@ -182,7 +182,7 @@ public final class LinkServer {
             }
         }
 
-        /** Refuses the link before the token is consumed if the group cannot currently accept changes. */
+        /** Refuses the link if the group cannot currently accept changes. Runs before the token is consumed. */
         private void requireAdmitting() throws RefusedException {
             if (!eligibility.follows()) { // on a follower, "invalid token" is the more useful error
                 RefusedException.throwIf(eligibility.cannotChange());
@@ -259,7 +259,7 @@ public final class LinkServer {
                     .map(Member::facts);
             return LinkRules.check(
                     "Unique host key",
-                    other.map(facts -> facts.name() + " is linked with the same key")
+                    other.map(facts -> facts.name() + " is already linked and has the same key")
                             .orElse("yes"),
                     other.isEmpty(),
                     Refusal.HOST_COPIED);
@@ -307,7 +307,7 @@ public final class LinkServer {
                     && facts.get(PairingSliceValue.joining(peer)).isPresent();
             if (!unconfirmed) {
                 throw new RefusedException(
-                        Refusal.TOKEN_USED, "This host already used the token in a link that failed");
+                        Refusal.TOKEN_USED, "This host already used the token in a failed attempt to link");
             }
             return group.invitation(peer);
         }

@@ -77,7 +77,9 @@ public final class MemberAdmission {
         }
     }
 
-    /** Refuses a host that still has a cluster role from an earlier link, because a new link would invalidate it. */
+    /**
+     * Refuses a host that still has a cluster role from an earlier link, because relinking would invalidate the role.
+     */
     Optional<Reason> use(HostId host, String name) {
         return usage.role(host).flatMap(role -> usage.inUse(host, name));
     }

@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 import org.bowline.api.identity.HostId;
 
 /**
- * Limits failed proofs to 5 a minute per address and 30 a minute in total, without locking out legitimate hosts. An
- * address with no failures may always try. A key with no failures may try from a throttled address until the total
- * limit is reached. Successful proofs are not counted.
+ * Limits failed proofs to 5 per minute for each address and 30 per minute in total, without locking out legitimate
+ * hosts. Attempts from an address with no failures are always allowed. From a throttled address, a key with no failures
+ * is still allowed until the total limit is reached. Successful proofs are not counted.
  *
  * <p>Thread-safe and non-blocking.
  */

@@ -17,9 +17,9 @@ import org.bowline.pairing.state.PairingSliceValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token that is verified by a {@link TokenAuthority}. The pairing module itself tracks which hosts have used the
- * token but not yet confirmed, so that a confirmation revokes the right to retry even while the authority's module is
- * being replaced.
+ * A token that is verified by a {@link TokenAuthority}. The pairing module keeps its own record of the hosts that have
+ * used the token but not yet confirmed. This lets a confirmation revoke the right to retry even while the authority's
+ * module is being replaced.
  */
 record ReusableToken(TokenAuthority authority, Slice<PairingSliceValue> facts, String name, String hash) {
     private static final Pattern KEY = Pattern.compile(PairingSliceValue.USE + "([^/]+)/(.+)/[^/]+");
@@ -35,7 +35,7 @@ record ReusableToken(TokenAuthority authority, Slice<PairingSliceValue> facts, S
         }
         if (!authority.knows(name, hash)) {
             throw new RefusedException(
-                    Refusal.JOIN_TOKEN_REFUSED, "The join token was revoked, is mistyped, or belongs to another group");
+                    Refusal.JOIN_TOKEN_REFUSED, "The join token is mistyped, revoked, or from another group");
         }
         return new ReusableToken(authority, facts, name, hash);
     }

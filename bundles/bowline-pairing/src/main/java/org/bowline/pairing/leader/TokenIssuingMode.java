@@ -169,11 +169,11 @@ public final class TokenIssuingMode {
 
     /**
      * Makes this host the leader, replacing any leaders that are no longer voters, for example after a takeover. The
-     * commit requires their entries to be unchanged. If it fails, it is retried in the next round.
+     * commit requires their entries to be unchanged. A failed commit is retried in the next round.
      */
     public void replaceLostLeaders(Actor actor) {
         Map<String, Entry<PairingSliceValue>> all =
-                facts.all(); // read before the view, so that it lists any new leader as a voter
+                facts.all(); // read this first, so that the view lists any new leader as a voter
         GroupView view = eligibility.group();
         if (!view.voters().equals(Set.of(services.self())) || view.challenge().isPresent()) {
             return;

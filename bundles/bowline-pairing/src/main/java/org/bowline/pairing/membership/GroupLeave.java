@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class GroupLeave {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLeave.class);
 
-    /** Refusals that every leader would give, so there is no point in trying another one. */
+    /** Refusals that every leader would give, so there is no point in trying another leader. */
     private static final Set<Refusal> FINAL =
             EnumSet.of(Refusal.IN_USE, Refusal.HAS_WORKLOAD, Refusal.NOT_FOLLOWER, Refusal.HOST_COPIED);
 
@@ -122,16 +122,14 @@ public final class GroupLeave {
     }
 
     /**
-     * Every other attempt starts with the voters. The attempts in between rotate through the other members in pairs.
+     * Returns the index of the first target to try. Alternate attempts start with the voters, and the remaining
+     * attempts rotate through the other members two at a time.
      */
     private static int first(int failures) {
         return failures % 2 == 0 ? 0 : failures + 1;
     }
 
-    /**
-     * Finishes leaving the group after an agent shutdown interrupted the process, unless another thread has just done
-     * so.
-     */
+    /** Finishes a leave that was interrupted by an agent shutdown, unless another thread has just finished it. */
     private void finish(LeaveNotice notice) throws IOException {
         synchronized (leaving) {
             if (notices.open().contains(notice)) {

@@ -39,7 +39,7 @@ public record LeaveNotice(String group, long link, List<Target> hosts) {
         return new LeaveNotice(view.id(), link, targets(view.voters(), view.members(), view.self()));
     }
 
-    /** Creates a notice for a group that has admitted this host, when the host is not going to join after all. */
+    /** Creates a notice for a group that admitted this host but that the host will not join after all. */
     public static LeaveNotice to(Invitation invitation, HostId self) {
         return new LeaveNotice(
                 invitation.groupId(), invitation.link(), targets(invitation.voters(), invitation.members(), self));
@@ -57,7 +57,7 @@ public record LeaveNotice(String group, long link, List<Target> hosts) {
                 .toList();
     }
 
-    /** Whether this notice refers to the membership in the given view. */
+    /** Whether this notice applies to the membership in the given view. */
     boolean appliesTo(GroupView view) {
         return !view.voter()
                 && view.id().equals(group)

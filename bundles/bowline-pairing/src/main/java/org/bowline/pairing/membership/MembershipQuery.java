@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether this host is still a member when it is not receiving the feed or, as a leader, cannot reach any
- * member. The host may have been removed, or another host may have taken over the group. Not thread-safe.
+ * Checks whether this host is still a member. The check runs when the host is not receiving the feed, or when it is a
+ * leader that cannot reach any member. In either case, the host may have been removed, or another host may have taken
+ * over the group. Not thread-safe.
  */
 public final class MembershipQuery {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipQuery.class);
@@ -70,8 +71,8 @@ public final class MembershipQuery {
     }
 
     /**
-     * Returns the hosts to query: the voters, members that report a different group, and a few random others. A host
-     * that took over may have forgotten this host, in which case it will not announce the takeover here.
+     * Returns the hosts to query: the voters, members that report a different group, and a few others at random. If a
+     * new leader has forgotten this host, it will not announce its takeover here.
      */
     private Set<HostId> targets(GroupView view) {
         GroupsInPresence groups = services.groups();

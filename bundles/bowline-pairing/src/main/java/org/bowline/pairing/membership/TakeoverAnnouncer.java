@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Propagates a takeover. The new leader announces it to every member that is not following it yet. The former leader
- * polls its members, and becomes a follower if it was down and most of them follow the new leader. Only {@link #round}
- * blocks on network I/O.
+ * Propagates a takeover. The new leader announces the takeover to every member that is not yet a follower. The former
+ * leader polls its members, and steps down if it was offline and most members follow the new leader. Only {@link
+ * #round} blocks on network I/O.
  */
 public final class TakeoverAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverAnnouncer.class);
@@ -43,7 +43,7 @@ public final class TakeoverAnnouncer {
     private static final int MAX_REFUSALS = 1000;
     private static final Duration REPORT_TTL = Duration.ofMinutes(1);
 
-    /** The maximum time that one round may spend calling other hosts, since the calls delay the thread's other work. */
+    /** The maximum time per round for calls to other hosts, since these calls delay the thread's other work. */
     private static final Duration BUDGET = Duration.ofSeconds(5);
 
     private final PairingServices services;
@@ -101,7 +101,7 @@ public final class TakeoverAnnouncer {
         return ReconcileLoop.IDLE;
     }
 
-    /** Announces the takeover to the members that do not follow it yet, starting with the reachable ones. */
+    /** Announces the takeover to the members that do not follow this host yet, starting with the reachable ones. */
     private Duration announce(List<HostId> others, Takeover takeover) {
         announcements.keySet().retainAll(others);
         long end = services.nanos().getAsLong() + BUDGET.toNanos();
@@ -168,10 +168,10 @@ public final class TakeoverAnnouncer {
     }
 
     /**
-     * Whether this leader should step down without asking its operator. A majority of the members is not enough,
-     * because anyone with a join token can link any number of hosts. This host must also have been down, or another
-     * leader must vouch for the takeover. If there are several leaders, one leader's downtime does not count as long as
-     * the others had a quorum.
+     * Whether this leader should step down without asking its operator. It is not enough that most members follow the
+     * challenger, because anyone with a join token can link any number of hosts. In addition, either this host must
+     * have been down or another leader must vouch for the takeover. With several leaders, one leader's downtime does
+     * not count if the others still had a quorum.
      */
     private boolean followsAutomatically(GroupView view, Takeover challenge, List<HostId> others) {
         supporters.keySet().retainAll(others);
@@ -253,7 +253,7 @@ public final class TakeoverAnnouncer {
         String action = before.voter() ? "leader.challenged" : "group.follow";
         String detail = (before.voter() ? "Superseded by " : "Now following ") + generation;
         if (before.voter()) {
-            LOG.warn("{} has taken over; see Linked Edge Hosts", takeover.by());
+            LOG.warn("{} has taken over; see the Linked Edge Hosts page", takeover.by());
         } else {
             LOG.info("This host now follows {}: {}", takeover.by(), generation);
         }

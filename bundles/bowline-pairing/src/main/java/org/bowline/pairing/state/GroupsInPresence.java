@@ -9,7 +9,7 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
 
 /**
- * The group that each host reports being in. Hosts can be in different groups after a takeover.
+ * The group that each host says it belongs to. Hosts can be in different groups after a takeover.
  *
  * @param reports a snapshot of each host's latest presence report
  */
@@ -42,7 +42,7 @@ public record GroupsInPresence(Map<HostId, PresenceReport> reports) {
         return reportOf(host).filter(PresenceReport::reachable).isPresent();
     }
 
-    /** Whether this host has detected a second machine at the given address that is using the given host's key. */
+    /** Whether this host has detected a second machine using the given host's key at the given address. */
     public boolean isCopy(HostId host, HostId self, String address) {
         return reportOf(self).flatMap(own -> own.text(Presence.COPIES)).stream()
                 .flatMap(String::lines)

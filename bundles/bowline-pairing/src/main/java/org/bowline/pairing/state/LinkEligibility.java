@@ -56,8 +56,8 @@ public final class LinkEligibility {
     }
 
     /**
-     * Whether this control-plane node should become a leader and is not one yet. A single host whose configuration does
-     * not allow linking never becomes a leader.
+     * Whether this control-plane node still needs to become a leader. A lone host never becomes a leader if its
+     * configuration does not allow linking.
      */
     public boolean shouldLead() {
         return !follows()
@@ -109,7 +109,7 @@ public final class LinkEligibility {
         return group().cannotChange(services.clock().instant());
     }
 
-    /** Like {@link #cannotChange}, except that a takeover does not prevent removing the host that took over. */
+    /** Like {@link #cannotChange}, but after a takeover it still allows removing the host that took over. */
     private Optional<Reason> cannotExpel(Member member) {
         GroupView view = group();
         boolean tookOver = view.challenge()
@@ -179,7 +179,7 @@ public final class LinkEligibility {
         }
         return member.id().equals(view.self())
                 ? Optional.empty()
-                : reason(Refusal.USE_THE_LEADER, "Unlink the host on " + leaderName() + ", or on the host itself");
+                : reason(Refusal.USE_THE_LEADER, "Perform the unlink on " + leaderName() + " or on the host itself");
     }
 
     /** Returns a refusal if the member is a voter rather than a follower. */
@@ -235,7 +235,7 @@ public final class LinkEligibility {
         return reason(
                 Refusal.NOT_FOLLOWER,
                 leads()
-                        ? "This host is the leader. Unlink its followers, then press Stop token generation"
+                        ? "This host is the leader. Unlink its followers, then click \"Stop token generation\""
                         : "This host is standalone");
     }
 

@@ -14,7 +14,7 @@ import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for linking two hosts. Both hosts check them against the facts that each one reports. */
+/** The rules for linking two hosts. Each host checks the rules against the facts that both hosts report. */
 public final class LinkRules {
     private static final int MAX_TEXT_LENGTH = 512; // characters
 
@@ -64,7 +64,7 @@ public final class LinkRules {
         return checks;
     }
 
-    /** Returns the reason why a host's configuration does not allow linking, whether as a leader or as a follower. */
+    /** Returns the reason why a host's configuration prevents it from linking as a leader or a follower, if any. */
     static Optional<Reason> checkConfiguration(HostFacts facts) {
         if (!facts.multiNode()) {
             return Optional.of(

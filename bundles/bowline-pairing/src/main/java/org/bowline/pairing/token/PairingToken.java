@@ -69,7 +69,7 @@ public record PairingToken(
                 : "The token was generated at "
                         + addresses.get(0)
                         + ". If that is another host, both hosts have the same key because a disk was"
-                        + " copied. On the copy, never on the original, run"
+                        + " copied. On the copy (not the original), run"
                         + " bowline link:new-identity";
     }
 

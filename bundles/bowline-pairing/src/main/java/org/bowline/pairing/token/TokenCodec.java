@@ -30,7 +30,7 @@ import org.bowline.base.json.StrictJson;
 public final class TokenCodec {
     public static final int MAX_LENGTH = 400;
 
-    /** The maximum length of pasted text in which to search for a token. */
+    /** The maximum length of pasted text that is searched for a token. */
     private static final int MAX_PASTED = 8192;
 
     /** Matches characters that may split or surround a token. A token's base64 contains only letters and digits. */
@@ -156,7 +156,7 @@ public final class TokenCodec {
                     || IpLiteral.parse(address.textValue())
                             .filter(IpLiteral::isUnicast)
                             .isEmpty()) {
-                throw invalid("ip", "not the IP address of a host");
+                throw invalid("ip", "not a valid unicast IP address");
             }
             addresses.add(address.textValue());
         }
@@ -171,7 +171,7 @@ public final class TokenCodec {
         for (Map.Entry<String, JsonNode> port : node.properties()) {
             int number = port.getValue().isInt() ? port.getValue().intValue() : -1;
             if (!port.getKey().matches("[a-z]{1,8}") || number < 1 || number > 65535) {
-                throw invalid("port", "expected 1 to 65535 for each transport");
+                throw invalid("port", "expected a port between 1 and 65535 for each transport");
             }
             ports.put(port.getKey(), number);
         }

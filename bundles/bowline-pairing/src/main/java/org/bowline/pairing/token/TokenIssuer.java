@@ -17,8 +17,8 @@ import org.bowline.api.identity.HostId;
 
 /**
  * Issues tokens, tracks the current one and ensures that each is used only once. Tokens are held only in memory, so a
- * restart invalidates them. Expiry uses the monotonic clock. A wall clock that jumps forward can expire a token early,
- * but no clock change can extend its lifetime.
+ * restart invalidates them. Expiry uses the monotonic clock. A forward jump in the wall clock can expire a token early,
+ * but no clock change can extend a token's lifetime.
  *
  * <p>Thread-safe and non-blocking.
  */
@@ -99,7 +99,7 @@ public final class TokenIssuer {
 
     /**
      * Returns a token with enough lifetime left to be pasted. A token that is about to expire is no longer shown, but
-     * stays valid until it expires, because someone may be pasting it.
+     * remains valid for the rest of its lifetime because someone may be pasting it.
      */
     public synchronized IssuedToken toPaste(Supplier<PairingToken> template) {
         IssuedToken issued = current(template);

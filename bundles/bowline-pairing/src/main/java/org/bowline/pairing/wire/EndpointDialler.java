@@ -14,8 +14,8 @@ import org.bowline.api.transport.WrongKeyException;
 import org.bowline.pairing.state.PairingServices;
 
 /**
- * Tries a host's endpoints in turn until one connects. The timeout is divided among the remaining endpoints, so that
- * one that drops packets cannot prevent the others from being tried.
+ * Tries a host's endpoints in turn until one connects. The timeout is divided among the remaining endpoints, so that an
+ * endpoint that drops packets cannot use up all of the time.
  */
 public final class EndpointDialler {
     private final PairingServices services;

@@ -33,8 +33,8 @@ public final class PairingMessages {
     /**
      * Identifies the joining host and the token that it is using.
      *
-     * @param secret the secret of a reusable token; null for a pairing token. The leader needs it because it stores
-     *     only the hash. Every member knows that hash, so the hash cannot serve as the password.
+     * @param secret the secret of a reusable token; null for a pairing token. It must be sent because the leader stores
+     *     only its hash. The hash cannot serve as the password, because every member knows it.
      */
     public record Hello(
             String token, String group, byte[] nonce, HostFacts facts, boolean looking, byte @Nullable [] secret) {
@@ -77,7 +77,7 @@ public final class PairingMessages {
         }
     }
 
-    /** Requests admission, with the data that each of the joining host's modules offers to the group. */
+    /** Requests admission. Carries the data that the joining host's modules offer to the group. */
     public record Prove(Map<String, byte[]> offers) {
         public Prove {
             offers = offers == null ? Map.of() : Map.copyOf(offers);
@@ -93,7 +93,10 @@ public final class PairingMessages {
     /** Confirms a link, or announces that the sender is leaving. The link number identifies the membership. */
     public record Member(String group, long link) {}
 
-    /** Announces a takeover. The recipient responds with {@code done} if it follows or records the takeover. */
+    /**
+     * Announces a takeover. The recipient responds with {@code done} if it follows the new leader or records the
+     * takeover.
+     */
     public record TakeoverNotice(Takeover takeover) {}
 
     /** Asks whether the sender is a member of the group. The response is a {@link MembershipStatus}. */
