@@ -84,7 +84,7 @@ function TokenTable(props: { tokens: JoinToken[]; onRevoke: (name: string) => vo
   if (props.tokens.length === 0) return null;
   return (
     <Table
-      label="Join tokens of the group"
+      label="Join tokens in this group"
       columns={['Name', 'State', 'Uses left', 'Expires']}
       actions
     >
@@ -133,7 +133,7 @@ function CreateForm({ onCreated }: { onCreated: (token: NewJoinToken) => void })
         submit
         kind="primary"
         busy={busy}
-        reason={filled ? null : 'Enter a name and two whole numbers.'}
+        reason={filled ? null : 'Enter a name, a number of hours and a number of hosts.'}
         reasonAs="note"
         onClick={create}
       >

@@ -1,6 +1,6 @@
 /**
- * The names that a module's UI can import from `bowline`. Plug-ins depend on them; docs/ui-extensions.md describes
- * each of them.
+ * The API that a module's UI can import from `bowline`. Plug-ins depend on these exports, which are documented in
+ * docs/ui-extensions.md.
  */
 import type { UserRole } from './extension';
 import { groupRole, needsRole, self, useStore } from './store';

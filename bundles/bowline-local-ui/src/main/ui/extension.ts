@@ -33,7 +33,7 @@ export interface Page extends Contribution {
 
 /** A card or a button on any module's page. */
 export interface Addition extends Contribution {
-  /** The path of the page to add to. */
+  /** The path of the target page. */
   page: string;
 }
 

@@ -1,4 +1,4 @@
-/** Reads selected or dropped folders, and packs many files into one tar archive for upload. */
+/** Reads selected or dropped folders, and packs multiple files into a single tar archive for upload. */
 
 /** A file and its path. The path becomes the name of the content item. */
 export interface Picked {

@@ -36,7 +36,7 @@ export function ago(time: string | null): string {
   return `${Math.floor(passed / 86400)} d ago`;
 }
 
-/** Formats the time of day, and includes the date unless it is today. */
+/** Formats the time of day, adding the date if it is not today. */
 export function since(time: string): string {
   const then = new Date(time);
   const now = new Date(hostNow());

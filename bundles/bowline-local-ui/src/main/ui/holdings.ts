@@ -39,7 +39,7 @@ export interface Run {
   holding: Holding | undefined;
 }
 
-/** Merges adjacent synced hosts, because drawing hundreds of items on hundreds of hosts cell by cell is too slow. */
+/** Merges adjacent synced hosts, because drawing one cell per item and host is too slow with hundreds of each. */
 export function runs(holdings: Holdings, digest: string, hosts: HostRow[]): Run[] {
   const found: Run[] = [];
   hosts.forEach((host, at) => {

@@ -7,12 +7,12 @@ export function refused(problem: Problem): Error {
   return Object.assign(new Error(problem.title), { problem });
 }
 
-/** Returns the agent's error response that an error carries, or null for any other kind of error. */
+/** Extracts the agent's error response from an error. Returns null for any other kind of error. */
 export function problemIn(error: unknown): Problem | null {
   return error instanceof Error && 'problem' in error ? (error.problem as Problem) : null;
 }
 
-/** The difference in milliseconds between the host's clock, which may be years off, and the browser's. */
+/** The offset in milliseconds between the browser's clock and the host's clock, which may be years off. */
 let clockOffset = 0;
 let csrf = '';
 let signedOut = () => {};
@@ -41,8 +41,8 @@ export function onCsrfRefused(callback: () => Promise<void>) {
 }
 
 /**
- * Runs a modifying request, and retries it once if the CSRF token has changed. That happens after a sign-in in another
- * tab, because all tabs share the session cookie.
+ * Sends a state-changing request, and retries it once if the CSRF token has changed. This happens when the user signs
+ * in from another tab, because all tabs share the session cookie.
  */
 export async function withCsrfRetry<T>(action: () => Promise<T>): Promise<T> {
   const sentToken = csrf;

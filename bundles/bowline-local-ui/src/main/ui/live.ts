@@ -68,7 +68,7 @@ let backoffMs = 1000;
 let updateCheck: ReturnType<typeof setTimeout> | undefined;
 let lastKeepAlive = -KEEP_ALIVE_MS; // on the browser's monotonic clock
 
-/** Finds out whether this is the first run, and whether this browser is signed in. */
+/** Checks whether this is the first run, and whether the user is signed in. */
 export async function begin() {
   document.addEventListener('visibilitychange', onVisibilityChange);
   document.addEventListener('keydown', keepSessionAlive);
@@ -103,7 +103,7 @@ async function resume() {
 function keepSessionAlive() {
   if (read().phase !== 'ready' || performance.now() - lastKeepAlive < KEEP_ALIVE_MS) return;
   lastKeepAlive = performance.now();
-  get('/session').catch(() => {}); // the event stream detects a lost host or session
+  get('/session').catch(() => {}); // the event stream detects an unreachable host or an expired session
 }
 
 /** Whether the agent is unreachable or one of its modules is unavailable. */
@@ -127,8 +127,8 @@ export async function leave() {
 }
 
 /**
- * Reloads the topics that an action has changed, without waiting for their events. A response is ignored if an event
- * arrived in the meantime, because the response may be older.
+ * Reloads the topics affected by an action, without waiting for their events. A response is ignored if an event arrived
+ * in the meantime, because the event may be more recent.
  */
 export async function refresh(subjects: Subject[]) {
   const before = subjects.map((subject) => events[subject]);

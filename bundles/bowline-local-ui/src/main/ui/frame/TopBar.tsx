@@ -144,7 +144,7 @@ function UserMenu() {
   );
 }
 
-/** Reports a failed sign-out, so that the user does not leave an open session behind. */
+/** Reports a failed sign-out, so that the user does not unknowingly leave a session open. */
 function SignOutFailed({ failed, onClose }: { failed: Problem; onClose: () => void }) {
   return (
     <Dialog title="You are still signed in" onClose={onClose}>

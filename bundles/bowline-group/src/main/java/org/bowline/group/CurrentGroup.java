@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the last known members, shown until the group state has been loaded
  * @param origin the takeover that created this group; null if there was none or it is unknown
  * @param left the groups that this host left because they were taken over, oldest first
- * @param challenge a takeover of this group that this voter does not follow; null if there is none
+ * @param challenge a takeover of this group that this voter has not accepted; null if there is none
  */
 record CurrentGroup(
         int format,
@@ -80,7 +80,7 @@ record CurrentGroup(
         return new CurrentGroup(FORMAT, newId(), 1, true, Set.of(self.id()), 0, List.of(self), null, List.of(), null);
     }
 
-    /** Returns the group that this host is invited to follow. */
+    /** Returns the group that this host has been invited to join as a follower. */
     static CurrentGroup following(Invitation invitation) {
         return new CurrentGroup(
                 FORMAT,

@@ -42,8 +42,7 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
 
     /**
      * Like {@link ReplicatedGroup#commit}, but may write to the group's own slice and ignores challenges. In a new
-     * group, it first waits for the founding entry, because the group would have no members if another entry were
-     * committed first.
+     * group, it waits for the founding entry; committing any other entry first would leave the group without members.
      */
     long commit(Membership to, Commit commit) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -68,7 +67,7 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
         LogEntry entry = new LogEntry(commit.actor(), self, time, commit.changes(), commit.preconditions());
         long revision = awaitOutcome(voter.commit(entry.toBytes()), to, deadline);
         boolean applied = changes.await(() -> to.state().revision() >= Math.abs(revision), remaining(deadline));
-        if (revision <= 0) { // the conflicting change is applied locally by now, so a retry will see it
+        if (revision <= 0) { // the conflicting change has already been applied locally, so a retry will see it
             throw new RefusedException(Refusal.STALE_REVISION, "The data was changed by someone else in the meantime");
         }
         if (!applied) {
@@ -96,8 +95,8 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
     }
 
     /**
-     * Whether the commit only removes the challenging host and its data. This is allowed during a challenge, so that an
-     * untrusted host cannot block its own removal.
+     * Whether the commit does nothing but remove the challenging host and its data. Such a commit is allowed during a
+     * challenge, so that an untrusted host cannot block its own removal.
      */
     static boolean removesChallenger(Membership now, Commit commit) {
         Takeover challenge = now.current().challenge();

@@ -60,7 +60,10 @@ public final class GroupBackupPart implements BackupPart {
         check(directory, host);
     }
 
-    /** Verifies that the directory contains exactly the files from {@link GroupStorage#backup}, all intact. */
+    /**
+     * Verifies that the directory contains only the files written by {@link GroupStorage#backup}, and that all of them
+     * are present and intact.
+     */
     static void check(Path directory, HostId host) throws IOException {
         Path file = directory.resolve("current");
         GroupStorage storage = new GroupStorage(directory);

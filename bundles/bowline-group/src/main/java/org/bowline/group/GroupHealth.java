@@ -38,9 +38,9 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
     static Optional<Problem> of(Membership membership, boolean restoring, Path directory) {
         GroupView view = membership.view();
         String fix = view.leaderLost().isPresent()
-                ? "Start the leaders. If they are lost, or this host was the only leader, use Take over on a host"
-                        + " that has the group state."
-                : "Wait a moment. Check that most control-plane nodes are running.";
+                ? "Start the leaders. If they are lost, or this host was the only leader, click \"Take over\" on a"
+                        + " host that has the group state."
+                : "Wait a moment, and check that a majority of the control-plane nodes are running.";
         if (restoring) {
             return Optional.of(new Problem(
                     "This host has not yet rejoined its group after its state was damaged or restored", fix));
@@ -49,12 +49,15 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
                 && view.leaderLost()
                         .filter(lost -> lost.compareTo(FIRST_FEED) > 0)
                         .isPresent()) {
-            return Optional.of(new Problem("This host has not received the state of its group", fix));
+            return Optional.of(new Problem("This host has not received the group state", fix));
         }
         return membership.startFailure().map(failure -> cannotOpen(failure, directory));
     }
 
-    /** Explains a failure to open the group. Advises discarding the state only if it is known to be damaged. */
+    /**
+     * Explains why the group could not be opened. The suggested fix discards the state only if it is known to be
+     * damaged.
+     */
     static Problem cannotOpen(Throwable thrown, Path directory) {
         Throwable cause = thrown;
         while (cause.getCause() != null && cause.getCause().toString().equals(cause.getMessage())) {
@@ -64,7 +67,7 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
         if (isDamage(thrown)) {
             return new Problem(
                     reason,
-                    "Stop the agent and move " + directory + " elsewhere. The host then starts unlinked, and you can"
+                    "Stop the agent and move " + directory + " elsewhere. The host will start unlinked, and you can"
                             + " link it again.");
         }
         if (isDenied(thrown) && !reason.contains("chown")) {
@@ -80,7 +83,10 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
                         || cause instanceof RaftStorageCheck.DataLossException);
     }
 
-    /** Detects permission errors, which typically occur after the agent was run as root. Nothing is damaged. */
+    /**
+     * Detects permission errors. These typically occur after the agent has been run as root, and do not indicate
+     * damage.
+     */
     private static boolean isDenied(Throwable thrown) {
         return hasCause(
                 thrown,

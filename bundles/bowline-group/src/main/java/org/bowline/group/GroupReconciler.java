@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a reconciliation round after each change, and then once a second to check timers. Rounds become less frequent
- * while nothing changes. Owns the thread {@code bowline-group}.
+ * Runs a reconciliation round after each change, and once a second to check timers. Rounds become less frequent while
+ * the group is idle. Owns the {@code bowline-group} thread.
  */
 final class GroupReconciler implements Closeable {
     /** One reconciliation round. A failed round is retried. */
@@ -44,7 +44,7 @@ final class GroupReconciler implements Closeable {
         loop.wake();
     }
 
-    /** Resumes running a round every second. Use this for changes that are not urgent. Does not block. */
+    /** Goes back to running one round per second. Use this for non-urgent changes. Does not block. */
     void endIdling() {
         if (activity.touch()) {
             loop.wake();
@@ -56,7 +56,7 @@ final class GroupReconciler implements Closeable {
             round.run();
             lastError = "";
             return activity.isIdle() ? IDLE_TICK : TICK;
-        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
+        } catch (IOException | RuntimeException | Error e) { // for example, if thread creation fails
             if (!closed && !lastError.equals(String.valueOf(e))) {
                 lastError = String.valueOf(e);
                 LOG.warn("Cannot reconcile this host with the group state; retrying", e);

@@ -53,7 +53,7 @@ public final class GroupStarter {
     public @interface Config {
         @AttributeDefinition(
                 name = "Election timeout (ms)",
-                description = "Voters elect a new leader after one to two times this interval without a heartbeat."
+                description = "Voters elect a new leader if no heartbeat arrives within 1-2 times this interval."
                         + " On slow networks or hosts, set the same higher value on all control-plane nodes.",
                 min = "200")
         long election_timeout_ms() default 800;
@@ -75,7 +75,7 @@ public final class GroupStarter {
     private volatile Optional<Problem> openFailure = Optional.empty(); // written only by the opening thread
     private volatile boolean opened;
 
-    @Activate // wiring only
+    @Activate // only wires up dependencies
     public GroupStarter(
             BundleContext context,
             @Reference Peers peers,
@@ -124,7 +124,7 @@ public final class GroupStarter {
         }
     }
 
-    /** Waits for a transport, which may start after this module. A voter must contact its peers at startup. */
+    /** Waits for a transport, which may start after this module, because a voter must contact its peers at startup. */
     private void awaitTransport() throws InterruptedException {
         int waited = 0;
         while (waited < TRANSPORT_TIMEOUT && context.getServiceReference(Transport.class) == null) {
@@ -139,7 +139,7 @@ public final class GroupStarter {
         try {
             group.open();
             return true;
-        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
+        } catch (IOException | RuntimeException | Error e) { // for example, if thread creation fails
             Problem complaint = GroupHealth.cannotOpen(e, directory);
             if (!openFailure.equals(Optional.of(complaint))) {
                 openFailure = Optional.of(complaint);
@@ -150,8 +150,8 @@ public final class GroupStarter {
     }
 
     /**
-     * Formats the problem as a message. The fix is omitted if the disk is full, because the installer adds its own
-     * advice, or if the reason already mentions chown.
+     * Formats the problem as a message. The fix is omitted if the reason already mentions chown, or if the disk is full
+     * (in which case the installer adds its own advice).
      */
     private static String text(Problem complaint) {
         String reason = complaint.reason();

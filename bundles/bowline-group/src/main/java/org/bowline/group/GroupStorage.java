@@ -33,9 +33,9 @@ final class GroupStorage {
     }
 
     /**
-     * Reads {@code current}. Returns empty before the first start.
+     * Reads {@code current}. Returns empty if the agent is starting for the first time.
      *
-     * @throws IOException if the file is damaged; starting from scratch instead would delete the group's state
+     * @throws IOException if the file is damaged, because starting from scratch would delete the group's state
      */
     Optional<CurrentGroup> read() throws IOException {
         Files.createDirectories(directory);
@@ -99,7 +99,7 @@ final class GroupStorage {
         }
     }
 
-    /** Moves a damaged file or directory to {@code damaged/<name>-<random>}. The agent never reads or deletes it. */
+    /** Moves a damaged file or directory to {@code damaged/<name>-<random>}, which the agent never reads or deletes. */
     void keepDamaged(Path path) throws IOException {
         Path kept = Files.createDirectories(directory.resolve("damaged"))
                 .resolve(path.getFileName() + "-" + CurrentGroup.newId());

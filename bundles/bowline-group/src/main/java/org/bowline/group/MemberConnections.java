@@ -65,13 +65,13 @@ final class MemberConnections {
         GroupState state = membership.state();
         if (state.has(self.id()) || membership.votes()) {
             trust(state.memberList(), state.revision());
-        } // a removed host keeps its old trust list so that it can ask its former peers about its membership
+        } // a removed host keeps its trust list so that it can still ask former peers whether it is a member
         configurePeers(membership, state);
     }
 
     /**
-     * Sets the trust list to the given members and this host. A connected host is sent the entry that removes it before
-     * it is dropped from the list.
+     * Sets the trust list to the given members plus this host. A removed host that is still connected is notified of
+     * its removal before it is dropped from the list.
      */
     void trust(Collection<Member> members, long revision) throws IOException {
         if (members != trusted) { // the state returns the same list instance until the members change

@@ -97,7 +97,7 @@ final class Membership implements Closeable {
         votingSince = System.nanoTime();
         try {
             launcher.start(started, voters, first);
-        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
+        } catch (IOException | RuntimeException | Error e) { // for example, if thread creation fails
             voter = null;
             started.close();
             throw e;
@@ -165,8 +165,8 @@ final class Membership implements Closeable {
 
     /**
      * Whether the local voter accepts requests from the host, which must be a current or desired voter. A joining voter
-     * ignores its own log, which may still list former voters. Otherwise those voters could regain a quorum with the
-     * vote of a host that has forgotten what it acknowledged.
+     * ignores its own log, because the log may still list former voters. If it accepted their requests, they could
+     * regain a quorum using a vote from a host that has lost entries it once acknowledged.
      */
     boolean acceptsRequestsFrom(HostId host) {
         GroupState state = state();
@@ -176,7 +176,7 @@ final class Membership implements Closeable {
                 || votes() && now != null && now.isVoter(host);
     }
 
-    /** Accepts a removal notice only from a peer with a newer revision. */
+    /** Accepts a removal notice only if the sender has a newer revision. */
     private void onRemovalNotice(long revision) {
         if (revision > state().revision()) {
             removedAt = revision;
@@ -325,8 +325,8 @@ final class Membership implements Closeable {
     }
 
     /**
-     * Whether this joining voter is no longer desired and has not been contacted by a live leader for a while. Stopping
-     * sooner is unsafe: a leader that is adding the voter would wait indefinitely, even across a restart.
+     * Whether this joining voter is no longer wanted and has not heard from a live leader for a while. Stopping any
+     * sooner is unsafe: a leader that is still adding the voter would wait indefinitely, even across a restart.
      */
     private boolean isJoinCancelled(RaftVoter now, boolean isWanted) {
         boolean isIsolated = now.leader().isEmpty() || !now.voters().contains(self);
@@ -370,7 +370,7 @@ final class Membership implements Closeable {
                 current.as(false, others).withMembership(others, link(), state().memberList(), current.origin());
         storage.write(next);
         current = next;
-        startFollower(feedStorage); // start the follower first: if the steps below fail, no later round would start it
+        startFollower(feedStorage); // must come first: no later round would start it if the steps below failed
         if (now != null) {
             stopVoter(now);
         }

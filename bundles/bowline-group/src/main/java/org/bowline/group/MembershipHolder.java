@@ -76,7 +76,7 @@ final class MembershipHolder implements Closeable {
     }
 
     /**
-     * Opens the group that is stored on disk, or creates one at the first start.
+     * Opens the group stored on disk, or creates one if the agent is starting for the first time.
      *
      * @param started called as soon as a membership exists, so that rounds can begin
      */
@@ -102,7 +102,8 @@ final class MembershipHolder implements Closeable {
 
     /**
      * Whether the stored group belongs to this host's key. After a key renewal, the group knows only the old key and no
-     * host is trusted, so the host starts from scratch. A removed host keeps its group until it learns of the removal.
+     * host is trusted, so the host starts from scratch. A removed host keeps its group until it learns that it was
+     * removed.
      */
     private boolean belongsToThisHost(CurrentGroup current) {
         boolean ours = current.knows(self.id()) || connections.trustsAny(current.voters());
@@ -112,7 +113,10 @@ final class MembershipHolder implements Closeable {
         return ours;
     }
 
-    /** Waits for leadership and then triggers a round, because Ratis signals leadership slightly too early. */
+    /**
+     * Waits until this host is the leader and then triggers a round, because Ratis signals leadership slightly too
+     * early.
+     */
     private boolean leads(Membership founded) {
         boolean leads = changes.await(founded::leads, OPEN_TIMEOUT);
         changes.wake();
@@ -163,7 +167,7 @@ final class MembershipHolder implements Closeable {
      * the move back. The previous group is closed in the background. The next move waits for it to close, because that
      * move may return to the same group and reuse its files.
      *
-     * @param decision returns the move to make, returns empty to stay in the current group, or throws to refuse
+     * @param decision returns the move, or empty to stay in the current group; throws if the move is refused
      * @return whether the host moved
      */
     boolean move(Work<Optional<Move>> decision) throws IOException {
@@ -241,7 +245,7 @@ final class MembershipHolder implements Closeable {
         }
     }
 
-    /** Stops the voter or follower and keeps its files. */
+    /** Stops the voter or follower without deleting its files. */
     @Override
     public void close() throws IOException {
         Membership now = membership;

@@ -95,7 +95,7 @@ final class OutageTracker {
         contacts = new Contacts(current.group(), before.newestLink(), before.inContact(), stranded);
     }
 
-    /** A missing file or a clock that went backwards suggests a power failure, which counts as an outage. */
+    /** Treats a missing file or a backward clock jump as an outage, because either suggests a power failure. */
     private boolean wasStoppedLong() throws IOException {
         if (Files.notExists(aliveFile) || Files.size(aliveFile) != Long.BYTES) {
             return true;

@@ -115,9 +115,9 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     /**
-     * Opens this host's group, or creates one at the first start. Blocks on disk I/O and waits up to 6 s for a quorum;
-     * without a quorum, the last known state is used. A voter first checks with its peers that it is not a copy of a
-     * running host.
+     * Opens this host's group, or creates one if the agent is starting for the first time. Blocks on disk I/O and waits
+     * up to 6 s for a quorum; without a quorum, the last known state is used. A voter first checks with its peers that
+     * it is not a copy of a running host.
      *
      * @throws IOException if the stored data cannot be read or written; the call can be retried
      */
@@ -359,7 +359,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         Membership now = current();
         GroupState state = now.state();
         if (state.revision() == 0 || state.revision() < now.link() || !state.has(self.id())) {
-            throw new RefusedException(Refusal.STARTING, "This host has not received the state of its group yet");
+            throw new RefusedException(Refusal.STARTING, "This host has not received the group state yet");
         }
         return GroupStorage.backup(now.current().as(false, now.voters()), state);
     }
@@ -379,7 +379,7 @@ public final class ReplicatedGroup implements Group, Closeable {
         return changes.watch(changed);
     }
 
-    /** Stops the voter or follower and keeps its files. */
+    /** Stops the voter or follower without deleting its files. */
     @Override
     public void close() throws IOException {
         copyCheck.close();

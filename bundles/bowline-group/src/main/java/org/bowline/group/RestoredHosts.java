@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prevents a host that was restored from a backup from voting under its old voter identity. It has lost its votes and
- * its log, so it cannot keep the promises that Raft relies on. This applies to any restored host, as it may have become
+ * its log, so it cannot uphold the Raft safety guarantees. This applies to any restored host, as it may have become
  * a voter after its backup was taken. A voter with a damaged Raft directory rejoins in the same way.
  *
  * <ol>
@@ -37,7 +37,7 @@ final class RestoredHosts {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoredHosts.class);
 
-    private static final Duration QUERY_ALL_TIMEOUT = Duration.ofSeconds(5); // well before a takeover is allowed
+    private static final Duration QUERY_ALL_TIMEOUT = Duration.ofSeconds(5); // well below the takeover timeout
 
     private final HostId self;
     private final Presence presence;
@@ -74,8 +74,8 @@ final class RestoredHosts {
     }
 
     /**
-     * Returns the hosts to request the feed from. The voters listed in a backup may no longer exist, or the list may
-     * contain only this host, so a restored host that cannot reach any of them tries all members. Thread-safe.
+     * Returns the hosts to request the feed from. The voter list in a backup may be out of date or contain only this
+     * host, so a restored host tries all members if it cannot reach any listed voter. Thread-safe.
      */
     Set<HostId> feedSources(Membership now) {
         boolean asksAll = waiting

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the {@code group/aside/} directory. For each group that this host left with unreplicated changes, it contains
- * a file {@code <group>.json} with a {@link SetAsideChanges}.
+ * Manages the {@code group/aside/} directory. Whenever this host leaves a group with unreplicated changes, they are
+ * stored there as {@link SetAsideChanges} in a file named {@code <group>.json}.
  */
 final class SetAsideStorage {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideStorage.class);
@@ -91,7 +91,7 @@ final class SetAsideStorage {
 
     /**
      * Returns all set-aside changes, newest first. An unreadable file is listed without items, so that it is not
-     * mistaken for deleted. The result is cached because this method is called several times a second.
+     * assumed to be deleted. The result is cached because this method is called several times a second.
      *
      * @throws UncheckedIOException if the directory cannot be read
      */
@@ -136,7 +136,7 @@ final class SetAsideStorage {
 
     private void warn(Path file, Exception cause) {
         if (unreadable.add(file)) {
-            LOG.warn("Cannot read {}; the file and its content items are kept until you discard it", file, cause);
+            LOG.warn("Cannot read {}; keeping it and its content items until you discard the changes", file, cause);
         }
     }
 

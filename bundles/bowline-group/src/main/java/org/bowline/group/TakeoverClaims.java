@@ -9,10 +9,10 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether changes are blocked by a takeover that this voter does not follow. They are blocked if the hosts that
- * follow the takeover could not reach this host. If a single host took over while this host was available, that host
- * may have lost its connection, or an attacker may be repeating the claim with a stolen key. In that case the group
- * keeps working and the operator decides.
+ * Decides whether to block changes because of a takeover that this voter has not accepted. Changes are blocked if the
+ * hosts that accepted the takeover were unable to reach this host. If a single host took over while this host was
+ * available, it may simply have lost its connection, or an attacker may be repeating the claim with a stolen key. In
+ * that case, the group keeps working and the decision is left to the operator.
  */
 final class TakeoverClaims {
     private record Decision(Takeover claim, boolean counts) {}

@@ -76,7 +76,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         return view.hasSingleMember() && view.voters().equals(Set.of(view.self()));
     }
 
-    /** A voter may take over only if another host challenges it or it has lost the quorum. */
+    /** A voter may take over only if it has lost its quorum or is being challenged by another host. */
     private void checkVoterMayTakeOver(Membership now) throws RefusedException {
         if (now.current().challenge() != null) {
             return;
@@ -88,7 +88,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         }
         if (now.leaderLost().isEmpty()) {
             throw new RefusedException(
-                    Refusal.IN_CLUSTER, "A majority of the group's " + voters + " leaders is reachable");
+                    Refusal.IN_CLUSTER, "A majority of the group's " + voters + " leaders are reachable");
         }
         checkLost(now);
     }
@@ -149,7 +149,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         if (!now.voters().contains(from)) {
             checkLost(now);
             if (takeover.generation() == now.current().generation()) {
-                throw refused("This host follows another takeover (generation %d) and switches only if its leader does"
+                throw refused("This host accepted another takeover (generation %d) and switches only if its leader does"
                         .formatted(takeover.generation()));
             }
         }
@@ -159,8 +159,8 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
     /**
      * Verifies that the takeover is a valid challenge to this voter.
      *
-     * @throws RefusedException if the takeover was made by a follower while several voters still have a quorum, since
-     *     that follower cannot have lost all of them; with {@code LEADER_REACHABLE} if this host recently sent the feed
+     * @throws RefusedException if a follower took over while several voters still have a quorum, since that follower
+     *     cannot have lost contact with all of them; with {@code LEADER_REACHABLE} if this host recently sent the feed
      *     to the host that took over
      */
     void checkMayChallenge(Membership now, Takeover takeover) throws RefusedException {
@@ -174,7 +174,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
         if (fed.test(takeover.by(), lost)) {
             throw new RefusedException(
                     Refusal.LEADER_REACHABLE,
-                    "%s took over although it was connected to this leader less than %d s ago"
+                    "%s took over even though it was connected to this leader less than %d s ago"
                             .formatted(takeover.by(), lost.toSeconds()));
         }
     }
@@ -194,10 +194,10 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
     }
 
     /**
-     * Whether the challenging host has since been removed. A removal record is sufficient proof. Absence from the
-     * member list counts as proof only if the state is complete, because members are also missing while a voter replays
-     * its log. This second check is needed because a leader that was restored from an older copy records the removal at
-     * a revision that is too low.
+     * Whether the challenging host has since been removed. A removal record is sufficient proof, but a leader that was
+     * restored from an older copy records the removal at too low a revision. The member list is therefore checked as
+     * well. Absence from that list counts as proof only if the state is complete, because members are also missing
+     * while a voter replays its log.
      *
      * @param complete whether the state includes every committed entry
      */
@@ -220,7 +220,7 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
                         && Takeover.RANK.compare(takeover, origin) > 0;
     }
 
-    /** Returns the last revision that this host shares with the takeover, or empty if they have no common group. */
+    /** Returns the last revision that this host and the takeover have in common, or empty if they share no group. */
     static OptionalLong fork(CurrentGroup current, Takeover takeover) {
         OptionalLong kept = lastSurvivingRevision(takeover.ancestors(), current.group());
         List<Ancestor> mine = ancestors(current);

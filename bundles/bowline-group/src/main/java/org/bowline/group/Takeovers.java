@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs this host's takeovers and follows takeovers by other hosts, setting aside any changes that exist only on
- * this host. {@link TakeoverRules} decides what is allowed.
+ * Performs takeovers on this host and follows those of other hosts, setting aside any unreplicated changes. {@link
+ * TakeoverRules} decides what is allowed.
  */
 record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, MembershipHolder memberships) {
     private static final Logger LOG = LoggerFactory.getLogger(Takeovers.class);
@@ -116,7 +116,7 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
         follows(challenge);
     }
 
-    /** Returns the set-aside changes, except those that still apply because a move was aborted. */
+    /** Returns the set-aside changes, excluding any that are still in effect because a move was aborted. */
     List<SetAsideChanges> aside() {
         String present = memberships.current().current().group();
         return storage.all().stream()

@@ -17,8 +17,9 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.group.state.GroupState;
 
 /**
- * Selects the members that a leader should connect to because they have been unreachable for several seconds. Normally
- * members connect to the leader, but this lets them learn the leader's new address after it changes. Not thread-safe.
+ * Selects members that have been unreachable for several seconds, so that the leader can connect to them. Members
+ * normally connect to the leader, but reversing the direction lets them discover that its address has changed. Not
+ * thread-safe.
  */
 final class UnreachableMemberDialler {
     /**

@@ -32,8 +32,8 @@ final class VoterLauncher {
     }
 
     /**
-     * Checks and repairs the Raft directory. A voter that has lost its vote or log entries cannot keep the promises
-     * that Raft relies on. In that case the directory is set aside, and the host rejoins as if it had been restored.
+     * Checks and repairs the Raft directory. A voter that has lost its vote or log entries cannot uphold the Raft
+     * safety guarantees. In that case, the directory is set aside and the host rejoins as if it had been restored.
      *
      * @return whether the voter may start; if not, this host must follow the feed
      * @throws IOException on an I/O error, or if data is lost and there is no other member to recover it from
@@ -67,7 +67,7 @@ final class VoterLauncher {
         try {
             voter.start(voters, seed);
             failure = null;
-        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
+        } catch (IOException | RuntimeException | Error e) { // for example, if thread creation fails
             failed(e);
             throw e;
         }

@@ -44,7 +44,7 @@ final class VoterReconciler implements Closeable {
         this.committer = committer;
     }
 
-    /** Returns the first entry of a new group, which admits this host and makes it the voter. */
+    /** Returns the first entry of a new group, which makes this host a member and the only voter. */
     Commit founding(Member first) {
         return new Commit(
                 List.of(new Change.Admit(first), voters.settle(Set.of(self))),
@@ -130,7 +130,7 @@ final class VoterReconciler implements Closeable {
         return desired.isEmpty() ? membership.voters() : desired;
     }
 
-    /** Adds one missing voter. If that fails, or if no voter is missing, removes the voters that are not desired. */
+    /** Adds one missing voter. If that fails, or if no voter is missing, removes any surplus voters. */
     private void step(Membership membership) throws IOException {
         RaftVoter raft = membership.voter();
         if (raft == null) {
@@ -163,16 +163,17 @@ final class VoterReconciler implements Closeable {
     }
 
     /**
-     * Removes all other voters, or transfers leadership to a remaining voter that will then remove them. They are
-     * removed in a single step, because an intermediate quorum could depend on an unreachable voter.
+     * Removes all voters other than the given ones. If this host is being removed, it transfers leadership instead, and
+     * the new leader performs the removal. The voters are removed in a single step, because an intermediate quorum
+     * could depend on an unreachable voter.
      */
     private void keepOnly(RaftVoter raft, Set<HostId> remaining) throws IOException {
         if (remaining.contains(self)) {
             raft.keepVoters(remaining);
             LOG.info("The voters are now {}", remaining);
-        } else { // transfer first: if the remaining voters are unreachable, a removal would lose the quorum
+        } else { // transfer first: a removal would break the quorum if the remaining voters were unreachable
             HostId next = raft.transfer(remaining);
-            LOG.info("Transferred leadership to {} because this host is leaving the voters", next);
+            LOG.info("Transferred leadership to {} because this host is being removed as a voter", next);
         }
     }
 

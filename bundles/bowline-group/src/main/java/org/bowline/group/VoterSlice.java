@@ -16,10 +16,10 @@ import org.bowline.group.state.StoredValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The group's own slice, {@code group}. The key {@code wanted} holds the desired voters and {@code voters} the actual
- * voters as last recorded by the leader, both as JSON lists of host ids. {@code origin} holds the takeover that created
- * the group, if any. {@code restored/<host id>} holds the request id of a restored host once it has been removed from
- * the voters (see {@link RestoredHosts}).
+ * The group's own slice, {@code group}. The key {@code wanted} holds the desired voters, and the key {@code voters}
+ * holds the actual voters as last recorded by the leader. Both are JSON lists of host ids. {@code origin} holds the
+ * takeover that created the group, if any. {@code restored/<host id>} holds the request id of a restored host once it
+ * has been removed from the voters (see {@link RestoredHosts}).
  */
 final class VoterSlice {
     static final String SLICE = "group";
@@ -58,7 +58,7 @@ final class VoterSlice {
             try {
                 return Optional.of(Json.MAPPER.readValue(stored.value(), type));
             } catch (IOException e) {
-                return Optional.empty(); // written by a newer release; callers fall back to what they know
+                return Optional.empty(); // written by a newer release; callers fall back to the last known value
             }
         }
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Recovery from state files that were damaged while the agent was stopped. */
+/** Tests recovery from state files that were damaged while the agent was stopped. */
 class DamagedStateTest {
     private static final String SNAPSHOT = "snapshot\\.\\d+_\\d+";
     private static final String SEGMENT = "log_inprogress_\\d+";
@@ -162,7 +162,7 @@ class DamagedStateTest {
         }
     }
 
-    /** Flips a bit in byte 20, which is in the first entry of a segment and not in its zero padding. */
+    /** Flips a bit in byte 20, which falls within a segment's first entry rather than its zero padding. */
     private static void flipBit(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[20] ^= 1;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that is not a voter serves a forged feed with its own member list. */
+/** Tests a non-voting member that serves a forged feed containing its own member list. */
 class ForgedFeedTest {
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(8);
 

@@ -112,7 +112,7 @@ final class GroupHost implements Closeable {
         return view().voter() && view().voters().equals(Set.of(id()));
     }
 
-    /** Restarts the host with a different timeout for a lost leader. */
+    /** Restarts the host with a different leader-loss timeout. */
     void start(Duration nextLost) throws IOException {
         lost = nextLost;
         start();
@@ -125,8 +125,8 @@ final class GroupHost implements Closeable {
     }
 
     /**
-     * Simulates a crash. The next {@link #start} sees the disk as it was before any orderly shutdown, including
-     * everything that was acknowledged to other hosts.
+     * Simulates a crash. The next {@link #start} sees the disk as it was at that moment, with no orderly shutdown. The
+     * disk still contains everything that was acknowledged to other hosts.
      */
     void kill() throws IOException {
         awaitSettled();
@@ -139,9 +139,8 @@ final class GroupHost implements Closeable {
     }
 
     /**
-     * Copies the disk as a crash at this moment would leave it. Files change concurrently, so they are first
-     * hard-linked in one quick pass. Snapshots are linked last, because Ratis purges its log once a new snapshot
-     * exists.
+     * Copies the disk as if the host had just crashed. Because files change concurrently, they are first hard-linked in
+     * one quick pass. Snapshots are linked last, because Ratis purges its log once a new snapshot exists.
      */
     Path image(Path into) {
         Path names = into.resolveSibling(into.getFileName() + "-names");
@@ -179,7 +178,7 @@ final class GroupHost implements Closeable {
         start();
     }
 
-    /** Makes this host's presence show that the other host was restored and is waiting for confirmation. */
+    /** Simulates a presence report in which the other host has been restored and is waiting for confirmation. */
     void seeRestored(GroupHost other) {
         byte[] request =
                 other.presence.reports().get(other.id()).values().getOrDefault(RestoredHosts.NAME, new byte[] {'1'});
@@ -260,7 +259,7 @@ final class GroupHost implements Closeable {
         peers.host(handler);
     }
 
-    /** Makes this host's presence show the other host as a member of the given group. */
+    /** Simulates a presence report in which the other host is a member of the given group. */
     void seeInGroup(HostId other, String inGroup) {
         String report = "{\"id\":\"%s\",\"generation\":2,\"revision\":1}".formatted(inGroup);
         new MemoryPresence(board, other, "boot").publish("group", report.getBytes(StandardCharsets.UTF_8));
@@ -278,8 +277,8 @@ final class GroupHost implements Closeable {
     }
 
     /**
-     * Makes the given hosts the voters. Waits until each of them votes and this leader has recorded the change, because
-     * stopping a host earlier could leave the old configuration without a quorum.
+     * Promotes the given hosts to be the only voters. Waits until they are all voting and this leader has recorded the
+     * change, because stopping a host any earlier could leave the old configuration without a quorum.
      */
     void letVote(GroupHost... hosts) {
         requestVoters(hosts);
@@ -331,7 +330,7 @@ final class GroupHost implements Closeable {
                 .toList();
     }
 
-    /** Commits a note with its text as the key. */
+    /** Commits a note, using its text as the key. */
     long write(String text) throws IOException {
         return write(text, text);
     }

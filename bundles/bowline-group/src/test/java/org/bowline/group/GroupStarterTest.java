@@ -84,7 +84,7 @@ class GroupStarterTest {
         }
     }
 
-    /** The fix must not advise deleting an intact file that merely has the wrong owner. */
+    /** The suggested fix must not be to delete an intact file that merely has the wrong owner. */
     @Test
     void aPermissionErrorNamesTheFileAndSuggestsChown() {
         Path meta = data.resolve("group/raft-meta");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * linearisable. For a longer run, use {@code -Dorder.operations=3000 -Dorder.seed=7}.
  */
 class LinearizabilityTest {
-    /** Refusals which guarantee that the change never reached the log. */
+    /** Refusals that guarantee the change never reached the log. */
     private static final Set<Refusal> NEVER = EnumSet.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST);
 
     private static final int OPERATIONS = Integer.getInteger("order.operations", 150);
@@ -86,7 +86,7 @@ class LinearizabilityTest {
         history.recordCompleted("read", System.nanoTime(), SharedRegister.read(SharedRegister.NOTHING));
     }
 
-    /** Makes the given number of hosts the voters, and waits for the change to take effect. */
+    /** Changes the number of voters and waits for the change to take effect. */
     private void requestVoters(int voters) {
         List<GroupHost> desired = hosts.subList(0, voters);
         hosts.get(0).requestVoters(desired.toArray(GroupHost[]::new));
@@ -188,7 +188,7 @@ class LinearizabilityTest {
         return host.notes().get(KEY).map(entry -> entry.value().text()).orElse(SharedRegister.NOTHING);
     }
 
-    /** Records a failed operation, unless it is certain that it never reached the log. */
+    /** Records a failed operation, unless it definitely never reached the log. */
     private void recordFailure(String name, long begin, Effect<String> effect, IOException cause) {
         boolean never = cause instanceof RefusedException refused && NEVER.contains(refused.refusal());
         if (!never) {

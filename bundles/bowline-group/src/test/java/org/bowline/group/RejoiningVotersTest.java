@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In a group that was taken over, former voters are added again while they still have their Raft directory. */
+/** Tests adding former voters back after a takeover, while they still have their old Raft directories. */
 class RejoiningVotersTest {
     @TempDir
     private Path data;

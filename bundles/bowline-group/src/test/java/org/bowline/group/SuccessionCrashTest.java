@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a host at each step of a move to another group. It must restart with a complete copy of either the old or the
- * new group, and the move must be repeatable.
+ * Kills a host at each step of a move to another group. The host must restart with a complete copy of either the old or
+ * the new group, and it must be possible to retry the move.
  */
 class SuccessionCrashTest {
     @TempDir
@@ -47,7 +47,7 @@ class SuccessionCrashTest {
     }
 
     private void record(GroupHost host) {
-        host.awaitSettled(); // otherwise the steps that close its initial group would be recorded too
+        host.awaitSettled(); // avoids recording the steps that close its initial group
         host.steps(step -> steps.computeIfAbsent(step, name -> host.image(images.resolve(name.replace(' ', '-')))));
     }
 

@@ -129,7 +129,7 @@ class TakeoverRulesTest {
         lower.group().yieldTo(high);
         MembershipStatus standing = lower.group().membershipStatus(d.id(), low.group());
         assertThat(standing.state()).isEqualTo(MembershipStatus.State.RETIRED);
-        d.group().onTakeover(standing.successor(), lower.id()); // accepted because it comes from its own voter
+        d.group().onTakeover(standing.successor(), lower.id()); // accepted because the sender is d's own voter
 
         TestGroup.awaitSame(lower, higher);
         TestGroup.awaitSame(d, higher);

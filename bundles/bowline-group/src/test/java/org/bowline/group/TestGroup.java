@@ -52,7 +52,7 @@ final class TestGroup implements Closeable {
         return Objects.requireNonNull(hosts.get(name));
     }
 
-    /** Waits until the survivor has lost its leader, makes it take over, and waits until it is the leader. */
+    /** Waits until the survivor has lost its leader, then triggers a takeover and waits for it to complete. */
     Takeover takeOver(GroupHost survivor) throws IOException {
         survivor.awaitLost();
         Takeover takeover = survivor.group().takeOver(GroupHost.ANNA);
@@ -60,9 +60,7 @@ final class TestGroup implements Closeable {
         return takeover;
     }
 
-    /**
-     * Presents the takeover to the host as soon as the host is allowed to follow it, and waits until the feed arrives.
-     */
+    /** Presents the takeover to the host as soon as it is eligible to follow, and waits for the feed to arrive. */
     void follow(GroupHost host, Takeover takeover, GroupHost presenter) throws IOException {
         if (!host.view().voter() && !host.view().voters().contains(presenter.id())) {
             host.awaitLost();

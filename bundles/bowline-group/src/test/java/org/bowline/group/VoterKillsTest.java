@@ -37,7 +37,7 @@ class VoterKillsTest {
     private static final int GROUPS = Integer.getInteger("voters.groups", 1);
     private static final long SEED = Long.getLong("voters.seed", 1);
 
-    private static final int MESSAGES = 40; // changing one voter takes about 20
+    private static final int MESSAGES = 40; // one voter change takes about 20 messages
 
     @TempDir
     Path data;
@@ -157,7 +157,7 @@ class VoterKillsTest {
         return null;
     }
 
-    /** Runs one voter change with concurrent writes, and adds the successful ones to {@code accepted}. */
+    /** Runs one voter change with concurrent writes, and adds the successful writes to {@code accepted}. */
     private static void change(TestGroup hosts, List<GroupHost> all, Random random, String name, List<String> accepted)
             throws Exception {
         List<GroupHost> desired = randomSubset(all, random);

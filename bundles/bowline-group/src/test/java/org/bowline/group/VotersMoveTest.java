@@ -249,7 +249,7 @@ class VotersMoveTest {
         await().untilAsserted(() -> assertThat(d.texts()).containsExactly("by two"));
     }
 
-    /** Waits until a follower knows the voters, which the leader records after the change. */
+    /** Waits until the follower has received the voter list that the leader records after the change. */
     private static void awaitVoters(GroupHost follower, GroupHost... voters) {
         Set<HostId> ids = Stream.of(voters).map(GroupHost::id).collect(Collectors.toSet());
         await().untilAsserted(() -> assertThat(follower.view().voters()).isEqualTo(ids));

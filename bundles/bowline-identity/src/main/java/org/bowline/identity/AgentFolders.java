@@ -15,8 +15,9 @@ import org.osgi.framework.BundleContext;
  */
 public record AgentFolders(Path base, Path etc, Path data) {
     /**
-     * Reads the properties {@code bowline.base}, {@code bowline.etc} and {@code bowline.data}. They are not set in a
-     * stock Karaf, where the base directory defaults to {@code bowline} in Karaf's base directory.
+     * Reads the properties {@code bowline.base}, {@code bowline.etc} and {@code bowline.data}. In a stock Karaf
+     * installation these are not set, and the base directory defaults to the {@code bowline} subdirectory of Karaf's
+     * own base directory.
      *
      * @throws IOException if the data directory cannot be created
      */
@@ -30,7 +31,7 @@ public record AgentFolders(Path base, Path etc, Path data) {
             Files.createDirectories(data);
             Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
         }
-        if (context.getProperty("bowline.base") == null) { // no launcher, so no umask protects bowline.yaml
+        if (context.getProperty("bowline.base") == null) { // the launcher's umask is not protecting bowline.yaml
             Files.createDirectories(base);
             Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwx------"));
         }

@@ -32,7 +32,7 @@ import org.osgi.service.component.annotations.Component;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This host's key pair, which is generated at the first start and stored in {@code data/identity}. */
+/** This host's key pair, which is generated on first startup and stored in {@code data/identity}. */
 @Component
 public final class DiskIdentity implements Identity {
     private static final Logger LOG = LoggerFactory.getLogger(DiskIdentity.class);
@@ -175,8 +175,8 @@ public final class DiskIdentity implements Identity {
     }
 
     /**
-     * Fails if other users can access the key. It may have been exposed, so the operator must decide whether to keep
-     * using it.
+     * Fails if other users can access the key, because it may have been exposed. The operator must then decide whether
+     * to keep using it.
      */
     private static void requireOwnerOnly(Path key) throws IOException {
         if (Files.exists(key) && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(key))) {

@@ -46,7 +46,7 @@ public final class DiskTrust implements Trust {
 
     /**
      * @param data the agent's data directory
-     * @param identity this host's identity, which is the only trusted one until members are added
+     * @param identity this host's identity, which is all that is trusted until members are added
      * @throws IOException if a disk error occurs
      */
     public DiskTrust(Path data, Identity identity) throws IOException {

@@ -28,7 +28,7 @@ public final class IdentityBackupPart implements BackupPart {
         HostId found =
                 new StateFile(file).read(DiskIdentity::idOf).orElseThrow(() -> new IOException(file + " is missing"));
         if (!found.equals(host)) {
-            throw new IOException(file + " is the key of host " + found + ", not of " + host);
+            throw new IOException(file + " belongs to host " + found + ", not to " + host);
         }
         ChoiceFiles.check(directory);
         // The key file is never rewritten, so its redundant copy must be created here.

@@ -19,7 +19,7 @@ public final class IdentityFolder {
     private IdentityFolder() {}
 
     /**
-     * Returns a file in the identity directory. Creates the directory if necessary, and restricts it to its owner.
+     * Returns a file in the identity directory. Creates the directory if necessary, with owner-only permissions.
      *
      * @param data the agent's data directory
      */
@@ -30,7 +30,7 @@ public final class IdentityFolder {
         }
         if (!OWNER_ONLY.containsAll(Files.getPosixFilePermissions(folder))) {
             Files.setPosixFilePermissions(folder, OWNER_ONLY);
-            LOG.warn("{} was accessible to other users; restricted it to its owner", folder);
+            LOG.warn("{} was accessible to other users; access is now restricted to its owner", folder);
         }
         return new StateFile(folder.resolve(name));
     }

@@ -12,9 +12,9 @@ import org.bowline.base.file.AtomicFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the installation directory ("home") that the agent runs from: either the one that the operator unpacked,
- * called {@value #OWN}, or a release under {@code <data>/releases}. Communicates with the launcher through single-line
- * files that start with a request ID. Writes are synced to disk before a call returns. Not thread-safe.
+ * Selects the installation directory ("home") that the agent runs from. This is either the directory that the operator
+ * unpacked ({@value #OWN}) or a release under {@code <data>/releases}. Communicates with the launcher through
+ * single-line files, each starting with a request ID. Writes are synced to disk before a call returns. Not thread-safe.
  */
 final class AgentInstallations {
     static final String OWN = "own";
@@ -44,7 +44,7 @@ final class AgentInstallations {
         return home.isEmpty() || home.equals(running);
     }
 
-    /** Returns whether this JVM is on trial for the given request. */
+    /** Returns whether this JVM is a trial run for the given request. */
     boolean onTrial(String requestId) {
         return !trial.isEmpty() && trial.equals(requestId);
     }
@@ -60,8 +60,8 @@ final class AgentInstallations {
     }
 
     /**
-     * Asks the launcher to start the given installation on trial after this JVM exits with
-     * {@link AgentProcess#RESTART_EXIT_CODE}.
+     * Asks the launcher to start a trial run of the given installation after this JVM exits with {@link
+     * AgentProcess#RESTART_EXIT_CODE}.
      */
     void requestTrial(String requestId, String home, Duration limit) {
         write(NEXT, "%s %s %d".formatted(requestId, home, limit.toSeconds()));
@@ -74,12 +74,12 @@ final class AgentInstallations {
         }
     }
 
-    /** Tells the launcher to keep the agent that is on trial. */
+    /** Tells the launcher that the trial passed and this agent version should be kept. */
     void markKept(String requestId) {
         write(KEPT, requestId);
     }
 
-    /** Tells the launcher to roll back the agent that is on trial when this JVM exits. */
+    /** Tells the launcher that the trial failed, so that it rolls back when this JVM exits. */
     void markUnhealthy(String requestId, String reason) {
         write(UNHEALTHY, requestId + " " + reason);
     }

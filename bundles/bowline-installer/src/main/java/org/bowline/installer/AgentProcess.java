@@ -14,6 +14,6 @@ interface AgentProcess {
     /** Starts an orderly shutdown. The launcher then selects an installation and restarts the agent from it. */
     void shutDownForRestart();
 
-    /** Halts the process at this step if a test has requested it, to simulate a power failure. */
+    /** Simulates a power failure by halting the process, if a test has requested a halt at this step. */
     void at(String step);
 }

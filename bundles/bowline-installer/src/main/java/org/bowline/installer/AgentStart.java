@@ -11,8 +11,8 @@ import org.bowline.base.installer.InstallRequest;
 import org.bowline.base.installer.InstallerState;
 
 /**
- * Recovers the state of the previous run and checks that the current startup completes. A faulty module may hang or
- * crash the JVM during activation on every start. Not thread-safe.
+ * Recovers the state of the previous run and checks that the current startup completes, since a faulty module could
+ * hang or crash the JVM every time it is activated. Not thread-safe.
  */
 final class AgentStart {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
@@ -72,16 +72,16 @@ final class AgentStart {
     }
 
     /**
-     * Returns the state with this start subtracted from the attempt count, because it will be counted again when the
-     * request is resumed.
+     * Returns the state with the attempt count decremented, because this start will be counted again when the request
+     * is resumed.
      */
     InstallerState uncounted(InstallerState now) {
         return counted ? now.withAttempts(now.attempts() - 1) : now;
     }
 
     /**
-     * Returns the state saved by the previous run, if that run used the same agent version or requested the switch to
-     * this one. Otherwise returns a new state based on the installed features.
+     * Returns the state saved by the previous run, if that run used the same agent version or requested a switch to
+     * this version. Otherwise, returns a new state based on the installed features.
      *
      * @param id the ID of the current request
      * @param file the contents of the request file

@@ -14,15 +14,16 @@ import org.slf4j.LoggerFactory;
 /**
  * A class data sharing archive, which reduces the startup time by a third. With {@code -XX:ArchiveClassesAtExit}, the
  * JVM would write the archive on every exit and delay restarts. Instead, the JVM only records the loaded classes
- * ({@code -XX:+RecordDynamicDumpInfo}, <a href="https://openjdk.org/jeps/350">JEP 350</a>), and this class writes it.
+ * ({@code -XX:+RecordDynamicDumpInfo}, <a href="https://openjdk.org/jeps/350">JEP 350</a>), and this class writes the
+ * archive.
  */
 record ClassArchive(Path file) {
     private static final Logger LOG = LoggerFactory.getLogger(ClassArchive.class);
     private static final String COMMANDS = "com.sun.management:type=DiagnosticCommand";
 
     /**
-     * Writes the archive if it does not exist yet. Writing pauses the whole JVM for a few seconds. If it fails, the
-     * only consequence is a slower next start.
+     * Writes the archive if it does not exist yet, which pauses the whole JVM for a few seconds. A failure only makes
+     * the next startup slower.
      */
     void write() {
         if (Files.exists(file)) {

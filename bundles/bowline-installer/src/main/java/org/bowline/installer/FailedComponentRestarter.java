@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restarts components whose activation failed, for example on a full disk, and reports the cause. Declarative Services
- * never retries them itself. Retries use exponential backoff. Not thread-safe.
+ * Restarts components that failed to activate (for example, because the disk was full) and reports the cause.
+ * Declarative Services never retries them on its own. Retries use exponential backoff. Not thread-safe.
  */
 final class FailedComponentRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(FailedComponentRestarter.class);
@@ -66,7 +66,7 @@ final class FailedComponentRestarter {
         }
         if (!reasons.isEmpty()) {
             LOG.error(
-                    "Some components failed to start: {}. They restart automatically once the cause is fixed", reasons);
+                    "Some components failed to start: {}. They will be restarted once the cause is fixed", reasons);
             causes.keySet().forEach(name -> LOG.warn("{}: {}", name, karaf.causes(name)));
         } else {
             LOG.info("All previously failed components have recovered");

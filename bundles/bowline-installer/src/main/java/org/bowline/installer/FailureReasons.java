@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Summarises failures as single human-readable lines. */
+/** Summarises each failure in one human-readable line. */
 final class FailureReasons {
     private static final int MAX_LENGTH = 400;
     private static final Pattern OWN_NAMES = Pattern.compile("(java\\.io\\.IO|org\\.bowline\\.[\\w.$]+)Exception: ");

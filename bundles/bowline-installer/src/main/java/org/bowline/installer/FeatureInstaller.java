@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class FeatureInstaller {
     private static final Logger LOG = LoggerFactory.getLogger(FeatureInstaller.class);
 
-    /** The installer's own feature, which only a new agent version can replace. */
+    /** The installer's own feature, which can be replaced only by updating the agent. */
     private static final String INSTALLER_FEATURE = "bowline-installer";
 
     private static final String MODULE_PREFIX = "bowline-";
@@ -66,8 +66,8 @@ final class FeatureInstaller {
     }
 
     /**
-     * Installs the set unless it is already installed, retrying until its OSGi bundles are active. A features service
-     * that was killed during an installation may need the same request twice.
+     * Installs the set unless it is already installed, retrying until its OSGi bundles are active. If the features
+     * service was killed during an installation, the same request may have to be made twice.
      *
      * @param known the features that may be uninstalled, in addition to the modules
      * @return the problem after the last attempt; empty on success
@@ -152,13 +152,13 @@ final class FeatureInstaller {
         }
     }
 
-    /** Tries again to start the OSGi bundles that failed to resolve at startup. */
+    /** Retries starting the OSGi bundles that failed to resolve at startup. */
     void startUnresolved() throws InterruptedException {
         try {
             calls.within(RETRY_TIMEOUT, Executors.callable(karaf::startUnresolved));
         } catch (InterruptedException e) {
             throw e;
-        } catch (Exception e) { // the next check of the modules reports what is missing
+        } catch (Exception e) { // the next module check will report what is missing
             LOG.warn("Could not start an unresolved OSGi bundle", e);
         }
     }

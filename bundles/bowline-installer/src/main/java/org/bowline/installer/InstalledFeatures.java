@@ -24,11 +24,13 @@ interface InstalledFeatures {
     /**
      * Returns the current state without blocking on any module.
      *
-     * @param more the names of OSGi bundles whose components are included in addition to those of the modules
+     * @param more the names of additional OSGi bundles whose components should be included
      */
     ComponentSnapshot snapshot(Set<String> more);
 
-    /** Returns the exceptions that a failed component threw and where they were thrown, or an empty string. */
+    /**
+     * Returns the exceptions thrown by a failed component, with their locations, or an empty string if there are none.
+     */
     String causes(String name);
 
     /**

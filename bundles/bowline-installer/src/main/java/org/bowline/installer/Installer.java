@@ -148,8 +148,8 @@ public final class Installer implements Runnable {
     }
 
     /**
-     * Restarts failed components. This is not called while a request is in progress, because a failure must then
-     * trigger a rollback.
+     * Restarts failed components. Not called while a request is in progress, when a failure must trigger a rollback
+     * instead.
      */
     private String retryFailed() {
         return karaf.ending() ? "" : failed.retry(karaf.snapshot(Set.of()));

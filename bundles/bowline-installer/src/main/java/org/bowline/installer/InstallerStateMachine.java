@@ -67,7 +67,7 @@ final class InstallerStateMachine {
         return state == null || state.phase() == InstallPhase.INSTALLED ? BUSY_INTERVAL : IDLE_INTERVAL;
     }
 
-    /** Returns true unless there is an unfinished request that would be resumed on the next start. */
+    /** Returns false if there is an unfinished request that would be resumed on the next start. */
     boolean isIdle() {
         return state != null && !phase().isUnfinished();
     }
@@ -119,7 +119,7 @@ final class InstallerStateMachine {
             if (!settled && !now.features().equals(now.fallback().features())) {
                 restoreCommitted(now);
             } else if (!settled && lost.isPresent() && !found.features().isEmpty()) {
-                // Karaf does not detect this. A clean start has no features, so this cannot cause a restart loop.
+                // Karaf does not detect this case. No restart loop is possible, because a clean start has no features.
                 throw new RestartRequiredException(
                         lost.get() + " is missing, possibly because of a power failure", true);
             }
@@ -177,7 +177,7 @@ final class InstallerStateMachine {
         }
     }
 
-    /** Exits the JVM so that the launcher starts the other installation on trial. That agent completes the request. */
+    /** Exits the JVM so that the launcher starts a trial run of the other installation, which completes the request. */
     private void shutDownForRestart(InstallerState begun, InstallRequest requested)
             throws RestartRequiredException, InterruptedException {
         Optional<String> problem = installations.problem(requested.home());
@@ -330,8 +330,8 @@ final class InstallerStateMachine {
     }
 
     /**
-     * Reinstalls the committed features after the loss of Karaf's cache has left only the agent's built-in ones. Only
-     * their OSGi bundles are checked, because the dependencies of their components may have changed since the commit.
+     * Reinstalls the committed features after Karaf's cache has been lost, which leaves only the built-in features.
+     * Only the OSGi bundles are checked, because component dependencies may have changed since the commit.
      */
     private void restoreCommitted(InstallerState begun) throws RestartRequiredException, InterruptedException {
         LOG.info(

@@ -82,8 +82,8 @@ final class JvmAgentProcess implements AgentProcess {
     }
 
     /**
-     * Exits if the launcher has died, because nothing would restart the agent after an update. The agent exits without
-     * stopping its modules, as if it had been killed too, so cluster workloads keep running.
+     * Exits if the launcher has died, because nothing would restart the agent after an update. The modules are not
+     * stopped, as if the agent had also been killed, so cluster workloads keep running.
      */
     void exitIfOrphaned() {
         if (orphaned || launcher.isEmpty() || !isGone(launcher.get(), parent())) {

@@ -40,8 +40,7 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
     private static final String RESOLVER = "org.ops4j.pax.url.mvn"; // a PID
 
     /**
-     * The property that holds the final start level. The level that Karaf reports to OSGi bundles differs from the one
-     * it eventually reaches.
+     * The property that holds the final start level, which differs from the level that Karaf reports to OSGi bundles.
      */
     private static final String LAST_LEVEL = "bowline.startlevel";
 
@@ -106,9 +105,10 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
     }
 
     /**
-     * Waits for the asynchronous feature update, which does not report failures, by queuing a simulation behind it.
-     * Simulating the removal of all features takes milliseconds, whereas resolving the whole set takes seconds on a
-     * busy host. At INFO level, Karaf then logs that all bundles will be uninstalled, but none actually are.
+     * Waits for the asynchronous feature update, which does not report failures, by queuing a simulation behind it. The
+     * simulation removes all features, because that takes milliseconds whereas resolving the whole set can take seconds
+     * on a busy host. As a result, Karaf logs at INFO level that all bundles will be uninstalled, although nothing is
+     * changed.
      */
     private void awaitFeaturesThread() {
         try {
@@ -119,9 +119,9 @@ record KarafFeatures(BundleContext context, FeaturesService service, ServiceComp
     }
 
     /**
-     * Works around a memory leak in Pax URL 2.7, which retains about 6 KB for each {@code mvn:} URL that was ever
-     * opened, or 250 KB per update (ops4j/org.ops4j.pax.url issue 455). Updating its configuration, even without a
-     * change, resets it.
+     * Works around a memory leak in Pax URL 2.7 (ops4j/org.ops4j.pax.url issue 455), which retains about 6 KB for every
+     * {@code mvn:} URL it opens, or 250 KB per update. Saving the resolver's configuration frees that memory, even if
+     * nothing has changed.
      */
     private void renewResolver() {
         ServiceReference<ConfigurationAdmin> reference = context.getServiceReference(ConfigurationAdmin.class);

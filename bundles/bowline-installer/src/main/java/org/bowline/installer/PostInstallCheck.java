@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.base.installer.FeatureVersions;
 
-/** Checks that the requested modules are installed and that components that worked before still work. */
+/** Checks that the requested modules are installed and that previously working components still work. */
 record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
 
     /** Returns the first problem found, or empty if there is none. */
@@ -41,7 +41,7 @@ record PostInstallCheck(FeatureVersions bundles, ComponentBaseline before) {
         return Optional.empty();
     }
 
-    /** Reports a failed activation. It is checked first, because unsatisfied components are often just a symptom. */
+    /** Reports a failed activation. This is checked first, because unsatisfied components are often just a symptom. */
     private Optional<String> failure(ComponentSnapshot snapshot) {
         return snapshot.components().entrySet().stream()
                 .filter(each -> each.getValue().failed() && isRelevant(each.getKey()))

@@ -1,6 +1,6 @@
 package org.bowline.installer;
 
-/** Thrown when only a restart of the agent can recover from a failure. */
+/** Thrown when the only way to recover from a failure is to restart the agent. */
 final class RestartRequiredException extends Exception {
     private final boolean predatesRequest;
 

@@ -74,8 +74,8 @@ final class StartupProblems {
     }
 
     /**
-     * Called once all OSGi bundles have started. Creates the file {@code run/started} for scripts when all modules have
-     * finished starting or one has failed. The launcher deletes the file.
+     * Called once all OSGi bundles have started. When every module has finished starting, or one has failed, creates
+     * the file {@code run/started} for use by scripts. The launcher deletes the file.
      */
     void started() {
         if (!started && (any() || suppliers(STARTING).isEmpty())) {

@@ -34,7 +34,7 @@ final class FakeModules implements InstalledFeatures {
     /** Features (such as {@code bowline-a/2}) and repositories that the features service rejects, with the reason. */
     final Map<String, String> refused = new HashMap<>();
 
-    /** The sequence numbers of the calls that install the features but do not start any of their OSGi bundles. */
+    /** The sequence numbers of calls that should install the features without starting their OSGi bundles. */
     final Set<Integer> halfDone = new HashSet<>();
 
     /** A feature that hangs during activation. */
@@ -43,7 +43,7 @@ final class FakeModules implements InstalledFeatures {
     /** A feature that hangs while stopping. */
     String stuck = "";
 
-    private String stopping = ""; // the OSGi bundle that is currently stuck stopping
+    private String stopping = ""; // the OSGi bundle that is stuck in the stopping state
 
     /** The components restarted by each call. */
     final List<String> restarted = new ArrayList<>();

@@ -61,7 +61,7 @@ class InstallerRestartTest extends InstallerFixture {
     void restoredFeaturesMayHaveUnsatisfiedComponents() throws Exception {
         commit("1", NEW, "");
         karaf.features.putAll(FeatureVersions.parse(OLD).versions());
-        karaf.unsatisfied.add("org.bowline.b"); // like SSH after the operator has disabled it
+        karaf.unsatisfied.add("org.bowline.b"); // as happens when the operator disables SSH
 
         restart();
 

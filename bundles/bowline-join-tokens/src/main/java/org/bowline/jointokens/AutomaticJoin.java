@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Links this host using the join token in its {@code bowline.yaml}. Tries the leaders in turn, indefinitely, because a
- * new host may start before its leader. Owns the thread {@code bowline-join} if a token is configured.
+ * Links this host using the join token in its {@code bowline.yaml}. Keeps trying each leader in turn, because a new
+ * host may start before its leader. Owns the {@code bowline-join} thread if a token is configured.
  */
 @Component(service = {})
 public final class AutomaticJoin {
@@ -104,8 +104,8 @@ public final class AutomaticJoin {
     }
 
     /**
-     * Waits for the content and settings modules, so that linking includes their state. The wait is limited, because a
-     * module may not be installed.
+     * Waits for the content and settings modules, so that their state is included when the host links. The wait has a
+     * timeout, because these modules might not be installed.
      */
     private boolean mayBegin() {
         List<String> running =

@@ -38,7 +38,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Manages join tokens, which link many hosts unattended: a new host finds a token in its {@code bowline.yaml} and links
+ * Manages join tokens for unattended linking: a new host reads a token from its {@code bowline.yaml} and links
  * itself at startup. The replicated log stores each token's hash, expiry and remaining uses, so any leader can accept
  * it.
  *
@@ -91,7 +91,7 @@ public final class JoinTokens implements TokenAuthority {
         USED_UP,
         @JsonProperty("expired")
         EXPIRED,
-        /** This host's clock shows a time before the token was created, so it cannot tell how old the token is. */
+        /** This host's clock is earlier than the token's creation time, so the token's age cannot be determined. */
         @JsonProperty("not-yet-valid")
         NOT_YET_VALID
     }
@@ -167,7 +167,7 @@ public final class JoinTokens implements TokenAuthority {
     }
 
     /**
-     * Creates a token. A standalone host becomes a leader, just as it does when a user selects Generate token.
+     * Creates a token. A standalone host becomes a leader, just as it does when a user clicks "Generate token".
      *
      * @param name up to 32 lower-case letters, digits and dashes
      * @param hours the lifetime, 1 to {@link #MAX_HOURS}
@@ -192,9 +192,9 @@ public final class JoinTokens implements TokenAuthority {
     private void requireCreatable(String name, int hours, int uses) throws RefusedException {
         require(
                 name.matches(JoinConfig.NAME),
-                "The name must be 1 to 32 lower-case letters, digits or dashes, and not start with a dash");
-        require(hours >= 1 && hours <= MAX_HOURS, "Hours must be from 1 to " + MAX_HOURS + ", not " + hours);
-        require(uses >= 1 && uses <= MAX_USES, "Uses must be from 1 to " + MAX_USES + ", not " + uses);
+                "The name must be 1 to 32 lower-case letters, digits or dashes, and cannot start with a dash");
+        require(hours >= 1 && hours <= MAX_HOURS, "Hours must be between 1 and " + MAX_HOURS + ", not " + hours);
+        require(uses >= 1 && uses <= MAX_USES, "Uses must be between 1 and " + MAX_USES + ", not " + uses);
         RefusedException.throwIf(group.view().cannotChange(clock.instant()));
         if (tokens.get(name).isPresent()) {
             throw new RefusedException(JOIN_TOKEN_EXISTS, "The name " + name + " is taken");
@@ -253,7 +253,7 @@ public final class JoinTokens implements TokenAuthority {
         Attempt<Long> remove = () -> {
             RefusedException.throwIf(group.view().cannotChange(clock.instant()));
             Entry<StoredJoinToken> token = tokens.get(name)
-                    .orElseThrow(() -> new RefusedException(JOIN_TOKEN_UNKNOWN, "No join token is named " + name));
+                    .orElseThrow(() -> new RefusedException(JOIN_TOKEN_UNKNOWN, "Unknown join token: " + name));
             return group.commit(
                     new Commit(List.of(tokens.remove(name)), List.of(tokens.unchanged(name, token)), actor));
         };

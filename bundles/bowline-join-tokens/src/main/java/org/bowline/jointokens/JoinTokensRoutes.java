@@ -33,7 +33,7 @@ public final class JoinTokensRoutes implements Routes {
                         .returnsList(JoinTokens.Row.class),
                 Route.of("POST", "/join-tokens", Role.ADMIN, this::create)
                         .describedAs(
-                                "Creates a join token, whose secret is shown only once. An unlinked host becomes a leader.")
+                                "Creates a join token. Its secret is shown once. An unlinked host becomes a leader.")
                         .withBody(JoinTokenRequest.class)
                         .returns(201, JoinTokens.Created.class),
                 Route.of("DELETE", "/join-tokens/{name}", Role.ADMIN, this::revoke)

@@ -20,7 +20,7 @@ class CutterTest {
         return FastCdcTest.cut(bytes, bytes.length);
     }
 
-    /** Returns many small members, so that several chunk boundaries fall inside headers. */
+    /** Returns many small tar entries, so that several chunk boundaries fall inside headers. */
     private static byte[][] smallMembers() {
         return IntStream.range(0, 8000).mapToObj(i -> Tars.member(1 + i % 900)).toArray(byte[][]::new);
     }

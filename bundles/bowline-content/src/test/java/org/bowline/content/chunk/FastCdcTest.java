@@ -45,8 +45,8 @@ class FastCdcTest {
     }
 
     /**
-     * If these values changed, hosts with different releases would share no chunks. They were computed by an
-     * independent implementation in Python.
+     * The expected values come from an independent Python implementation. If they changed, hosts running different
+     * releases would have no chunks in common.
      */
     @Test
     void chunkBoundariesNeverChange() throws IOException {

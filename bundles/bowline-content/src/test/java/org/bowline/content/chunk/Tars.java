@@ -8,7 +8,7 @@ import org.bowline.base.archive.TarHeader;
 public final class Tars {
     private Tars() {}
 
-    /** Builds an archive of these members, each named after its length. */
+    /** Builds an archive from the given entries, using each entry's length as its name. */
     public static byte[] of(byte[]... members) {
         ByteArrayOutputStream tar = new ByteArrayOutputStream();
         for (byte[] member : members) {
@@ -20,7 +20,7 @@ public final class Tars {
         return tar.toByteArray();
     }
 
-    /** Returns random bytes, seeded by the length. */
+    /** Returns random bytes, using the length as the seed. */
     public static byte[] member(int length) {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);

@@ -25,7 +25,7 @@ import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
 
-/** Tests malformed archives, and small archives that would use excessive memory or time if there were no budget. */
+/** Tests malformed archives, and small archives crafted to consume excessive memory or time. */
 class ImageArchiveFuzzTest {
 
     private static final byte[] LAYER = TestImages.layer(10, 1);

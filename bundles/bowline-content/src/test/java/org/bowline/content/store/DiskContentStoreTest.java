@@ -262,7 +262,7 @@ class DiskContentStoreTest {
                     .isInstanceOfSatisfying(
                             RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.STORE_FULL))
                     .hasMessageContainingAll("80.0 KiB", "20.0 KiB");
-            assertThat(store.space().free()).isEqualTo(20 * KIB); // kept while the batch is open
+            assertThat(store.space().free()).isEqualTo(20 * KIB); // still in use by the open batch
             assertThat(store.space().quota()).isEqualTo(100 * KIB);
         }
     }

@@ -21,7 +21,7 @@ class ChunkQueueTest {
     @TempDir
     Path base;
 
-    /** This would take minutes if every request scanned all failed chunks. */
+    /** This test would take minutes if every request scanned all the failed chunks. */
     @Test
     @Timeout(30)
     void hostsThatAreMissingManyChunksAreProcessedQuickly() throws Exception {

@@ -182,7 +182,7 @@ class ContentSourcesTest {
         }
     }
 
-    /** The input from a peer that sends nothing until it closes the channel. */
+    /** A stream from a peer that sends nothing and eventually closes the channel. */
     private static final class IdleInput extends InputStream {
         private boolean ended;
 

@@ -16,9 +16,7 @@ import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests hostile tar archives. This test is in this module because {@code bowline-base} cannot depend on the testkit.
- */
+/** Tests malicious tar archives. It lives here because {@code bowline-base} cannot depend on the testkit. */
 class TarReaderFuzzTest {
 
     private static final byte[] NONE = new byte[0];

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ContentClientTest {
     private final AtomicLong now = new AtomicLong();
 
-    /** Builds a response to the first request from the given number of full frames. */
+    /** Builds a response to the first request, consisting of the given number of full frames. */
     private static byte[] response(int frames) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         byte[] frame = new byte[ContentFrame.HEAD + ContentFrame.MAX_PAYLOAD];

@@ -30,7 +30,7 @@ record NeedsCheck(Optional<Images> images, Path network) {
     private static final Pattern DEFAULT_IPV4 = Pattern.compile("\\S+\\s+0{8}(\\s+\\S+){5}\\s+0{8}\\s.*");
     private static final Pattern DEFAULT_IPV6 = Pattern.compile("0{32} 00 .*\\s(?!lo$)\\S+");
 
-    /** Returns all unmet requirements, except for ports. */
+    /** Returns all unmet requirements other than port requirements. */
     List<Reason> missing(Needs needs) throws IOException {
         List<Reason> missing = new ArrayList<>();
         for (String condition : needs.host()) {

@@ -11,8 +11,8 @@ import org.bowline.driver.process.run.PreparedCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of the last assignment that the driver needs in methods that do not receive an assignment. They are stored
- * on disk, because such a method may be the first one called after an agent restart.
+ * A saved subset of the last assignment, for driver methods that do not take one as a parameter. It is stored on disk
+ * because one of those methods may be the first to be called after an agent restart.
  */
 record NodeRecord(
         String folder,

@@ -61,7 +61,7 @@ record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> runn
                 : needs.ports().stream().filter(port -> !held.contains(port)).toList();
     }
 
-    /** Applies the higher version's upgrade rule in both directions, so that any allowed upgrade can be rolled back. */
+    /** Applies the newer version's upgrade rule in both directions, so that any allowed upgrade can be rolled back. */
     private static void compare(Provider old, Provider next, List<Reason> missing, List<String> warnings) {
         if (!old.name().equals(next.name())) {
             missing.add(new Reason(Refusal.UPGRADE_REFUSED, next.title() + " is not a version of " + old.name()));

@@ -49,9 +49,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a role as a process on the host, as described by a provider: a content item that contains a
- * {@code provider.yaml}. The process survives module updates, agent updates and agent crashes, but is stopped when the
- * agent is shut down. Requires Linux.
+ * Runs a role as a process on the host. The process is defined by a provider, which is a content item that contains a
+ * {@code provider.yaml}. It survives module updates, agent updates and agent crashes, but is stopped when the agent is
+ * shut down. Requires Linux.
  */
 @Component
 public final class ProcessDriver implements RoleDriver {
@@ -157,7 +157,7 @@ public final class ProcessDriver implements RoleDriver {
         return state;
     }
 
-    /** Expands the variables and saves the state that later calls need. */
+    /** Expands the variables and saves the state needed by later calls. */
     private Optional<ProcessSpec> install(Assignment assignment, Unpacked unpacked) throws IOException {
         Provider provider = unpacked.provider();
         NodeContext context = context(assignment, unpacked);
@@ -229,8 +229,8 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     /**
-     * Runs the provider's cleanup command. The host can leave the cluster even if the command fails, unless a mount is
-     * left behind. In that case, the cleanup is retried.
+     * Runs the provider's cleanup command. A failure does not prevent the host from leaving the cluster unless a mount
+     * is left behind, in which case the cleanup is retried.
      */
     private void cleanUp() {
         node.filter(last -> Files.isDirectory(Path.of(last.folder()))).ifPresent(last -> {

@@ -55,7 +55,7 @@ final class Machine implements AutoCloseable {
         return next;
     }
 
-    /** Replaces the agent as an update does, leaving the process running. */
+    /** Simulates an agent update, leaving the process running. */
     void replaceAgent() throws IOException {
         nextAgent(false);
     }
@@ -144,7 +144,7 @@ final class Machine implements AutoCloseable {
         await().atMost(TIMEOUT).until(() -> !runs(process));
     }
 
-    /** Kills the process externally, as an operator would. */
+    /** Kills the process from outside the agent, as an operator would. */
     static void kill(long process) {
         ProcessHandle.of(process).ifPresent(ProcessHandle::destroyForcibly);
     }

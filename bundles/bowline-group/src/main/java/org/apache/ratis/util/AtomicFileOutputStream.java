@@ -26,8 +26,8 @@ public final class AtomicFileOutputStream extends OutputStream {
 
     /**
      * The file that stores the voter configuration. Ratis continues even if it cannot write this file, and later purges
-     * the corresponding log entry. To avoid using a stale file at startup, the file is deleted after a failed write,
-     * and the host falls back to its last known voters.
+     * the corresponding log entry. The file is therefore deleted after a failed write, so that at startup the host
+     * falls back to its last known voters instead of reading stale data.
      */
     private static final String VOTERS = "raft-meta.conf";
 
@@ -111,7 +111,7 @@ public final class AtomicFileOutputStream extends OutputStream {
         }
     }
 
-    /** Copies the file and syncs it to disk: a stale copy must never replace a vote that other voters rely on. */
+    /** Copies the file and syncs it to disk, so that a stale copy can never replace a vote that others rely on. */
     private static void copy(Path from, Path to) throws IOException {
         Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
         force(to);
@@ -149,7 +149,7 @@ public final class AtomicFileOutputStream extends OutputStream {
         return original.equals(copy) && original.contains("term=") && !original.contains("#crc32c");
     }
 
-    /** Whether the file and its copy both exist and differ, so that one of them is damaged or outdated. */
+    /** Whether the file and its copy both exist but differ, which means that one of them is damaged or outdated. */
     public static boolean differsFromCopy(Path file) throws IOException {
         return Files.exists(file) && Files.exists(copyOf(file)) && Files.mismatch(file, copyOf(file)) >= 0;
     }

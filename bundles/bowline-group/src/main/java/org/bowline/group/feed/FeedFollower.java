@@ -90,7 +90,7 @@ public final class FeedFollower implements Closeable {
         return Optional.ofNullable(source);
     }
 
-    /** Returns how long this host has had no feed, or empty while it is connected. */
+    /** Returns how long this host has been without a feed, or empty if it is connected. */
     public Optional<Duration> lost() {
         return source == null ? Optional.of(Duration.ofNanos(System.nanoTime() - fedAt)) : Optional.empty();
     }
@@ -146,7 +146,7 @@ public final class FeedFollower implements Closeable {
                     setState(FeedState.CONNECTED, voter);
                 }
             }
-        } catch (IOException | RuntimeException | Error e) { // for example, no thread can be created
+        } catch (IOException | RuntimeException | Error e) { // for example, if thread creation fails
             LOG.debug("Cannot receive the feed from {}", voter, e);
         } finally {
             setChannel(null);
@@ -216,10 +216,7 @@ public final class FeedFollower implements Closeable {
         return whole.toByteArray();
     }
 
-    /**
-     * Runs the step and logs a warning if it fails. A failure means that the disk has failed or this release is too
-     * old.
-     */
+    /** Runs the step and logs a warning if it fails, which indicates a disk error or an outdated release. */
     private void runOrWarn(Step step) throws IOException {
         try {
             step.run();
@@ -284,9 +281,7 @@ public final class FeedFollower implements Closeable {
         setState(FeedState.REFUSED, null);
     }
 
-    /**
-     * Accepts the list of current voters sent by a known voter, unless that voter's revision is older than this host's.
-     */
+    /** Accepts a voter list from a known voter, unless the sender has an older revision than this host. */
     private void onRedirect(HostId voter, Refused refused) {
         GroupState known = replicated.state();
         if (refused.revision() < known.revision()) {

@@ -52,7 +52,7 @@ public final class FeedServer implements ProtocolHandler {
     private static final Duration BEAT = Duration.ofSeconds(1);
     private static final Duration CONTACT_RETENTION = Group.LEADER_LOST_TIMEOUT.multipliedBy(2);
 
-    /** A follower is considered stable once it has been reachable again for this long. */
+    /** A follower that comes back is considered stable once it has stayed reachable for this long. */
     private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     private final Supplier<Source> source;
@@ -174,7 +174,7 @@ public final class FeedServer implements ProtocolHandler {
         return led.contains(group);
     }
 
-    /** Waits until the revision has been sent to those of the given hosts that are connected. */
+    /** Waits until the revision has been sent to each of the given hosts, skipping any that are not connected. */
     public void flush(Set<HostId> hosts, long revision, Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         for (Sender sender : senders) {
@@ -239,7 +239,7 @@ public final class FeedServer implements ProtocolHandler {
             if (!suspect || !isReachable) {
                 backSince = now;
             } else if (now - backSince > STABLE_AFTER.toNanos()) {
-                stale = true; // force a new connection, which counts as proof of contact again
+                stale = true; // force a new connection, which provides fresh proof of contact
             }
         }
 

@@ -9,9 +9,9 @@ import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts from which this host accepts the feed. These are the voters in its latest state and, if those voters were
- * replaced while this host was offline, the successors that they name. No other host is accepted, because the feed
- * determines who the members are. Not thread-safe.
+ * The hosts from which this host accepts the feed. These are the voters in its latest state, plus any successors that
+ * they report (in case the voters were replaced while this host was offline). No other host is accepted, because the
+ * feed determines the group's membership. Not thread-safe.
  */
 final class FeedSources {
     private final HostId self;
@@ -56,7 +56,7 @@ final class FeedSources {
         named.add(feeder);
     }
 
-    /** Records that this host has caught up with the source. From now on, the voters are again taken from the state. */
+    /** Records that this host has caught up with the source, so the voter list in its state is authoritative again. */
     void caughtUp(HostId feeder) {
         if (voters.get().contains(feeder)) {
             named.clear();

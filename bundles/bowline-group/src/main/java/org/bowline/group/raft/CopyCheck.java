@@ -40,8 +40,8 @@ public final class CopyCheck implements Peers, Closeable {
     private static final long STOPPED_AFTER = 3000; // ms
 
     /**
-     * A heartbeat that arrives this long after the first response cannot be a delayed one, so the other instance must
-     * still be running.
+     * A heartbeat that arrives this long after the first response cannot be explained by network delay, so the other
+     * instance must still be running.
      */
     private static final long RUNNING_AFTER = 1500; // ms
 
@@ -64,7 +64,7 @@ public final class CopyCheck implements Peers, Closeable {
     private final CountDownLatch settled = new CountDownLatch(1);
     private volatile long begun; // nanoTime; 0 until the check starts
     private volatile int queried;
-    private final Set<HostId> tried = ConcurrentHashMap.newKeySet(); // peers no longer being waited for
+    private final Set<HostId> tried = ConcurrentHashMap.newKeySet(); // peers that the check has stopped waiting for
     private final Set<HostId> witnesses = ConcurrentHashMap.newKeySet(); // peers that see another instance
 
     /** @param bootId the id of this run of the agent */
@@ -106,8 +106,8 @@ public final class CopyCheck implements Peers, Closeable {
                     pause = PAUSE;
                 } catch (IOException e) {
                     LOG.debug("Host {} did not respond to the copy check", other, e);
-                    // A peer that has already responded has seen another instance, so keep waiting for that peer even
-                    // if one channel breaks.
+                    // A peer that responded earlier has seen another instance, so keep waiting for it even if a channel
+                    // fails.
                     if (System.nanoTime() - begun > STARTING) {
                         if (firstAnswer == 0) {
                             tried.add(other);

@@ -136,7 +136,7 @@ final class GroupStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Encodes the reply to a commit as the value that {@link RaftCommit#attempt} returns. */
+    /** Encodes the reply to a commit. {@link RaftCommit#attempt} returns this value. */
     private static Message outcome(long revision) {
         byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
         return Message.valueOf(ByteString.copyFrom(bytes));

@@ -31,7 +31,7 @@ record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Ratis 3.3 retries a failed snapshot without any delay for as long as the voter is unreachable. */
+    /** Without this pause, Ratis 3.3 would retry a failed snapshot in a tight loop while the voter is unreachable. */
     static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(250);
 
     @Override

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to other voters. Keeps a few idle channels open to each voter, and opens more when all are busy. Backs
- * off when a voter is unreachable, because Ratis would otherwise retry every few milliseconds.
+ * Sends requests to other voters. Keeps a few idle channels open to each voter, and opens more when they are all busy.
+ * Backs off when a voter is unreachable, because Ratis would otherwise retry every few milliseconds.
  */
 final class RaftChannelPool implements Closeable {
     static final String PROTOCOL = "raft/1";

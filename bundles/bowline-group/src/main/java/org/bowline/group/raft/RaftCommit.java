@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One entry that is being committed through the current leader. Every attempt uses the same client and call id, so that
- * the Ratis retry cache (60 s) applies the entry only once.
+ * A pending commit of one entry through the current leader. Every attempt uses the same client id and call id, so that
+ * the Ratis retry cache (60 s) ensures the entry is applied only once.
  */
 public final class RaftCommit {
-    /** The timeout for one attempt. It is needed because the leader may have crashed and been replaced. */
+    /** The timeout for a single attempt, in case the leader has crashed and been replaced. */
     static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftCommit.class);

@@ -58,8 +58,8 @@ record RaftFrame(byte kind, byte[] payload) {
     }
 
     /**
-     * Returns the revision of the peer that does not recognise this voter, or 0 if the peer is in a different group, as
-     * can happen after a takeover.
+     * Returns the revision of the peer that rejected this voter, or 0 if the peer is in a different group, which can
+     * happen after a takeover.
      */
     long disowned(String group) {
         ByteBuffer buffer = ByteBuffer.wrap(payload);

@@ -26,7 +26,7 @@ final class RaftRequestFilter {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final long CACHE_TTL = Duration.ofSeconds(2).toNanos();
 
-    /** A cached result that records whether other voters recognise an unknown host, and when the result expires. */
+    /** Caches whether other voters recognise an unknown host, along with an expiry time. */
     private record CachedResult(boolean known, long until) {}
 
     private final RaftVoter voter;
@@ -47,8 +47,8 @@ final class RaftRequestFilter {
     }
 
     /**
-     * Asks the known voters about the peer. The peer may have become a voter, or even the leader, while this host was
-     * offline, and it cannot replicate that change to this host while its requests are being refused.
+     * Asks the known voters about the peer, which may have become a voter (or even the leader) while this host was
+     * offline. The peer cannot replicate that change here as long as its requests are refused.
      */
     private boolean isKnownToOthers(HostId peer) {
         CachedResult last = cache.get(peer);

@@ -31,8 +31,8 @@ final class RaftSettings {
     private RaftSettings() {}
 
     /**
-     * Checks for free space, because on a full disk Ratis stops logging and voting until it is restarted. Only a test
-     * write is reliable, since file systems reserve space for root and users have quotas.
+     * Checks for free space, because a full disk stops Ratis from logging and voting until it is restarted. A test
+     * write is the only reliable check, since file systems reserve space for root and users may have quotas.
      */
     static void requireSpace(Path directory) throws IOException {
         Files.createDirectories(directory);
@@ -52,7 +52,7 @@ final class RaftSettings {
         RaftProperties p = new RaftProperties();
         p.set(RaftConfigKeys.Rpc.TYPE_KEY, PeersRpcType.class.getName());
         RaftServerConfigKeys.setStorageDir(p, List.of(directory.toFile()));
-        // Ratis must not shut down the server after the host was suspended.
+        // Prevent Ratis from shutting down the server after the host has been suspended.
         RaftServerConfigKeys.setCloseThreshold(p, time(Duration.ofDays(3650)));
         RaftServerConfigKeys.setSleepDeviationThreshold(p, time(Duration.ofSeconds(3)));
         LeaderElection.setLeaderStepDownWaitTime(p, time(stepDownTimeout(election)));
@@ -78,8 +78,8 @@ final class RaftSettings {
     }
 
     /**
-     * Returns how long a leader without a quorum waits before it steps down. For comparison, a commit waits 10 s. A JVM
-     * pause longer than this timeout also makes the leader step down.
+     * Returns how long a leader without a quorum waits before it steps down (for comparison, commits time out after 10
+     * s). A JVM pause longer than this also makes the leader step down.
      */
     private static Duration stepDownTimeout(Duration election) {
         Duration twice = election.multipliedBy(2);
@@ -96,8 +96,7 @@ final class RaftSettings {
         Log.setQueueByteLimit(p, SizeInBytes.valueOf("8MB"));
         Log.setPurgeUptoSnapshotIndex(p, true);
         Log.setPurgeGap(p, 1);
-        // Keep the log back to the previous snapshot, so that together they can replace the newest snapshot if it is
-        // damaged.
+        // Keep all entries since the previous snapshot, so that the newest snapshot can be rebuilt if it is damaged.
         Log.setPurgePreservationLogNum(p, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 4);
         Log.Appender.setBufferByteLimit(p, MAX_BATCH_SIZE);
         Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("1MB"));

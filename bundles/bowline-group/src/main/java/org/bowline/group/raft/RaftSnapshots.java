@@ -41,8 +41,8 @@ final class RaftSnapshots {
     }
 
     /**
-     * Ratis installs a snapshot with two renames: it moves the old directory aside and then moves the new one into
-     * place. If only the first rename happened, this restores the old directory.
+     * Restores the old directory after an interrupted snapshot installation. Ratis moves the old directory aside and
+     * then moves the new one into place, so a crash can occur between the two renames.
      */
     static void undoPartialInstall(Path directory) throws IOException {
         for (Path old : list(directory.getParent(), directory.getFileName() + ".tmp*")) {
@@ -60,7 +60,7 @@ final class RaftSnapshots {
         }
     }
 
-    /** Writes a snapshot at the given log position atomically and syncs it to disk. */
+    /** Atomically writes a snapshot for the given log position and syncs it to disk. */
     static SingleFileSnapshotInfo write(SimpleStateMachineStorage storage, TermIndex at, GroupState state)
             throws IOException {
         File file = storage.getSnapshotFile(at.getTerm(), at.getIndex());

@@ -98,7 +98,7 @@ public final class RaftStorageCheck {
         }
     }
 
-    /** Returns the files that must be moved aside so that the remaining files contain all entries without a gap. */
+    /** Returns the files that must be moved aside so that the rest form a complete log with no gaps. */
     private static List<Path> dispensable(List<Path> snapshots, List<Segment> log) throws IOException {
         int newestIntact = 0;
         while (newestIntact < snapshots.size() && !isIntact(snapshots.get(newestIntact))) {

@@ -153,8 +153,9 @@ public final class RaftVoter implements Closeable {
     }
 
     /**
-     * Whether the voter needs a restart, either because it is stuck in its term (for example, after the disk was full)
-     * or because it is the leader and rejects every configuration change. Also briefly true at the start of each term.
+     * Whether the voter needs a restart, either because it is stuck in its term (for example, after the disk filled up)
+     * or because it is a leader that rejects every configuration change. This is also briefly true at the start of each
+     * term.
      */
     public boolean stalled() throws IOException {
         return refusesChanges || RatisWorkarounds.isStalled(division());
@@ -219,12 +220,12 @@ public final class RaftVoter implements Closeable {
         return machine.state();
     }
 
-    /** Creates a commit. Retry it until the result is known; it is applied at most once. */
+    /** Creates a commit. The caller should retry it until the result is known; it is applied at most once. */
     public RaftCommit commit(byte[] entry) {
         return new RaftCommit(this, channels, client, calls.incrementAndGet(), entry);
     }
 
-    /** Submits an entry to this host, which must be the leader, and waits for the reply with the revision. */
+    /** Submits an entry to this host, which must be the leader, and waits for the reply containing the revision. */
     byte[] submit(ClientId from, long call, byte[] entry, Duration limit) throws IOException {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(from)
@@ -251,7 +252,8 @@ public final class RaftVoter implements Closeable {
     }
 
     /**
-     * Removes all voters except the given ones. Must be called on the leader, which must be among them.
+     * Removes all voters except the given ones. Must be called on the leader, which must be one of the remaining
+     * voters.
      *
      * @throws IOException if the change fails, or if the remaining voters would not have a quorum
      */
@@ -366,7 +368,7 @@ public final class RaftVoter implements Closeable {
         }
     }
 
-    /** Stops the server and keeps its files. */
+    /** Stops the server without deleting its files. */
     @Override
     public void close() throws IOException {
         try {

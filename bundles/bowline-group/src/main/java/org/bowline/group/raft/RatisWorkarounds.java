@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Workarounds for bugs in how Ratis 3.3 handles votes, terms and entries. */
 final class RatisWorkarounds {
-    /** Part of the name of the thread in which Ratis runs an election. */
+    /** A substring of the name of the Ratis election thread. */
     private static final String ELECTION = "-LeaderElection";
 
     private RatisWorkarounds() {}
 
     /**
-     * Allows a newly added voter to vote. Ratis allows this only after a leader has contacted the voter, and forgets
-     * that contact on restart. If the leader has since lost its leadership and needs this vote to regain it, the two
-     * hosts deadlock. Raft lets a new voter vote at any time, because a voter supports only candidates whose log is at
-     * least as up to date as its own.
+     * Allows a newly added voter to vote. Ratis waits until a leader has contacted the voter, and forgets that contact
+     * on restart. If the leader has since stepped down and needs this vote to be re-elected, the two hosts deadlock.
+     * Raft itself lets a new voter vote at any time, because a voter only supports candidates whose log is at least as
+     * up to date as its own.
      */
     static void enableVoting(RaftServer.Division division) throws IOException {
         synchronized (division) { // the same lock that Ratis uses
@@ -68,8 +68,9 @@ final class RatisWorkarounds {
     }
 
     /**
-     * Refuses to continue in a term that has not been persisted, although Ratis would allow it. A voter that has
-     * acknowledged an entry must never fall back to an earlier term, or a deposed leader could overwrite the entry.
+     * Refuses to continue in a term that has not been persisted, even though Ratis would allow it. A voter that has
+     * acknowledged an entry must never fall back to an earlier term; otherwise a deposed leader could overwrite the
+     * entry.
      *
      * @throws IOException if a power failure at this point would revert the voter to an older term
      */
@@ -94,7 +95,7 @@ final class RatisWorkarounds {
     }
 
     private static boolean runsElection(ThreadGroup group) {
-        Thread[] all = new Thread[group.activeCount() + 16]; // leave space for threads that start concurrently
+        Thread[] all = new Thread[group.activeCount() + 16]; // allow for threads that start in the meantime
         int count = group.enumerate(all);
         return Stream.of(all).limit(count).anyMatch(one -> one.getName().contains(ELECTION));
     }

@@ -164,7 +164,7 @@ public record GroupState(
     /** Returns the names of all non-empty slices. */
     public Set<String> sliceNames() {
         Set<String> names = new TreeSet<>();
-        slices.forEach((name, values) -> names.add(name)); // a slice is removed with its last value
+        slices.forEach((name, values) -> names.add(name)); // empty slices are never stored
         return names;
     }
 }

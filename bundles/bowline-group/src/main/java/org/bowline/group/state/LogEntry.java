@@ -53,7 +53,7 @@ public record LogEntry(
         int all = changes.size();
         changes = changes.stream().filter(Objects::nonNull).toList(); // unknown kinds are parsed as null
         if (changes.size() < all) {
-            LOG.warn("Ignoring a kind of change that this release does not support");
+            LOG.warn("Ignoring a change whose type is not supported by this release");
         }
         preconditions = List.copyOf(preconditions);
     }

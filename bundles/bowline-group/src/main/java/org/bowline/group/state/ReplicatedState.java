@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * is sent a snapshot instead, so slow readers use no extra memory.
  */
 public final class ReplicatedState {
-    /** An entry with the revision and log hash that it produced. */
+    /** An entry, together with the resulting revision and log hash. */
     public record Fed(long revision, byte[] entry, String logHash) {}
 
     private static final int TAIL_ENTRIES = 4096;
@@ -100,7 +100,7 @@ public final class ReplicatedState {
 
     /**
      * Whether this host's log had the given hash at the given revision. Returns false if the revision is older than the
-     * tail. A follower with a different log, for example from a copied leader, needs a snapshot.
+     * tail. A follower whose log differs, for example because it followed a copy of the leader, needs a snapshot.
      */
     public boolean contains(long revision, String logHash) {
         synchronized (lock) {

@@ -34,7 +34,7 @@ public final class SnapshotCodec {
     private static final String FORMAT = "bowline-state";
     private static final int VERSION = 1;
     private static final int MAX_LINE = 4 << 20;
-    private static final int MAX_LINES = 250_000; // limit for backups; far fewer fit in the default heap
+    private static final int MAX_LINES = 250_000; // for backups; far more than the default heap can hold
 
     private record Head(String format, int version, long revision, String logHash) {
         Head {
@@ -81,7 +81,7 @@ public final class SnapshotCodec {
     /**
      * Reads a state, without consuming any bytes after its last line.
      *
-     * @throws IOException if the state is truncated, is damaged or has an unsupported version
+     * @throws IOException if the state is truncated or damaged, or its version is unsupported
      */
     public static GroupState read(InputStream in) throws IOException {
         return read(in, Integer.MAX_VALUE, line -> true);

@@ -19,7 +19,7 @@ class AtomicFileOutputStreamTest {
     @TempDir
     Path directory;
 
-    /** Tries to replace the file with a write that fails. */
+    /** Attempts to replace the file, simulating a write failure. */
     private static void fail(Path file) throws IOException {
         OutputStream out = new AtomicFileOutputStream(file.toFile());
         assertThatThrownBy(() -> out.write(NEW, 0, NEW.length + 1)).isInstanceOf(IndexOutOfBoundsException.class);

@@ -102,7 +102,7 @@ class FeedServerTest {
         return json.readValue(response.payload(), Refused.class);
     }
 
-    /** This happens when a follower has followed a copy of the leader. */
+    /** This happens when a host has been following a copy of the leader. */
     @Test
     void sendsASnapshotToAFollowerWithADivergentHistory() throws IOException {
         FeedFrame response = response(new Hello(1, GROUP, 1, LINK, REVISION, "another log"));
@@ -133,7 +133,7 @@ class FeedServerTest {
             server.updateReachable(Set.of());
             server.updateReachable(Set.of(follower.id()));
 
-            assertThat(server.feeds(follower.id(), RIGHT_NOW)).isFalse(); // although the channel is still open
+            assertThat(server.feeds(follower.id(), RIGHT_NOW)).isFalse(); // even though the channel is still open
             assertThat(server.fed()).isEmpty();
             assertThat(server.feeds(follower.id(), Duration.ofMinutes(1))).isTrue();
         }

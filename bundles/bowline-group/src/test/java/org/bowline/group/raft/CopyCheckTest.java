@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests a voter that starts while its peers are seeing, or have recently seen, another instance of it. */
+/** Tests starting a voter when its peers can see, or have recently seen, another instance of it. */
 class CopyCheckTest {
     private static final String GROUP = "aaaaaaaaaaaaaaaa";
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One host sends Raft requests to another that is not running a voter. */
+/** Tests sending Raft requests to a host that is not running a voter. */
 class RaftChannelHandlerTest {
     private static final String GROUP = "aaaaaaaaaaaaaaaa";
     private static final byte[] REQUEST = new byte[RaftFrame.MAX_LENGTH - 1];

@@ -131,7 +131,7 @@ class RaftVoterTest {
                 .build();
     }
 
-    /** Builds the first chunk of a snapshot from a leader of a later term. */
+    /** Builds the first chunk of a snapshot sent by a leader with a higher term. */
     private RaftFrame snapshot() {
         return new RaftFrame(
                 RaftFrame.SNAPSHOT,
@@ -175,7 +175,7 @@ class RaftVoterTest {
         voter = started();
     }
 
-    /** Builds an append request from a leader of a later term. */
+    /** Builds an append request sent by a leader with a higher term. */
     private RaftFrame entry() throws IOException {
         TermIndex last =
                 voter.running().getDivision(voter.groupId()).getRaftLog().getLastEntryTermIndex();

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import org.bowline.api.identity.IpLiteral;
 
 /**
- * Chooses the machine's primary address: one that this host actually uses to reach its peers. The first network
- * interface may be on another network, and may even have the same address on every host. Cluster workloads depend on
- * the choice, so it is stored in {@code data/identity/address}. It changes only if the machine loses the address, or if
- * peers have been reachable only through another address for some time.
+ * Chooses the machine's primary address, which is one that this host actually uses to reach its peers. The first
+ * network interface is not a safe choice: it may be on another network, or even have the same address on every host.
+ * Cluster workloads depend on the primary address, so it is stored in {@code data/identity/address}. It changes only if
+ * the machine loses that address, or if peers have only been reachable through a different one for some time.
  */
 final class AddressOrder {
     /** How long to wait for a failed network to recover before choosing another address. */

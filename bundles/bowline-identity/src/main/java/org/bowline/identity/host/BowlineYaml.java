@@ -308,7 +308,7 @@ final class BowlineYaml {
     private static String label(YamlSection part, String key) {
         String label = part.text(key).orElse("");
         if (!LABEL.matcher(label).matches()) {
-            throw part.error(key, "expected 1 to 64 letters, digits or . _ @ -");
+            throw part.error(key, "expected 1 to 64 letters, digits or the characters . _ @ -");
         }
         return label;
     }
@@ -344,7 +344,7 @@ final class BowlineYaml {
         long number = size.matches() ? Long.parseLong(size.group(1)) : 0;
         int shift = size.matches() ? SHIFTS.getOrDefault(size.group(2), 0) : 0;
         if (number < 1 || number > Long.MAX_VALUE >> shift) {
-            throw file.error("store.quota", "expected bytes, or a size such as 100GiB");
+            throw file.error("store.quota", "expected a number of bytes, or a size such as 100GiB");
         }
         return number << shift;
     }

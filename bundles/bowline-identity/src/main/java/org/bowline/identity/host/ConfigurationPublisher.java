@@ -12,7 +12,7 @@ import org.osgi.service.cm.ConfigurationAdmin;
 final class ConfigurationPublisher {
     private static final String TRANSPORT = "bowline.transport.";
 
-    /** The configuration by PID. */
+    /** The configurations, keyed by PID. */
     final Map<String, Map<String, Object>> byPid = new HashMap<>();
 
     private final boolean withoutSsh;

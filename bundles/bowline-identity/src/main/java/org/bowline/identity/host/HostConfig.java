@@ -14,7 +14,7 @@ import org.bowline.api.identity.JoinConfig;
  * @param addresses the IP addresses to advertise; empty to advertise all of the machine's addresses
  * @param hostNames additional DNS names for the Local UI
  * @param bind the address that all listeners bind to
- * @param transports the transports that other hosts may connect with; always includes {@code tls}
+ * @param transports the transports that other hosts may use to connect; always includes {@code tls}
  * @param transport the preferred transport, unless it was overridden at runtime
  * @param discovery whether to search the LAN for members whose address has changed
  * @param admin the provisioned first admin, if any

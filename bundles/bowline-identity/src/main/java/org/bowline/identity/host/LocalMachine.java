@@ -58,7 +58,7 @@ final class LocalMachine {
                 }
             }
         } catch (SocketException e) {
-            LOG.warn("Cannot list the machine's addresses; set addresses in bowline.yaml", e);
+            LOG.warn("Cannot list the machine's addresses; set 'addresses' in bowline.yaml", e);
         }
         return addresses(cards, System.nanoTime());
     }
@@ -75,9 +75,9 @@ final class LocalMachine {
     }
 
     /**
-     * Lists the addresses of the oldest interface first, so that adding an interface does not change the host's first
-     * address. An interface is ignored until its link has been up once, but then keeps its addresses while a network
-     * switch restarts.
+     * Lists addresses starting with the oldest interface, so that adding an interface does not change the host's first
+     * address. An interface is ignored until its link first comes up. After that, its addresses are retained through
+     * brief outages, such as the restart of a network switch.
      *
      * @param now a monotonic time in nanoseconds
      */

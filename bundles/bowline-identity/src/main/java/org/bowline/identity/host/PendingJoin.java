@@ -13,16 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The join token from {@code bowline.yaml}, until it has been used to link this host. A used token is never tried
- * again, so a host that was unlinked does not relink at its next start, even if the original file is restored.
- * Thread-safe.
+ * Holds the join token from {@code bowline.yaml} until it has been used to link this host. A used token is never
+ * retried, so an unlinked host does not relink on restart, even if the original file is restored. Thread-safe.
  */
 final class PendingJoin {
     private static final Logger LOG = LoggerFactory.getLogger(PendingJoin.class);
 
     /**
-     * The text that overwrites the secret in place. It is as long as the secret, so the file is never truncated or
-     * recreated.
+     * The text that overwrites the secret in place. It has the same length as the secret, so the file is never
+     * truncated or recreated.
      */
     private static final String REMOVED = "removed-after-the-link";
 

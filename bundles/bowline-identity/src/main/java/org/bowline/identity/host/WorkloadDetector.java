@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * kubeconfig. The files are never read.
  */
 final class WorkloadDetector {
-    /** The names of Kubernetes distributions, keyed by their directories. */
+    /** The names of Kubernetes distributions, keyed by directory. */
     private static final Map<String, String> DISTRIBUTIONS = Map.of(
             "/etc/kubernetes", "kubeadm",
             "/etc/rancher/k3s", "k3s",
@@ -37,12 +37,12 @@ final class WorkloadDetector {
     private WorkloadDetector() {}
 
     /**
-     * Describes the first marker that exists, or returns an empty string. A marker in a directory that the agent cannot
-     * access is assumed to exist, because a false alarm is safer than linking a node of another cluster.
+     * Describes the first marker that exists, or returns an empty string. A marker in an inaccessible directory is
+     * assumed to exist, because a false alarm is safer than linking a host that belongs to another cluster.
      */
     static String found(List<Path> markers) {
         return markers.stream()
-                .filter(marker -> !Files.notExists(marker)) // includes markers whose existence is unknown
+                .filter(marker -> !Files.notExists(marker)) // includes markers that cannot be checked
                 .findFirst()
                 .map(WorkloadDetector::text)
                 .orElse("");

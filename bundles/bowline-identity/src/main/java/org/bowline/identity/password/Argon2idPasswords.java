@@ -12,9 +12,9 @@ import org.bowline.api.identity.Passwords;
 import org.osgi.service.component.annotations.Component;
 
 /**
- * Hashes passwords with Argon2id, using 19 MiB, two passes and one lane. Verifies hashes that use up to 64 MiB, ten
- * passes and four lanes. Concurrent calls share a budget of 64 MiB, which is enough for three default hashes or one of
- * the maximum size.
+ * Hashes passwords with Argon2id, using 19 MiB, two passes and one lane. Can verify hashes that use up to 64 MiB, ten
+ * passes and four lanes. Concurrent calls share a 64 MiB budget, which is enough for three default hashes or one
+ * maximum-size hash.
  */
 @Component
 public final class Argon2idPasswords implements Passwords {

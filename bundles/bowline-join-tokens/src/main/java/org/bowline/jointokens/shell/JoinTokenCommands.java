@@ -25,7 +25,7 @@ public final class JoinTokenCommands {
     /** {@code link:join-tokens} */
     @Service
     @RequiresRole(Role.ADMIN)
-    @Command(scope = "link", name = "join-tokens", description = "Lists the join tokens of the group.")
+    @Command(scope = "link", name = "join-tokens", description = "Lists the group's join tokens.")
     public static final class ListJoinTokens extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -93,7 +93,7 @@ public final class JoinTokenCommands {
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "join token");
             service(JoinTokens.class).revoke(name, out.actor());
-            out.line("The join token %s is revoked.", name);
+            out.line("Join token %s has been revoked.", name);
             return OK;
         }
     }

@@ -64,7 +64,7 @@ final class Assets {
             }
             return in.readAllBytes();
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the Local UI's file " + name, e);
+            throw new UncheckedIOException("Cannot read the Local UI file " + name, e);
         }
     }
 }

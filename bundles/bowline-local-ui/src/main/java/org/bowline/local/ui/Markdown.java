@@ -34,7 +34,9 @@ final class Markdown {
                 .render(PARSER.parse(markdown));
     }
 
-    /** Rewrites the URLs of documents and images, and makes code blocks focusable for scrolling by keyboard. */
+    /**
+     * Rewrites document and image URLs, and makes code blocks focusable so that they can be scrolled with the keyboard.
+     */
     private static void setAttributes(Node node, String tag, Map<String, String> attributes, String directory) {
         if (node instanceof Link link) {
             Matcher document = DOCUMENT.matcher(link.getDestination());

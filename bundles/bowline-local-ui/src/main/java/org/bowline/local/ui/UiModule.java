@@ -35,7 +35,7 @@ final class UiModule {
     /**
      * A documentation page.
      *
-     * @param name the page is {@code /docs/<name>}
+     * @param name the page name, as in {@code /docs/<name>}
      * @param url the URL path of the rendered HTML fragment
      */
     record Document(String name, String title, String url) {}

@@ -35,7 +35,7 @@ public final class UiModules implements EventSource {
     private static final Logger LOG = LoggerFactory.getLogger(UiModules.class);
     private static final String FOLDER = "bowline-ui/";
 
-    /** Includes stopped bundles: otherwise open pages would lose their cards one by one while the agent shuts down. */
+    /** Includes stopped bundles, so that cards do not disappear from open pages one by one during shutdown. */
     private static final int STATES = Bundle.RESOLVED | Bundle.STARTING | Bundle.ACTIVE | Bundle.STOPPING;
 
     private final Map<Long, UiModule> modules = new ConcurrentSkipListMap<>(); // by bundle id

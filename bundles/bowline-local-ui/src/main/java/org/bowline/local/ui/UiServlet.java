@@ -46,7 +46,7 @@ public final class UiServlet extends HttpServlet {
 
     private static final String CACHE_FOREVER = "public, max-age=31536000, immutable";
 
-    /** Matches client-side routes, which, unlike file names, contain no dot. API and registry paths are excluded. */
+    /** Matches client-side routes. Unlike file names, they contain no dot. API and registry paths are excluded. */
     private static final Pattern ROUTE = Pattern.compile("/(?!(api|v2|assets)(/|$))([a-z0-9-]+(/[a-z0-9-]+)*)?/?");
 
     /** Matches the script of any version of the Local UI. */

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bowline.base.yaml.YamlSection;
 
 /**
- * The requirements that a role places on a host. They are declarative, so a plan can check them without running the
+ * A role's host requirements. They are declarative, so a plan can check them without running the
  * provider.
  *
  * @param programs the programs that must be on the {@code PATH}

@@ -41,7 +41,7 @@ public record Provider(
         return name + " " + version;
     }
 
-    /** Compares the numbers in the two versions, from left to right. */
+    /** Compares the numeric components of the two versions from left to right. */
     public boolean isOlderThan(Provider other) {
         return Arrays.compare(numbers(), other.numbers()) < 0;
     }
@@ -53,7 +53,7 @@ public record Provider(
                 .toArray(BigInteger[]::new);
     }
 
-    /** Returns all requirements of the role. A role that runs nothing has none. */
+    /** Returns all of the role's requirements, or none if the role runs nothing. */
     public Needs needs(NodeRole role) {
         return roles.containsKey(role) ? needs.and(roles.get(role).needs()) : Needs.NOTHING;
     }

@@ -28,7 +28,7 @@ public final class ProviderStore {
     static final String MANIFEST = "provider.yaml";
 
     private static final String UNFINISHED = "unpacking";
-    private static final int MAX_DETAIL = 1000; // characters; an error may quote a key of any length
+    private static final int MAX_DETAIL = 1000; // characters; errors can quote arbitrarily long keys
     private static final long RESERVE = 16 << 20; // bytes
 
     private final ContentStore store;
@@ -115,7 +115,7 @@ public final class ProviderStore {
         return last.get();
     }
 
-    /** Deletes all other unpacked providers. Each is renamed first, so that a partly deleted one is never run. */
+    /** Deletes all other unpacked providers, renaming each first so that a partially deleted one is never run. */
     public synchronized void keepOnly(Unpacked current) throws IOException {
         last = Optional.of(current);
         Path unfinished = folder.resolve(UNFINISHED);

@@ -6,7 +6,7 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.content.UploadValidator;
 import org.osgi.service.component.annotations.Component;
 
-/** Rejects an uploaded provider that is invalid, before it is added to the catalog. */
+/** Rejects invalid provider uploads before they are added to the catalog. */
 @Component
 public final class ProviderValidator implements UploadValidator {
     @Override

@@ -11,8 +11,8 @@ import org.bowline.driver.process.run.ProcessSpec.Stop;
 /**
  * The commands and settings of one role.
  *
- * @param files the templates of the files to write to the node's data directory, by file name
- * @param snapshot runs when switching to this version, before the old version's process is stopped
+ * @param files templates for the files written to the node's data directory, by file name
+ * @param snapshot runs during an upgrade to this version, before the old process is stopped
  * @param prepare runs before each start
  * @param start the main process, which runs as long as the node has this role
  * @param health checks whether the main process is working

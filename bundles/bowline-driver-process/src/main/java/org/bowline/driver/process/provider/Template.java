@@ -12,8 +12,8 @@ import org.bowline.base.yaml.YamlException;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * A string that contains variables, such as {@code http://${node.host}:2380}. To write a literal dollar sign before a
- * brace, double it.
+ * A string that contains variables, such as {@code http://${node.host}:2380}. A dollar sign that precedes a brace can
+ * be escaped by doubling it.
  */
 public final class Template {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\$\\{|\\$\\{([^{}\\s]*)(}?)");

@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import org.bowline.base.yaml.YamlSection;
 
 /**
- * A provider's rule for upgrades from lower versions.
+ * A provider's rule for upgrades from older versions.
  *
- * @param from the versions that can be upgraded, or version prefixes such as {@code 1.30}; empty to allow all
+ * @param from the supported source versions, or prefixes such as {@code 1.30}; empty to allow any version
  * @param warning a warning to show the operator in the upgrade plan
  */
 public record UpgradeRule(List<String> from, Optional<String> warning) {

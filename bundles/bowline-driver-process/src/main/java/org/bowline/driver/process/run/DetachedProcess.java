@@ -89,7 +89,7 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
                 .start();
     }
 
-    /** Kills the process and all its descendants, including any forked during this call. Does not wait for them. */
+    /** Kills the process and all its descendants, even those forked during this call, without waiting for them. */
     void kill() throws IOException {
         Set<Long> killed = new HashSet<>();
         List<Long> left = fingerprint.descendants();

@@ -44,8 +44,8 @@ final class LivenessProbe implements Closeable {
     }
 
     /**
-     * Starts the health command if it is due, and collects its result if it has finished. If the command cannot be
-     * started, for example because the disk is full, that does not count as a failed check.
+     * Starts the health command if it is due, and collects the result once it has finished. A failure to start the
+     * command (for example, because the disk is full) does not count as a failed check.
      */
     void poll(Optional<HealthProbe> probe, Path folder, String secret) throws IOException {
         long now = System.nanoTime();
@@ -100,7 +100,7 @@ final class LivenessProbe implements Closeable {
         return healthy;
     }
 
-    /** Whether the process has stopped being healthy, or has not become healthy within the given time. */
+    /** Whether the process has become unhealthy, or has failed to become healthy within the given time. */
     boolean isFailing(Duration timeout) {
         return failures >= THRESHOLD && (everHealthy || isUnhealthyFor(timeout));
     }

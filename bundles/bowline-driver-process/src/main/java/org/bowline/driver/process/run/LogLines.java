@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /** Splits part of a log into readable lines and masks the cluster secret. */
 final class LogLines {
     /**
-     * The minimum length of a fragment of the secret that is masked. Fragments are masked because the log may be
-     * truncated or wrapped in the middle of the secret.
+     * The shortest fragment of the secret that is masked. Fragments matter because the log may be truncated or wrapped
+     * in the middle of the secret.
      */
     private static final int FRAGMENT = 8;
 

@@ -44,7 +44,10 @@ final class OneShotCommand implements Closeable {
                 command, folder, output.redirect(), fingerprint -> records.write(record, fingerprint));
     }
 
-    /** Returns the result, or empty if the command is still running. Kills leftover child processes once it exits. */
+    /**
+     * Returns the result, or empty if the command is still running. When the command exits, any leftover child
+     * processes are killed.
+     */
     Optional<Outcome> poll() throws IOException {
         if (output.size() > MAX_OUTPUT) {
             return Optional.of(killed("wrote more than " + (MAX_OUTPUT >> 20) + " MiB"));

@@ -12,7 +12,7 @@ import org.bowline.base.process.ProcessTable.Row;
  * Identifies a process across agent restarts. The PID alone is not enough, because PIDs are reused.
  *
  * @param pid the process id
- * @param boot the machine's boot id at the time the process started
+ * @param boot the machine's boot id when the process started
  * @param started the start time, in clock ticks since boot
  * @param mark a unique value in the environment of all descendants, including those that left the session
  */
@@ -41,9 +41,9 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
     }
 
     /**
-     * Returns the live processes that belong to this one: the process itself, the members of its session (even after it
-     * has exited), processes with its mark, and all their descendants. A session id is not reused while the session has
-     * members.
+     * Returns all related processes that are still alive: this process, the members of its session, any process that
+     * carries its mark, and all their descendants. The session can be searched even after this process has exited,
+     * because a session id is not reused while the session has members.
      */
     List<Long> descendants() throws IOException {
         if (!thisBoot()) {

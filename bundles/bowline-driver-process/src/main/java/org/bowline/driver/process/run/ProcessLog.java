@@ -14,8 +14,8 @@ import org.bowline.api.cluster.LogPage;
 /**
  * The size-limited log of the process. {@link #read} is thread-safe.
  *
- * <p>A cursor holds the total number of bytes written, so it stays valid when the file is rotated. It includes a
- * counter id, because counting starts over when the agent restarts.
+ * <p>A cursor holds the total number of bytes written, so it stays valid when the file is rotated. It also holds a
+ * counter id, because the count is reset when the agent restarts.
  */
 final class ProcessLog {
     private static final int WINDOW = 1 << 20; // the maximum number of trailing bytes read for one page
@@ -87,7 +87,7 @@ final class ProcessLog {
                 : Optional.empty();
     }
 
-    /** Whether nothing has been written for two polling intervals. */
+    /** Whether the log has been idle for two polling intervals. */
     private boolean isQuiet() {
         long idleMillis =
                 Math.abs(System.currentTimeMillis() - output.file().toFile().lastModified());

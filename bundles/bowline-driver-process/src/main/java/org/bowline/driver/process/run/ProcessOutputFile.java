@@ -74,7 +74,7 @@ final class ProcessOutputFile {
 
     /**
      * Rotates the file if it exceeds the limit, keeping only its tail. Output written during the rotation may be lost.
-     * The file is truncated even if the copy fails, because it may be what is filling the disk.
+     * The file is truncated even if the copy fails, because the file itself may be filling the disk.
      *
      * @return the size of the file before the rotation; zero if it was not rotated
      */

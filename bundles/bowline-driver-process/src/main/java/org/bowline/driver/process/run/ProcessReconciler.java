@@ -42,7 +42,7 @@ final class ProcessReconciler {
     private Optional<ProcessSpec> current = Optional.empty();
     private boolean written; // whether the spec's files are up to date
     private Optional<Failure> failure = Optional.empty(); // cleared once the process is healthy again
-    private boolean stepFailed; // suppresses repeated logging until a step succeeds again
+    private boolean stepFailed; // suppresses duplicate log messages until a step succeeds
     private volatile ProcessStatus status = ProcessStatus.NOTHING;
 
     /** Adopts the process that a previous agent left running, without restarting it. */

@@ -78,7 +78,9 @@ final class ProcessRecords {
         return read(processFile(), SavedProcess.class);
     }
 
-    /** Reads a record. A corrupt record is deleted, because the power cut that damaged it also killed the process. */
+    /**
+     * Reads a record. Corrupt records are deleted, because they result from a power cut, which also kills the process.
+     */
     private static <T> Optional<T> read(Path record, Class<T> type) throws IOException {
         try {
             return Optional.of(Json.MAPPER.readValue(Files.readAllBytes(record), type));
@@ -96,7 +98,7 @@ final class ProcessRecords {
         Files.createDirectories(commands);
     }
 
-    /** Kills the commands that a crashed agent left behind, because nothing will read their results. */
+    /** Kills any commands left behind by a crashed agent, because their results will never be read. */
     void endCommands() throws IOException {
         try (DirectoryStream<Path> left = Files.newDirectoryStream(commands, "*" + SUFFIX)) {
             for (Path record : left) {

@@ -61,7 +61,7 @@ public record ProcessSpec(
         public static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
     }
 
-    /** Returns a hash of the fields that require a process restart when they change. */
+    /** Returns a hash of the fields that cannot change without a process restart. */
     String mark() {
         String all = content.hex() + "\n" + folder + "\n" + start.words() + "\n" + new TreeMap<>(start.environment());
         return Sha256.hex(all.getBytes(StandardCharsets.UTF_8));

@@ -29,7 +29,7 @@ public final class ProcessSupervisor {
 
     private final ProcessRecords records;
     private final ProcessLog log;
-    private final ProcessReconciler reconciler; // only the supervisor thread runs its steps
+    private final ProcessReconciler reconciler; // called only by the supervisor thread to run steps
     // Guarded by this.
     private Optional<ProcessSpec> desired = Optional.empty();
     private boolean woken;
@@ -108,7 +108,7 @@ public final class ProcessSupervisor {
         wake();
         await(() -> thread == null, Stop.MAX_TIMEOUT.plus(EXIT_TIMEOUT));
         if (reconciler.isBusy()) {
-            throw new IOException("the process driver was replaced before the process had stopped");
+            throw new IOException("the process driver was replaced before the process stopped");
         }
     }
 
@@ -133,7 +133,7 @@ public final class ProcessSupervisor {
         reconciler.detach();
     }
 
-    /** Blocks until the supervisor thread has made the condition true. */
+    /** Blocks until the supervisor thread satisfies the condition. */
     private void await(BooleanSupplier reached, Duration timeout) throws IOException {
         long end = System.nanoTime() + timeout.toNanos();
         try {

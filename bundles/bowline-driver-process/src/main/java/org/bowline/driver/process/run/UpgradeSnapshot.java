@@ -7,7 +7,10 @@ import org.bowline.base.thread.Backoff;
 import org.bowline.driver.process.run.OneShotCommand.Outcome;
 import org.bowline.driver.process.run.ProcessStatus.Failure;
 
-/** Runs the command that backs up the data before an upgrade stops the old process. Retries until it succeeds. */
+/**
+ * Runs the snapshot command, which backs up the data before an upgrade stops the old process. The command is retried
+ * until it succeeds.
+ */
 final class UpgradeSnapshot implements Closeable {
     private static final String NAME = "snapshot";
 
