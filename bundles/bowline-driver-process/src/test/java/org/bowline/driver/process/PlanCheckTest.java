@@ -74,7 +74,7 @@ class PlanCheckTest {
                     """.formatted(Image.hostPlatform(), tcp.getLocalPort(), udp.getLocalPort())));
 
             assertThat(found.missing())
-                    .extracting(reason -> reason.code() + ": " + reason.detail().split(" at ")[0])
+                    .extracting(reason -> reason.code() + ": " + reason.detail().split(" on 127")[0])
                     .containsExactly(
                             "host-unfit: The provider requires linux/vax, but this host is " + Image.hostPlatform(),
                             "host-unfit: The program no-such-program is not on the agent's PATH",

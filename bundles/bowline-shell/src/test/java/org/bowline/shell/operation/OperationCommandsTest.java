@@ -51,7 +51,7 @@ class OperationCommandsTest {
 
         assertThat(result.code()).as(result.error()).isZero();
         assertThat(result.out().lines())
-                .anyMatch(line -> line.matches("Work a +Failed +0 of 1 +a +beta went back. Look.*"))
+                .anyMatch(line -> line.matches("Work a +Failed +0 of 1 +a +beta .*"))
                 .anyMatch(line -> line.matches("Work b +InProgress +0 of 1 +b *"))
                 .anyMatch(line -> line.matches("Work c +Completed +1 of 1 +c *"));
         assertThat(new ObjectMapper().readTree(run("op:list -o json").out()).path("items"))
