@@ -112,8 +112,7 @@ final class RemoteClient {
             actual = fingerprint(socket);
         }
         if (host.pin().isEmpty()) { // print this before sending the token, whatever the response
-            System.err.println(
-                    "bowline: first connection to " + host.url() + "; its SHA-256 fingerprint is " + actual);
+            System.err.println("bowline: first connection to " + host.url() + "; its SHA-256 fingerprint is " + actual);
         }
         HttpChannel channel = HttpChannel.open(socket, host.url(), token);
         socket.setSoTimeout(0); // a command may produce no output for a long time

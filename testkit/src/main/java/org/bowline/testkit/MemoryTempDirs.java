@@ -9,8 +9,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * Creates each {@code @TempDir} in {@code /dev/shm}, where creating and syncing files is very cheap. Falls back to the
- * default location if {@code /dev/shm} is mounted noexec or is too small, as it is in containers. See {@code
- * junit-platform.properties}.
+ * default location if {@code /dev/shm} is mounted noexec or is too small, as it is in containers. See
+ * {@code junit-platform.properties}.
  */
 public final class MemoryTempDirs implements TempDirFactory {
     private static final Path MEMORY = Path.of("/dev/shm");

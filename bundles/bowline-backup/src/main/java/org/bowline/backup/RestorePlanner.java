@@ -107,8 +107,7 @@ final class RestorePlanner {
         List<String> effects = new ArrayList<>();
         effects.add("The agent restarts with the key, users, settings and audit log of " + backup.name()
                 + ". This machine's own key, users, settings and audit log are deleted.");
-        effects.add(
-                "Passwords, API tokens and publisher keys that were valid at backup time become valid again.");
+        effects.add("Passwords, API tokens and publisher keys that were valid at backup time become valid again.");
         effects.add("This machine keeps its content and shares it when it is a leader. It also keeps its bowline.yaml;"
                 + " the one from the backup is saved as bowline.yaml.restored.");
         effects.add(inGroup(backup));

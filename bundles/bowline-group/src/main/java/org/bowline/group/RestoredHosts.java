@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prevents a host that was restored from a backup from voting under its old voter identity. It has lost its votes and
- * its log, so it cannot uphold the Raft safety guarantees. This applies to any restored host, as it may have become
- * a voter after its backup was taken. A voter with a damaged Raft directory rejoins in the same way.
+ * its log, so it cannot uphold the Raft safety guarantees. This applies to any restored host, as it may have become a
+ * voter after its backup was taken. A voter with a damaged Raft directory rejoins in the same way.
  *
  * <ol>
  *   <li>The host starts as a follower with the file {@code group/restored}, and reports a random request id.

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs takeovers on this host and follows those of other hosts, setting aside any unreplicated changes. {@link
- * TakeoverRules} decides what is allowed.
+ * Performs takeovers on this host and follows those of other hosts, setting aside any unreplicated changes.
+ * {@link TakeoverRules} decides what is allowed.
  */
 record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, MembershipHolder memberships) {
     private static final Logger LOG = LoggerFactory.getLogger(Takeovers.class);

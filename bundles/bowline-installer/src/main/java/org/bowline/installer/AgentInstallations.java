@@ -60,8 +60,8 @@ final class AgentInstallations {
     }
 
     /**
-     * Asks the launcher to start a trial run of the given installation after this JVM exits with {@link
-     * AgentProcess#RESTART_EXIT_CODE}.
+     * Asks the launcher to start a trial run of the given installation after this JVM exits with
+     * {@link AgentProcess#RESTART_EXIT_CODE}.
      */
     void requestTrial(String requestId, String home, Duration limit) {
         write(NEXT, "%s %s %d".formatted(requestId, home, limit.toSeconds()));

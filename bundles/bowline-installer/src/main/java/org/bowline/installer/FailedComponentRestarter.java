@@ -65,8 +65,7 @@ final class FailedComponentRestarter {
             return;
         }
         if (!reasons.isEmpty()) {
-            LOG.error(
-                    "Some components failed to start: {}. They will be restarted once the cause is fixed", reasons);
+            LOG.error("Some components failed to start: {}. They will be restarted once the cause is fixed", reasons);
             causes.keySet().forEach(name -> LOG.warn("{}: {}", name, karaf.causes(name)));
         } else {
             LOG.info("All previously failed components have recovered");

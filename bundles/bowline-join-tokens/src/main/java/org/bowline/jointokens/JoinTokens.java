@@ -38,9 +38,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Manages join tokens for unattended linking: a new host reads a token from its {@code bowline.yaml} and links
- * itself at startup. The replicated log stores each token's hash, expiry and remaining uses, so any leader can accept
- * it.
+ * Manages join tokens for unattended linking: a new host reads a token from its {@code bowline.yaml} and links itself
+ * at startup. The replicated log stores each token's hash, expiry and remaining uses, so any leader can accept it.
  *
  * <p>Expiry is based on the wall clock, the only clock that all leaders share and that survives a restart. A token is
  * not valid before its creation time, so a clock that is years behind cannot extend its lifetime.

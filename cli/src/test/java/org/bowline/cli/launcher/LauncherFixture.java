@@ -24,8 +24,8 @@ abstract class LauncherFixture {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /**
-     * The fake JVM. It waits for the launcher to write its process id, creates a populated Karaf cache,
-     * and appends its arguments to {@code starts}. It then acts on the next line of {@code steps}:
+     * The fake JVM. It waits for the launcher to write its process id, creates a populated Karaf cache, and appends its
+     * arguments to {@code starts}. It then acts on the next line of {@code steps}:
      *
      * <ul>
      *   <li>a number: exit with this code

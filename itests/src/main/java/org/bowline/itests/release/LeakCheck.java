@@ -30,8 +30,7 @@ public final class LeakCheck {
     private static final int WARM_UP = 3; // repetitions that are not measured
     private static final Duration ROLLOUT = Duration.ofMinutes(3);
     private static final int SETTLE_SECONDS = 45; // all pools stop their idle threads within 30 s
-    private static final int LOADER_TOLERANCE =
-            4; // some are freed late; a real leak retains one per repetition
+    private static final int LOADER_TOLERANCE = 4; // some are freed late; a real leak retains one per repetition
     private static final int CLASS_TOLERANCE =
             1000; // allows for late unloading, and for classes that the JDK generates for reflection
     private static final String LINK = "link";

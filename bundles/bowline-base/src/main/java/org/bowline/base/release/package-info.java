@@ -12,9 +12,9 @@
  *   <li>Two blocks of zeros, followed by nothing else.
  * </ol>
  *
- * {@link TarHeader} generates each header from the member's path and size. A path of more than 100 characters is
- * split at the first slash that leaves 100 or fewer, and the first part is stored in the {@code prefix} field. Contents
- * are padded with zeros to a multiple of 512 bytes.
+ * {@link TarHeader} generates each header from the member's path and size. A path of more than 100 characters is split
+ * at the first slash that leaves 100 or fewer, and the first part is stored in the {@code prefix} field. Contents are
+ * padded with zeros to a multiple of 512 bytes.
  *
  * <p>{@code repository/} contains a Maven repository with the jars and the feature repository that lists them. A
  * release with a {@code product} contains a complete agent under {@code home/}, and need not contain any features.

@@ -206,8 +206,8 @@ public final class RoleReconciler {
     }
 
     /**
-     * Whether this host is meant to bootstrap the cluster but has lost contact with the quorum. After {@link
-     * org.bowline.api.group.Group#LEADER_LOST_TIMEOUT}, the other nodes bootstrap a new cluster, and this host's
+     * Whether this host is meant to bootstrap the cluster but has lost contact with the quorum. After
+     * {@link org.bowline.api.group.Group#LEADER_LOST_TIMEOUT}, the other nodes bootstrap a new cluster, and this host's
      * cluster data is erased.
      */
     private static boolean isCutOff(Snapshot snapshot, Cluster cluster) {

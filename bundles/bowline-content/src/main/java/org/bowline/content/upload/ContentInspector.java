@@ -41,8 +41,7 @@ final class ContentInspector {
     /**
      * The result of inspecting a file.
      *
-     * @param note why an apparent image archive or provider is being treated as an ordinary file;
-     *     usually empty
+     * @param note why an apparent image archive or provider is being treated as an ordinary file; usually empty
      * @param decompressed the decompressed archive that replaces the uploaded file in the catalog, with this name and
      *     size
      */

@@ -34,9 +34,8 @@ record PhcHash(int memoryKiB, int passes, int lanes, byte[] salt, byte[] hash) {
                 || passes > MAX_PASSES
                 || memoryKiB < MIN_KIB_PER_LANE * lanes
                 || memoryKiB > MAX_MEMORY_KIB) {
-            throw new IllegalArgumentException(
-                    "invalid Argon2 cost m=%d,t=%d,p=%d".formatted(memoryKiB, passes, lanes)
-                            + "; memory must be between 8 KiB per lane and 64 MiB, with at most 10 passes and 4 lanes");
+            throw new IllegalArgumentException("invalid Argon2 cost m=%d,t=%d,p=%d".formatted(memoryKiB, passes, lanes)
+                    + "; memory must be between 8 KiB per lane and 64 MiB, with at most 10 passes and 4 lanes");
         }
     }
 

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Propagates a takeover. The new leader announces the takeover to every member that is not yet a follower. The former
- * leader polls its members, and steps down if it was offline and most members follow the new leader. Only {@link
- * #round} blocks on network I/O.
+ * leader polls its members, and steps down if it was offline and most members follow the new leader. Only
+ * {@link #round} blocks on network I/O.
  */
 public final class TakeoverAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverAnnouncer.class);

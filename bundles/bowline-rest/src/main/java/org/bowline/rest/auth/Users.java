@@ -184,8 +184,7 @@ final class Users {
     private void replace(String name, Actor actor, Function<User, Stream<User>> change) throws IOException {
         UserScope scope = scope(name);
         if (scope == UserScope.FILE) {
-            throw new RefusedException(
-                    Refusal.SETTING_IN_FILE, "The user " + name + " is defined in etc/bowline.yaml");
+            throw new RefusedException(Refusal.SETTING_IN_FILE, "The user " + name + " is defined in etc/bowline.yaml");
         }
         edit(scope, actor, now -> {
             if (!has(now, name)) {

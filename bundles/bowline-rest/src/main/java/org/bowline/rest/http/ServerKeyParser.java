@@ -82,8 +82,7 @@ public final class ServerKeyParser {
 
     private static void requireForServers(ServerKey parsed) throws GeneralSecurityException, RefusedException {
         if (parsed.names().isEmpty()) {
-            throw badCertificate(
-                    "The certificate has no subject alternative name. Reissue it with this host's names");
+            throw badCertificate("The certificate has no subject alternative name. Reissue it with this host's names");
         }
         List<String> purposes = parsed.certificate().getExtendedKeyUsage();
         boolean[] usage = parsed.certificate().getKeyUsage();

@@ -36,8 +36,7 @@ public final class ClusterRoles {
         if (!role.covers(needed)) {
             throw new RefusedException(
                     Refusal.FORBIDDEN,
-                    "%s requires the %s role, but your role is %s"
-                            .formatted(action, needed.label(), role.label()));
+                    "%s requires the %s role, but your role is %s".formatted(action, needed.label(), role.label()));
         }
     }
 

@@ -1,8 +1,8 @@
 package org.bowline.spi.shell;
 
 /**
- * A value that is coloured when shown in a terminal. {@link CommandOutput} strips control characters from the
- * value before it adds the colour, so a name from another host cannot inject escape sequences.
+ * A value that is coloured when shown in a terminal. {@link CommandOutput} strips control characters from the value
+ * before it adds the colour, so a name from another host cannot inject escape sequences.
  *
  * @param value any value that {@link CommandOutput#text} accepts
  * @param colour the escape sequence that selects the colour

@@ -25,8 +25,8 @@
  * Depend on {@code org.bowline:bowline-spi} and {@code org.apache.karaf.shell:org.apache.karaf.shell.core}, both with
  * the scope {@code provided}. Name the packages that contain commands or completers in the manifest, with the bnd
  * instruction {@code Karaf-Commands: com.example.hello}. The classes must be public, and have a public constructor
- * without parameters. Choose your own scope. Karaf registers the commands when the bundle starts, and removes them
- * when it stops. While modules are being replaced, a missing command fails with exit code 7 instead of 127.
+ * without parameters. Choose your own scope. Karaf registers the commands when the bundle starts, and removes them when
+ * it stops. While modules are being replaced, a missing command fails with exit code 7 instead of 127.
  *
  * <h2>Base classes</h2>
  *
@@ -51,8 +51,8 @@
  *   <li>Get services with {@code service(...)}, not with {@code @Reference}. Karaf would remove all commands of your
  *       bundle while a referenced service is unavailable.
  *   <li>Print only through {@link org.bowline.spi.shell.CommandOutput}, which removes control characters.
- *   <li>Access files only through {@code file}, {@code open} and {@code write}. They keep remote clients away from
- *       this host's files.
+ *   <li>Access files only through {@code file}, {@code open} and {@code write}. They keep remote clients away from this
+ *       host's files.
  *   <li>Declare the role of the equivalent REST route with {@link org.bowline.spi.shell.RequiresRole}, and check
  *       options that need a higher role with {@code require(...)}. A command that declares no role is admin-only.
  *   <li>Read secrets with {@code promptSecret}. Arguments are visible in the process list and in the history.

@@ -7,8 +7,7 @@ import java.util.stream.Stream;
 import org.bowline.base.yaml.YamlSection;
 
 /**
- * A role's host requirements. They are declarative, so a plan can check them without running the
- * provider.
+ * A role's host requirements. They are declarative, so a plan can check them without running the provider.
  *
  * @param programs the programs that must be on the {@code PATH}
  * @param ports the ports that must be free, such as {@code 80} or {@code 53/udp}
