@@ -13,7 +13,7 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 
-/** An in-memory content store that tests populate directly. */
+/** An in-memory content store that is populated directly by tests. */
 public final class MemoryContentStore implements ContentStore {
     private final Map<Digest, byte[]> contents = new ConcurrentHashMap<>();
 

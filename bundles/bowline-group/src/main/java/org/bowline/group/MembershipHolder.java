@@ -101,9 +101,8 @@ final class MembershipHolder implements Closeable {
     }
 
     /**
-     * Whether the stored group belongs to this host's key. After a key renewal, the group knows only the old key and no
-     * host is trusted, so the host starts from scratch. A removed host keeps its group until it learns that it was
-     * removed.
+     * Whether the stored group belongs to this host's key. After a key renewal, this host starts from scratch, because
+     * the group knows only its old key. A removed host keeps its group until it learns that it was removed.
      */
     private boolean belongsToThisHost(CurrentGroup current) {
         boolean ours = current.knows(self.id()) || connections.trustsAny(current.voters());

@@ -23,7 +23,7 @@ public @interface PeerLimits {
 
     @AttributeDefinition(
             name = "Maximum inbound channels from non-members",
-            description = "When the limit is reached, the address with the most channels loses one to the new channel.",
+            description = "When the limit is reached, a channel from the address with the most channels is closed.",
             min = "2")
     int stranger_channels() default 32;
 

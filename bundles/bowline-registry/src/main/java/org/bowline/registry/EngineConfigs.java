@@ -12,7 +12,7 @@ import org.bowline.registry.api.ImageRegistry.Mirror;
 /** Generates the configuration files that make container engines pull from this host's registry. */
 final class EngineConfigs {
 
-    private static final String MARK = "# Written by Bowline, which keeps this file as it is if you change it. ";
+    private static final String MARK = "# Written by Bowline. If you edit this file, Bowline will not overwrite it. ";
 
     private static final List<String> DEFAULT_REGISTRIES =
             List.of("docker.io", "ghcr.io", "quay.io", "registry.k8s.io");

@@ -57,7 +57,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
         if (headers.getValue("Fragment-Host") != null) {
             throw CliException.preconditionFailed(
                     file + " is a fragment. Fragments never become active, so hosts cannot check whether they work",
-                    "Move its contents into its host bundle");
+                    "Move the fragment's contents into the host bundle");
         }
         try {
             BundleJar bundle = new BundleJar(

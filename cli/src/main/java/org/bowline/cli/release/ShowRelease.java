@@ -25,7 +25,7 @@ final class ShowRelease implements OfflineCommand {
             Usage: bowline show [--publishers DIR] RELEASE       (or: bowline inspect)
             Shows the contents and signatures of a release, and verifies the digests of its files.
 
-              --publishers DIR   Also verify the signatures against the keys in DIR/*.pem. Exits with 5
+              --publishers DIR   Also verify the signatures against the keys in DIR/*.pem. Exits with code 5
                                  if none of these publishers signed the release.
             """;
     }

@@ -46,7 +46,7 @@ public final class LeakCheck {
         rollouts = new Rollouts(site.leader(), ROLLOUT);
     }
 
-    /** Repeats the operations named in the arguments. Exits with 1 if it finds a leak. */
+    /** Repeats the operations named in the arguments. Exits with code 1 if it finds a leak. */
     public static void main(String[] args) throws Exception {
         Path folder = Files.createTempDirectory("bowline-leaks-");
         System.out.println("logs in " + folder + "/*/log");

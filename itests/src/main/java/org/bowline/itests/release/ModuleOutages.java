@@ -75,7 +75,7 @@ public final class ModuleOutages {
         rollouts = new Rollouts(site.leader(), ROLLOUT);
     }
 
-    /** Runs the measurements and prints the results. Exits with 1 if a check failed. */
+    /** Runs the measurements and prints the results. Exits with code 1 if a check failed. */
     public static void main(String[] args) throws Exception {
         Path home = Path.of(System.getProperty("bowline.home"));
         Path folder = Files.createTempDirectory("bowline-outages-");

@@ -34,7 +34,7 @@ public final class ChunkBatch implements AutoCloseable {
         chunks.add(chunk);
     }
 
-    /** Returns the chunks that were stored and not yet removed by {@link #forget}. */
+    /** Returns the chunks that have been stored but not yet removed by {@link #forget}. */
     public synchronized List<Chunk> chunks() {
         return List.copyOf(chunks);
     }

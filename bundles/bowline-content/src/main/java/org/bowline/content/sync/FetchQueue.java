@@ -113,7 +113,7 @@ final class FetchQueue {
         return running.values().stream().filter(one -> !isTiny(one.item())).count();
     }
 
-    /** Takes the next batch from the queue. A batch's combined size stays within the limit for a tiny transfer. */
+    /** Takes the next batch from the queue. Its total size does not exceed the limit for tiny transfers. */
     private List<CatalogItem> nextTiny() {
         CatalogItem first = tiny.remove();
         List<CatalogItem> items = new ArrayList<>(List.of(first));

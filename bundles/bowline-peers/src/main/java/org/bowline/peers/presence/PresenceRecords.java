@@ -159,7 +159,7 @@ final class PresenceRecords {
         }
     }
 
-    /** Returns the records of the given members that are reachable. */
+    /** Returns the record of each reachable member in the given set. */
     Collection<PresenceRecord> reachable(Set<HostId> members) {
         return byId.values().stream()
                 .filter(record -> record.reachable && members.contains(record.id))

@@ -50,7 +50,7 @@ public final class GroupUsersWatcher {
     private Duration follow() {
         try {
             for (String name : access.users.followGroup()) {
-                String detail = "Kept this admin from the former group, because this host has no other admin";
+                String detail = "This group admin was retained because this host has no other admin";
                 records.record(AuditEvent.done(Actor.SYSTEM, "user.keep", name, detail));
             }
             return ReconcileLoop.IDLE;

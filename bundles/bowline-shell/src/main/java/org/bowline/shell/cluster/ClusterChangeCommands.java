@@ -157,7 +157,7 @@ public final class ClusterChangeCommands {
     @Command(
             scope = "cluster",
             name = "plan",
-            description = "Shows what cluster:create would do. Exits with 5 if a requirement is not met.")
+            description = "Shows what cluster:create would do. Exits with code 5 if a requirement is not met.")
     public static final class PlanClusterCommand extends CreateClusterCommand {
         @Override
         protected boolean isDryRun() {
@@ -235,7 +235,7 @@ public final class ClusterChangeCommands {
     @Command(
             scope = "cluster",
             name = "upgrade",
-            description = "Upgrades the cluster one node at a time. Exits with 9 if a node fails.")
+            description = "Upgrades the cluster one node at a time. Exits with code 9 if a node fails.")
     public static final class UpgradeClusterCommand extends ClusterChangeCommand {
         @Argument(name = "content", description = "The name or digest of a manifest or a provider.", multiValued = true)
         @Completion(Completers.Provider.class)

@@ -57,7 +57,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
             return BowlineCommand.OK;
         }
         out.progress(
-                "The cluster was deleted, but these hosts are unreachable and not Ready yet: %s."
+                "The cluster was deleted, but these hosts are unreachable and have not left it yet: %s."
                         + " They will leave the cluster when they reconnect.",
                 unreachable);
         return BowlineCommand.PARTIAL_FAILURE;

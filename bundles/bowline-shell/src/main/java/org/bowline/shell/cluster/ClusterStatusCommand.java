@@ -28,7 +28,7 @@ import org.bowline.spi.shell.UsageException;
 @Command(
         scope = "cluster",
         name = "status",
-        description = "Shows the cluster's nodes and the available hosts. Exits with 9 if a node is unreachable"
+        description = "Shows the cluster's nodes and the available hosts. Exits with code 9 if a node is unreachable"
                 + " or has failed.")
 public final class ClusterStatusCommand extends ListingCommand {
     /** A node of the cluster, or a host that could become one. */
@@ -48,7 +48,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    @Option(name = "--wait", description = "Seconds to wait for the nodes to settle. Exits with 8 on timeout.")
+    @Option(name = "--wait", description = "Seconds to wait for the nodes to settle. Exits with code 8 on timeout.")
     String wait = "0";
 
     @Override

@@ -10,7 +10,7 @@ import org.bowline.spi.shell.ConfirmedCommand;
 public abstract class WaitingCommand extends ConfirmedCommand {
     @Option(
             name = "--wait",
-            description = "Seconds to wait for the hosts. Exits with 8 on timeout, or 9 if a host fails.")
+            description = "Seconds to wait for the hosts. Exits with code 8 on timeout, or 9 if a host fails.")
     String wait = "0";
 
     /** Waits for the result, and returns the exit code. */

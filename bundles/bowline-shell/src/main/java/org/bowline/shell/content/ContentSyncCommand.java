@@ -35,7 +35,7 @@ public final class ContentSyncCommand extends ListingCommand {
     @Option(name = "--retry", description = "Retries failed transfers and quarantined content on this host.")
     boolean retry;
 
-    @Option(name = "--wait", description = "Seconds to wait for all hosts to sync. Exits with 8 on timeout.")
+    @Option(name = "--wait", description = "Seconds to wait for all hosts to sync. Exits with code 8 on timeout.")
     String wait = "0";
 
     @Override

@@ -134,14 +134,14 @@ public final class OperationCommands {
     @Command(
             scope = "op",
             name = "watch",
-            description = "Follows the progress of an operation. Exits with 4 if it no longer exists,"
+            description = "Follows the progress of an operation. Exits with code 4 if it no longer exists,"
                     + " 5 if it fails, 8 on timeout, or 9 if it is paused.")
     public static final class WatchOperationCommand extends BowlineCommand {
         @Argument(name = "operation", description = "The operation id from op:list.", multiValued = true)
         @Completion(Completers.OperationId.class)
         List<String> words;
 
-        @Option(name = "--wait", description = "Seconds to wait. Exits with 8 on timeout.")
+        @Option(name = "--wait", description = "Seconds to wait. Exits with code 8 on timeout.")
         String wait = "3600";
 
         /** Identifies a step. The title is not enough, because two hosts can have the same name. */

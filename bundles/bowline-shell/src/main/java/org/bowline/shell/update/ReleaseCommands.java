@@ -73,7 +73,7 @@ public final class ReleaseCommands {
     @Command(
             scope = "update",
             name = "check",
-            description = "Shows what rolling out a release would do. Exits with 5 if it would be refused.")
+            description = "Shows what rolling out a release would do. Exits with code 5 if it would be refused.")
     public static final class CheckCommand extends DetailCommand {
         @Argument(
                 name = "release",

@@ -56,7 +56,7 @@ public final class UpdateStatusCommand extends ListingCommand {
             .wide("since", row -> row.lane().map(HostRollout::since))
             .wide("id", Row::host);
 
-    @Option(name = "--wait", description = "Seconds to wait for the rollout to finish. Exits with 8 on timeout.")
+    @Option(name = "--wait", description = "Seconds to wait for the rollout to finish. Exits with code 8 on timeout.")
     String wait = "0";
 
     @Override

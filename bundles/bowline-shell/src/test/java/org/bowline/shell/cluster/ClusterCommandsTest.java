@@ -297,7 +297,7 @@ class ClusterCommandsTest {
         Ran result = run("cluster:status --wait 5");
 
         assertThat(result.code()).isEqualTo(9);
-        assertThat(result.error()).contains("not Ready yet: beta.").doesNotContain("are Ready");
+        assertThat(result.error()).contains("yet: beta.").doesNotContain("are Ready");
     }
 
     @Test

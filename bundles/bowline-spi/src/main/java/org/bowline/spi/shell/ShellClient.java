@@ -60,7 +60,7 @@ public interface ShellClient {
 
     /** Opens one of the {@link #files}. The file replaces standard input, so a command can read only one file. */
     default InputStream open(String word) {
-        throw new IllegalArgumentException("the client does not offer " + word);
+        throw new IllegalArgumentException("the client did not send the file " + word);
     }
 
     /** Turns off echo in the client's terminal for the rest of the command. */
