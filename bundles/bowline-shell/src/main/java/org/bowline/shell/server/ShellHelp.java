@@ -31,7 +31,7 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
             Map.entry("user", "Users and API tokens"),
             Map.entry("update", "Updates"),
             Map.entry("op", "Operations"),
-            Map.entry("host", "Backup and power"),
+            Map.entry("host", "This host"),
             Map.entry("diag", "Diagnostics"));
 
     private static final String USAGE = "Usage: help [COMMAND | TOPIC | --all]";
