@@ -2,11 +2,14 @@ package org.bowline.rest.http;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.SelectableChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.felix.http.jetty.ConnectorFactory;
+import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
@@ -16,6 +19,7 @@ import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -35,6 +39,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = {ConnectorFactory.class, JettyTuning.class})
 public final class JettyTuning implements ConnectorFactory {
     private static final int MIN_THREADS = 2;
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RELEASE_POLL = Duration.ofMillis(10);
 
@@ -120,7 +125,7 @@ public final class JettyTuning implements ConnectorFactory {
     private void redirectPlainHttp(ServerConnector old, SslConnectionFactory secure) {
         Server server = old.getServer();
         HttpConnectionFactory http = old.getConnectionFactory(HttpConnectionFactory.class);
-        LifeCycle.stop(old);
+        stop(old);
         server.removeConnector(old);
         http.getHttpConfiguration().addCustomizer(new HttpsRedirect(name -> ownNames.test(name)));
         var detector = new DetectorConnectionFactory(secure); // passes non-TLS traffic to the next factory in the list
@@ -132,6 +137,26 @@ public final class JettyTuning implements ConnectorFactory {
         bind(connector);
         server.addConnector(connector);
         LifeCycle.start(connector);
+    }
+
+    /**
+     * Stops a connector without leaving connections behind. If Jetty accepts a connection while the connector is
+     * stopping, it neither serves nor closes it, and the client waits forever.
+     */
+    static void stop(ServerConnector connector) {
+        connector.getSelectorManager().addEventListener(new SelectorManager.AcceptListener() {
+            @Override
+            public void onAccepting(SelectableChannel channel) {
+                IO.close(channel);
+            }
+        });
+        // Completes when the acceptor thread has exited and the open connections have closed.
+        connector
+                .shutdown()
+                .copy()
+                .completeOnTimeout(null, SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        LifeCycle.stop(connector);
     }
 
     /** The kernel releases the old socket only after the thread that was blocked in {@code accept} has woken up. */
