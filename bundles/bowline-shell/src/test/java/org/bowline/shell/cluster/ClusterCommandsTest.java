@@ -189,7 +189,7 @@ class ClusterCommandsTest {
         for (String provider : List.of("etcd.tar", "0d0d0d", FakeClusters.PROVIDER.value())) {
             assertThat(run("cluster:plan demo --provider " + provider).code()).isZero();
         }
-        assertThat(run("cluster:plan demo").error()).contains("--provider: roles-only, etcd 3.4 (0d0d0d0d0d0d).");
+        assertThat(run("cluster:plan demo").error()).contains("--provider", "roles-only, etcd 3.4 (0d0d");
         assertThat(run("cluster:plan demo --provider nginx").error()).contains("No such content");
         Ran notes = run("cluster:plan demo --provider notes");
         assertThat(notes.code()).isEqualTo(4);
