@@ -64,6 +64,7 @@ public final class CommandRunner {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         return TestServices.proxy(Pairing.class, (self, method, arguments) -> List.of(row));
     }

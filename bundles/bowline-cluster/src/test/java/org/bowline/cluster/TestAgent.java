@@ -193,6 +193,7 @@ final class TestAgent implements Closeable {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -61,7 +61,8 @@ public final class FakePairing implements Pairing {
                 Optional.empty(),
                 Optional.of(new HostRow.Moved(List.of("192.0.2.6"), List.of("192.0.2.7"), Instant.EPOCH)),
                 Optional.empty(),
-                Optional.of(new Reason(Refusal.HOST_REACHABLE, "The host is reachable")));
+                Optional.of(new Reason(Refusal.HOST_REACHABLE, "The host is reachable")),
+                Optional.empty());
     }
 
     /** Sets the time of last contact with this host. */
@@ -85,7 +86,8 @@ public final class FakePairing implements Pairing {
                         Optional.empty(),
                         previous.moved(),
                         previous.cannotUnlink(),
-                        previous.cannotForget()));
+                        previous.cannotForget(),
+                        Optional.empty()));
     }
 
     void end(Status status) {

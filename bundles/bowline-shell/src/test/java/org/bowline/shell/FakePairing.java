@@ -62,6 +62,7 @@ public final class FakePairing implements Pairing {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -83,7 +84,8 @@ public final class FakePairing implements Pairing {
                 Optional.empty(),
                 row.moved(),
                 row.cannotUnlink(),
-                row.cannotForget());
+                row.cannotForget(),
+                Optional.empty());
     }
 
     /** Returns a copy of the row, modified to show that the host has moved from the given address. */
@@ -104,7 +106,8 @@ public final class FakePairing implements Pairing {
                 Optional.empty(),
                 Optional.of(new HostRow.Moved(List.of(from), row.addresses(), Instant.parse("2026-11-24T09:00:00Z"))),
                 Optional.empty(),
-                Optional.of(new Reason(Refusal.HOST_REACHABLE, row.name() + " answers.")));
+                Optional.of(new Reason(Refusal.HOST_REACHABLE, row.name() + " answers.")),
+                Optional.empty());
     }
 
     @Override

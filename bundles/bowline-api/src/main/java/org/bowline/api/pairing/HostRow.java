@@ -53,44 +53,6 @@ public record HostRow(
         addresses = List.copyOf(addresses);
     }
 
-    /** Creates a row for a host whose resources are unknown. */
-    public HostRow(
-            HostId id,
-            String name,
-            List<String> addresses,
-            int uiPort,
-            boolean leader,
-            Optional<String> role,
-            Status status,
-            Cell content,
-            Cell health,
-            String version,
-            Optional<Instant> lastContact,
-            boolean self,
-            Optional<ClockDifference> clock,
-            Optional<Moved> moved,
-            Optional<Reason> cannotUnlink,
-            Optional<Reason> cannotForget) {
-        this(
-                id,
-                name,
-                addresses,
-                uiPort,
-                leader,
-                role,
-                status,
-                content,
-                health,
-                version,
-                lastContact,
-                self,
-                clock,
-                moved,
-                cannotUnlink,
-                cannotForget,
-                Optional.empty());
-    }
-
     /**
      * A change of a host's addresses. Hosts are identified by their keys, so the host remains trusted.
      *

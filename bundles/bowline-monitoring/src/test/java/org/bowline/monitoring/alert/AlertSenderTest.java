@@ -129,6 +129,7 @@ class AlertSenderTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())));
     }
 
