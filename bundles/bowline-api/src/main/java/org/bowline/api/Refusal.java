@@ -179,6 +179,11 @@ public enum Refusal implements RefusalType {
             2,
             "The image archive is not valid",
             "Save the images again, for example with podman save --format oci-archive, and upload that file."),
+    KUBERNETES_BUNDLE_INVALID(
+            400,
+            2,
+            "The Kubernetes bundle is not valid",
+            "Copy the file again, or rebuild it with bowline pack kubernetes VERSION, and upload it."),
     IMAGES_TOO_MANY(
             413,
             2,

@@ -11,6 +11,9 @@ public enum Kind {
     /** A provider, which describes what a cluster runs. */
     @JsonProperty("provider")
     PROVIDER,
+    /** A Kubernetes bundle: the programs and images that a cluster needs. */
+    @JsonProperty("kubernetes")
+    KUBERNETES,
     /** Container images. */
     @JsonProperty("image")
     IMAGE,

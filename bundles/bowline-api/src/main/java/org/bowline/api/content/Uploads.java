@@ -52,8 +52,8 @@ public interface Uploads {
      * @return the new item, or the existing item if one has the same digest and name. A compressed image archive is
      *     stored decompressed, so its name, size and digest differ from those of the upload
      * @throws org.bowline.api.RefusedException {@code UPLOAD_TRUNCATED} (the upload can be resumed),
-     *     {@code CHECKSUM_MISMATCH} or {@code IMAGE_INVALID} (the upload is discarded), or if the group refuses the
-     *     commit
+     *     {@code CHECKSUM_MISMATCH}, {@code IMAGE_INVALID} or {@code KUBERNETES_BUNDLE_INVALID} (the upload is
+     *     discarded), or if the group refuses the commit
      */
     CatalogItem finish(String id, Optional<Digest> expected) throws IOException;
 

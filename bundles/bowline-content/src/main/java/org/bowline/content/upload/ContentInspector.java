@@ -14,6 +14,7 @@ import org.bowline.base.archive.TarReader;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.image.ImageArchive;
 import org.bowline.content.image.ImageDetector;
+import org.bowline.content.image.KubernetesBundle;
 import org.bowline.content.image.LimitedInput;
 import org.bowline.content.image.OuterCompression;
 import org.bowline.content.store.DiskContentStore;
@@ -63,8 +64,8 @@ final class ContentInspector {
      *
      * @param digest the digest of the file, which is quarantined if it crashes the agent
      * @param target receives the decompressed archive if the file is a compressed image archive
-     * @throws RefusedException {@code IMAGE_INVALID}, {@code STORE_FULL}, or a refusal from
-     *     {@link DiskContentStore#parse}
+     * @throws RefusedException {@code IMAGE_INVALID}, {@code KUBERNETES_BUNDLE_INVALID}, {@code STORE_FULL}, or a
+     *     refusal from {@link DiskContentStore#parse}
      */
     synchronized Identified inspect(
             Digest digest, String name, long size, ImageArchive.Source bytes, FolderUpload target) throws IOException {
@@ -82,15 +83,16 @@ final class ContentInspector {
         try (InputStream in = bytes.open(0)) {
             head = in.readNBytes(FileTypeDetector.LENGTH);
         }
+        if (FileTypeDetector.isKubernetesBundle(head)) {
+            return index(name, head, size, bytes, target);
+        }
         Optional<String> layout = findLayout(name, head, size, bytes);
         if (layout.isEmpty()) {
             return Identified.withoutImages(name, size, Kind.FILE, providerNote(head, bytes));
         }
         String reason = name + " contains image layout files, but no index.json or manifest.json that lists an image";
         try {
-            Identified found = OuterCompression.isCompressed(head)
-                    ? decompress(name, head, size, bytes, target)
-                    : verify(name, size, bytes, Optional.empty());
+            Identified found = index(name, head, size, bytes, target);
             if (!found.images().isEmpty()) {
                 return found;
             }
@@ -166,21 +168,31 @@ final class ContentInspector {
         return MIN_DECOMPRESSED + OuterCompression.MAX_RATIO * size;
     }
 
-    /** Stores a decompressed copy, because layers cannot be served from the middle of a compressed file. */
-    private static Identified decompress(
-            String name, byte[] head, long size, ImageArchive.Source bytes, FolderUpload target) throws IOException {
+    /**
+     * Verifies and lists the images. Stores a decompressed copy of a compressed archive, because layers cannot be
+     * served from the middle of a compressed file.
+     */
+    private static Identified index(String name, byte[] head, long size, ImageArchive.Source bytes, FolderUpload target)
+            throws IOException {
+        if (!OuterCompression.isCompressed(head)) {
+            return verify(name, head, size, bytes, Optional.empty());
+        }
         String plainName = OuterCompression.plainName(name);
         FolderUpload.File file;
         try (InputStream in = bytes.open(0);
                 InputStream plain = OuterCompression.open(name, head, in, maxDecompressed(size))) {
             file = target.addDecompressed(ContentSlice.isName(plainName) ? plainName : name, plain);
         }
-        return verify(file.name(), file.manifest().size(), at -> target.open(file, at), Optional.of(file));
+        return verify(file.name(), head, file.manifest().size(), at -> target.open(file, at), Optional.of(file));
     }
 
     private static Identified verify(
-            String name, long size, ImageArchive.Source bytes, Optional<FolderUpload.File> decompressed)
+            String name, byte[] head, long size, ImageArchive.Source bytes, Optional<FolderUpload.File> decompressed)
             throws IOException {
+        if (FileTypeDetector.isKubernetesBundle(head)) {
+            List<Image> images = KubernetesBundle.verify(name, size, bytes);
+            return new Identified(name, size, Kind.KUBERNETES, images, "", decompressed);
+        }
         List<Image> images = ImageArchive.verify(name, size, bytes);
         boolean runnable = images.stream().anyMatch(image -> !image.platforms().isEmpty());
         return new Identified(name, size, runnable ? Kind.IMAGE : Kind.ARTIFACT, images, "", decompressed);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Kind;
 import org.bowline.base.archive.TarReader;
+import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.content.image.OuterCompression;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,11 @@ final class FileTypeDetector {
             case "provider.yaml" -> Kind.PROVIDER;
             default -> Kind.IMAGE;
         };
+    }
+
+    /** Returns whether a tar archive, which may be compressed, begins like a Kubernetes bundle. */
+    static boolean isKubernetesBundle(byte[] head) {
+        return firstMember(OuterCompression.peek(head, PEEKED)).equals(Optional.of(KubernetesManifest.FILE));
     }
 
     private static Optional<String> firstMember(byte[] head) {

@@ -1,0 +1,5 @@
+/** The format of the Kubernetes bundle, which {@code bowline pack kubernetes} writes and the agent reads. */
+@NullMarked
+package org.bowline.base.kubernetes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,47 @@
+package org.bowline.content.image;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Image;
+import org.bowline.base.kubernetes.KubernetesManifest;
+
+/** Checks an uploaded Kubernetes bundle, so that a damaged one is refused before a cluster depends on it. */
+public final class KubernetesBundle {
+    private KubernetesBundle() {}
+
+    /**
+     * Verifies the hashes of all programs and images. Blocks on disk I/O.
+     *
+     * @return the bundle's images
+     * @throws RefusedException {@code KUBERNETES_BUNDLE_INVALID}
+     */
+    public static List<Image> verify(String name, long size, ImageArchive.Source source) throws IOException {
+        KubernetesManifest manifest;
+        try (InputStream in = new LimitedInput(source.open(0), size)) {
+            manifest = KubernetesManifest.verify(in, problem -> invalid(name + " " + problem));
+        }
+        List<Image> images;
+        try {
+            images = ImageArchive.verify(name, size, source);
+        } catch (RefusedException e) {
+            throw e.refusal() == Refusal.IMAGE_INVALID ? invalid(e.detail()) : e;
+        }
+        String platform = "linux/" + manifest.architecture();
+        for (String required : List.of(manifest.pauseImage(), manifest.dnsImage())) {
+            if (images.stream()
+                    .filter(image -> image.names().contains(required))
+                    .flatMap(image -> image.platforms().stream())
+                    .noneMatch(found -> found.startsWith(platform))) { // a variant may follow
+                throw invalid(name + " does not contain the image " + required + " for " + platform);
+            }
+        }
+        return images;
+    }
+
+    private static RefusedException invalid(String detail) {
+        return new RefusedException(Refusal.KUBERNETES_BUNDLE_INVALID, detail);
+    }
+}
