@@ -14,6 +14,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Details;
@@ -39,6 +40,11 @@ public final class FakeClusters implements Clusters {
 
     /** A provider whose programs a cluster can run. */
     public static final Digest PROVIDER = new Digest("sha256:" + "0d".repeat(32));
+
+    /** The parameters of {@link #PROVIDER}. */
+    public static final List<ClusterParameter> PARAMETERS = List.of(
+            new ClusterParameter("range", "Address range", "The addresses to assign.", false, "10.1.0.0/16", false),
+            new ClusterParameter("verbose", "Verbose log", "Logs every request.", true, "false", true));
 
     private static final Digest BROKEN = new Digest("sha256:" + "0e".repeat(32));
 
@@ -88,9 +94,12 @@ public final class FakeClusters implements Clusters {
                 now,
                 free,
                 List.of(
-                        new ClusterView.ProviderOption("roles-only", Optional.empty(), "Roles only", Optional.empty()),
-                        new ClusterView.ProviderOption("programs", Optional.of(PROVIDER), "etcd 3.4", Optional.empty()),
-                        new ClusterView.ProviderOption("programs", Optional.of(BROKEN), "broken", Optional.of(broken))),
+                        new ClusterView.ProviderOption(
+                                "roles-only", Optional.empty(), "Roles only", Optional.empty(), List.of()),
+                        new ClusterView.ProviderOption(
+                                "programs", Optional.of(PROVIDER), "etcd 3.4", Optional.empty(), PARAMETERS),
+                        new ClusterView.ProviderOption(
+                                "programs", Optional.of(BROKEN), "broken", Optional.of(broken), List.of())),
                 now.map(in -> new Reason(Refusal.CLUSTER_EXISTS, in.name() + " already exists.")),
                 now.isEmpty() ? Optional.of(none) : Optional.empty(),
                 now.isEmpty() ? Optional.of(none) : Optional.empty());
@@ -180,7 +189,10 @@ public final class FakeClusters implements Clusters {
                 ALPHA,
                 Instant.parse("2026-11-25T04:30:00Z"),
                 "",
-                nodes);
+                nodes,
+                change.parameters(),
+                change.content().isPresent() ? PARAMETERS : List.of(),
+                true);
     }
 
     private static ClusterView.Node node(HostId host, NodeRole role) {
@@ -216,7 +228,10 @@ public final class FakeClusters implements Clusters {
                 was.by(),
                 was.since(),
                 was.warning(),
-                nodes);
+                nodes,
+                was.parameters(),
+                was.parameterDefinitions(),
+                was.hasCredentials());
     }
 
     private static ClusterView.Node with(ClusterView.Node was, NodeState state, String reason) {
@@ -236,8 +251,8 @@ public final class FakeClusters implements Clusters {
 
     /** The cursor is the number of lines already returned. */
     @Override
-    public LogPage logs(HostId node, int lines, String after) {
-        List<String> all = List.copyOf(log);
+    public LogPage logs(HostId node, String component, int lines, String after) {
+        List<String> all = component.isEmpty() ? List.copyOf(log) : List.of("output of " + component);
         int from = Math.max(all.size() - lines, after.isEmpty() ? 0 : Integer.parseInt(after));
         return new LogPage(all.subList(from, all.size()), Integer.toString(all.size()));
     }

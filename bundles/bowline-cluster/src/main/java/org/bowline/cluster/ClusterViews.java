@@ -14,18 +14,24 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Candidate;
 import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.ClusterView.NodeState;
-import org.bowline.api.cluster.ClusterView.ProviderOption;
+import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
+import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.leader.ClusterHosts;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.PlanTexts;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Builds the views of the cluster from one snapshot. */
-record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts hosts) {
-    ClusterView all(List<ProviderOption> providers) {
+record ClusterViews(
+        Snapshot snapshot,
+        ClusterChangeChecks checks,
+        ClusterHosts hosts,
+        WorkloadChoices choices,
+        RoleDrivers drivers) {
+    ClusterView all() {
         return new ClusterView(
                 snapshot.cluster().map(this::running),
                 snapshot.view().members().stream()
@@ -33,7 +39,7 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
                         .map(this::candidate)
                         .sorted(Comparator.comparing(Candidate::name))
                         .toList(),
-                providers,
+                choices.known(),
                 checks.toCreate(),
                 checks.toChange(),
                 checks.toDelete());
@@ -62,7 +68,12 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
                 cluster.by(),
                 cluster.since(),
                 cluster.phase() == Phase.DELETING ? "" : PlanTexts.warning(cluster),
-                nodes);
+                nodes,
+                cluster.parameters(),
+                choices.parameters(cluster.provider().driver()),
+                drivers.find(cluster.provider().driver())
+                        .filter(RoleDriver::hasCredentials)
+                        .isPresent());
     }
 
     private static ClusterView.State state(Cluster cluster, List<ClusterView.Node> nodes) {
@@ -81,7 +92,7 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
     }
 
     private ClusterView.Node node(Cluster cluster, Node node) {
-        Optional<RoleState> role = hosts.role(cluster, node);
+        Optional<RoleState> role = hosts.role(cluster, node).filter(last -> hosts.reachable(node.host()));
         NodeState state = state(cluster, node, role);
         Reason unreachable = new Reason(Refusal.PEER_UNREACHABLE, "The node is unreachable");
         boolean isUnreachable = state == NodeState.AWAY;
@@ -92,7 +103,7 @@ record ClusterViews(Snapshot snapshot, ClusterChangeChecks checks, ClusterHosts 
                 snapshot.address(node.host()),
                 node.role(),
                 state,
-                isUnreachable ? unreachable.detail() : reason,
+                isUnreachable ? unreachable.detail() + (reason.isEmpty() ? "" : ". " + reason) : reason,
                 isUnreachable ? unreachable.fix() : role.map(RoleState::fix).orElse(""),
                 role.map(RoleState::facts).orElse(Map.of()),
                 Optional.of(cluster.providerOf(node.host()))

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -227,7 +228,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private ClusterView view(Snapshot snapshot) {
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
         ClusterHosts reports = new ClusterHosts(snapshot.view().self(), presence.reports());
-        return new ClusterViews(snapshot, checks, reports).all(choices.known());
+        return new ClusterViews(snapshot, checks, reports, choices, availableDrivers).all();
     }
 
     @Override
@@ -282,6 +283,9 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         if (change instanceof ClusterChange.Upgrade || change instanceof ClusterChange.Rollback) {
             return next.name() + " switches to " + next.provider().title();
         }
+        if (change instanceof ClusterChange.Configure) {
+            return next.name() + ": " + new TreeMap<>(next.parameters());
+        }
         if (change instanceof ClusterChange.Restart restart) {
             return view.name(restart.node()) + " restarts "
                     + next.providerOf(restart.node()).title();
@@ -296,8 +300,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     @Override
-    public LogPage logs(HostId node, int lines, String after) throws IOException {
-        return queries.logs(slices.snapshot(), node, lines, after);
+    public LogPage logs(HostId node, String component, int lines, String after) throws IOException {
+        return queries.logs(slices.snapshot(), node, component, lines, after);
     }
 
     @Override

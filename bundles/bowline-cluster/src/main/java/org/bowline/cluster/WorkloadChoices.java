@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterView.ProviderOption;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.content.CatalogItem;
@@ -44,6 +45,7 @@ final class WorkloadChoices {
     private Map<Key, Inspection> inspected = Map.of();
     private Duration budget = Duration.ZERO; // time remaining in the current refresh
     private volatile List<ProviderOption> known = List.of();
+    private volatile Map<String, List<ClusterParameter>> parameters = Map.of(); // by driver name
     private volatile boolean incomplete;
     private volatile boolean requested;
 
@@ -62,6 +64,11 @@ final class WorkloadChoices {
         return known;
     }
 
+    /** Returns the parameters of a driver as of the last {@link #refresh}; empty if the driver was unavailable. */
+    List<ClusterParameter> parameters(String driver) {
+        return parameters.getOrDefault(driver, List.of());
+    }
+
     /** Asks the next {@link #refresh} to inspect content, and returns whether any content still needs inspecting. */
     boolean request() {
         requested = true;
@@ -74,7 +81,9 @@ final class WorkloadChoices {
         requested = false;
         List<ProviderOption> choices = new ArrayList<>();
         List<RoleDriver> withContent = new ArrayList<>();
+        Map<String, List<ClusterParameter>> definitions = new HashMap<>();
         for (RoleDriver driver : drivers.get()) {
+            definitions.put(driver.name(), driver.parameters());
             ProviderOption withoutContent = choice(driver, Optional.empty(), "");
             if (withoutContent.unfit().isEmpty()) {
                 choices.add(withoutContent);
@@ -96,7 +105,10 @@ final class WorkloadChoices {
         }
         inspected = results;
         incomplete = !results.values().stream().allMatch(Inspection::complete);
-        boolean changed = !known.equals(choices);
+        choices.replaceAll(choice -> new ProviderOption(
+                choice.driver(), choice.content(), choice.title(), choice.unfit(), definitions.get(choice.driver())));
+        boolean changed = !known.equals(choices) || !parameters.equals(definitions);
+        parameters = definitions;
         known = List.copyOf(choices);
         return changed;
     }
@@ -104,7 +116,9 @@ final class WorkloadChoices {
     private Inspection inspect(Key key, String name) {
         Optional<Digest> content = Optional.of(key.content());
         Inspection before = inspected.getOrDefault(
-                key, new Inspection(new ProviderOption(key.driver().name(), content, name, Optional.empty()), false));
+                key,
+                new Inspection(
+                        new ProviderOption(key.driver().name(), content, name, Optional.empty(), List.of()), false));
         if (before.complete() || budget.compareTo(Duration.ZERO) <= 0) {
             return before;
         }
@@ -118,13 +132,13 @@ final class WorkloadChoices {
 
     private static ProviderOption choice(RoleDriver driver, Optional<Digest> content, String name) {
         try {
-            return new ProviderOption(driver.name(), content, driver.inspect(content), Optional.empty());
+            return new ProviderOption(driver.name(), content, driver.inspect(content), Optional.empty(), List.of());
         } catch (RefusedException e) {
-            return new ProviderOption(driver.name(), content, name, Optional.of(e.reason()));
+            return new ProviderOption(driver.name(), content, name, Optional.of(e.reason()), List.of());
         } catch (IOException e) {
             LOG.warn("Cannot read content item {}", name, e);
             Reason unfit = new Reason(Refusal.CONTENT_NOT_HERE, name + " cannot be read at the moment");
-            return new ProviderOption(driver.name(), content, name, Optional.of(unfit));
+            return new ProviderOption(driver.name(), content, name, Optional.of(unfit), List.of());
         }
     }
 }

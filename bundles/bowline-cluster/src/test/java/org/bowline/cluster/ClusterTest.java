@@ -61,7 +61,8 @@ class ClusterTest extends FiveHosts {
         a.content.put(c.id(), new HostRow.Cell("syncing", 10, "10 % of x", ""));
 
         ClusterPlan plan = a.clusters()
-                .plan(new ClusterChange.Create("Edge!", FakeDriver.NAME, Optional.empty(), fleet.roles("a c", "")));
+                .plan(new ClusterChange.Create(
+                        "Edge!", FakeDriver.NAME, Optional.empty(), fleet.roles("a c", ""), Map.of()));
 
         assertThat(plan.missing())
                 .extracting(missing -> missing.reason().refusal())
@@ -214,8 +215,8 @@ class ClusterTest extends FiveHosts {
 
         refused(
                 Refusal.CONTENT_UNKNOWN,
-                () -> a.change(
-                        new ClusterChange.Create("edge", FakeDriver.NAME, Optional.of(content), fleet.roles("a", ""))));
+                () -> a.change(new ClusterChange.Create(
+                        "edge", FakeDriver.NAME, Optional.of(content), fleet.roles("a", ""), Map.of())));
         assertThat(a.view().cluster()).isEmpty();
     }
 

@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,7 +46,8 @@ class ClusterUpgradeTest extends FiveHosts {
                     TestAgent.ADMIN,
                     a.group.slice("content", JsonNode.class).put(version.value(), TextNode.valueOf("listed"))));
         }
-        a.change(new ClusterChange.Create("edge", FakeDriver.NAME, Optional.of(ONE), fleet.roles("a b c", "d")));
+        a.change(new ClusterChange.Create(
+                "edge", FakeDriver.NAME, Optional.of(ONE), fleet.roles("a b c", "d"), Map.of()));
         fleet.awaitRunning("a b c", "d");
     }
 
@@ -212,13 +214,13 @@ class ClusterUpgradeTest extends FiveHosts {
 
     @Test
     void onlyControlPlaneNodesCanInspectOtherNodes() throws IOException {
-        assertThat(b.clusters().logs(d.id(), 7, "x")).isEqualTo(new LogPage(List.of("d wrote 7"), "x+"));
-        assertThat(d.clusters().logs(d.id(), 5000, "").lines()).containsExactly("d wrote 1000");
+        assertThat(b.clusters().logs(d.id(), "", 7, "x")).isEqualTo(new LogPage(List.of("d wrote 7"), "x+"));
+        assertThat(d.clusters().logs(d.id(), "", 5000, "").lines()).containsExactly("d wrote 1000");
         assertThat(b.clusters().credentials(c.id(), TestAgent.ADMIN)).containsEntry("key", "of c");
         assertThat(b.audit.events()).anyMatch(event -> event.action().equals("cluster.credentials"));
 
-        refused(Refusal.USE_THE_LEADER, () -> d.clusters().logs(a.id(), 1, ""));
-        refused(Refusal.HOST_UNKNOWN, () -> a.clusters().logs(e.id(), 1, ""));
+        refused(Refusal.USE_THE_LEADER, () -> d.clusters().logs(a.id(), "", 1, ""));
+        refused(Refusal.HOST_UNKNOWN, () -> a.clusters().logs(e.id(), "", 1, ""));
         assertThatIOException().as("a worker that bypasses its own check").isThrownBy(() -> {
             try (Channel channel = d.peers().open(a.id(), "node/1")) {
                 channel.output().write(Fuzz.framed("{\"driver\":\"fake\"}".getBytes(StandardCharsets.UTF_8)));

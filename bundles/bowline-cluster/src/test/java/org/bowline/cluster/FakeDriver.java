@@ -61,7 +61,7 @@ final class FakeDriver implements RoleDriver {
     }
 
     @Override
-    public LogPage logs(int lines, String after) {
+    public LogPage logs(String component, int lines, String after) {
         return new LogPage(List.of(running.orElseThrow().self().name() + " \u001B[31mwrote " + lines), after + "+");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.group.Change;
@@ -30,8 +31,8 @@ class SharedAddressTest extends FiveHosts {
     }
 
     private List<String> warnings(String controlPlane) throws IOException {
-        ClusterChange create =
-                new ClusterChange.Create("edge", FakeDriver.NAME, Optional.empty(), fleet.roles(controlPlane, ""));
+        ClusterChange create = new ClusterChange.Create(
+                "edge", FakeDriver.NAME, Optional.empty(), fleet.roles(controlPlane, ""), Map.of());
         return a.clusters().plan(create).warnings();
     }
 

@@ -151,7 +151,7 @@ final class TestAgent implements Closeable {
     }
 
     void create(Map<HostId, NodeRole> nodes) throws IOException {
-        change(new ClusterChange.Create("edge", FakeDriver.NAME, Optional.empty(), nodes));
+        change(new ClusterChange.Create("edge", FakeDriver.NAME, Optional.empty(), nodes, Map.of()));
     }
 
     /** Schedules the action to run during the planning phase of the calling thread's next change. */

@@ -71,6 +71,8 @@ class ClusterUseTest {
                         host == a,
                         Cluster.Stage.JOINED,
                         "",
+                        0,
+                        "node",
                         0))
                 .toList();
         Cluster cluster = new Cluster(
@@ -82,7 +84,8 @@ class ClusterUseTest {
                 "",
                 Instant.EPOCH,
                 nodes,
-                UpgradeProgress.NONE);
+                UpgradeProgress.NONE,
+                Map.of());
         by.group.commit(Commit.of(
                 TestAgent.OPERATOR, by.group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, cluster)));
     }

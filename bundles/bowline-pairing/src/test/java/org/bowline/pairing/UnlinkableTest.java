@@ -68,8 +68,9 @@ class UnlinkableTest {
                 Cluster.Phase.RUNNING,
                 "",
                 Instant.EPOCH,
-                List.of(new Node(a.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "", 0)),
-                UpgradeProgress.NONE);
+                List.of(new Node(a.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "", 0, "node", 0)),
+                UpgradeProgress.NONE,
+                Map.of());
         a.group.commit(Commit.of(
                 TestAgent.OPERATOR, a.group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, cluster)));
         a.pairing().leaderRound();

@@ -42,7 +42,14 @@ public final class ClusterRoutes implements Routes, EventSource {
 
     private record Credentials(Map<String, String> credentials) {}
 
-    private record CreateRequest(String name, String driver, Optional<String> content, List<NodeRequest> nodes) {}
+    private record CreateRequest(
+            String name,
+            String driver,
+            Optional<String> content,
+            List<NodeRequest> nodes,
+            Optional<Map<String, String>> parameters) {}
+
+    private record ConfigureRequest(Map<String, String> parameters) {}
 
     /**
      * A node in a request body.
@@ -105,6 +112,8 @@ public final class ClusterRoutes implements Routes, EventSource {
                                 "Creates the cluster from hosts that are Ready and Synced." + ROLE_NOTE,
                                 this::create)
                         .withBody(CreateRequest.class),
+                change("PATCH", "/cluster", Role.DEPLOYER, "Changes parameters of the cluster.", this::configure)
+                        .withBody(ConfigureRequest.class),
                 change(
                         "DELETE",
                         "/cluster",
@@ -142,6 +151,8 @@ public final class ClusterRoutes implements Routes, EventSource {
                 change("POST", "/cluster/nodes/{id}/restart", Role.OPERATOR, "Restarts a node.", this::restart),
                 Route.of("GET", "/cluster/nodes/{id}/logs", Role.OPERATOR, this::logs)
                         .describedAs("Shows the output of a node's programs.")
+                        .withQuery(
+                                "component", "The program to show, such as kubelet. The default depends on the driver.")
                         .withQuery("lines", "The number of lines, up to 1000. Defaults to 100.")
                         .withQuery("after", "The cursor from an earlier response. Use it to follow the log.")
                         .returns(LogPage.class),
@@ -182,7 +193,21 @@ public final class ClusterRoutes implements Routes, EventSource {
         Optional<Digest> content = request.content().isEmpty()
                 ? Optional.empty()
                 : Optional.of(ContentRoutes.digest(request.content().get()));
-        submit(exchange, new ClusterChange.Create(request.name(), request.driver(), content, nodes));
+        submit(
+                exchange,
+                new ClusterChange.Create(
+                        request.name(),
+                        request.driver(),
+                        content,
+                        nodes,
+                        request.parameters().orElse(Map.of())));
+    }
+
+    private void configure(Exchange exchange) throws IOException {
+        submit(
+                exchange,
+                new ClusterChange.Configure(
+                        exchange.body(ConfigureRequest.class).parameters()));
     }
 
     private void add(Exchange exchange) throws IOException {
@@ -215,7 +240,10 @@ public final class ClusterRoutes implements Routes, EventSource {
     private void logs(Exchange exchange) throws IOException {
         int lines = exchange.number("lines", 100, LogPage.MAX_LINES);
         exchange.respond(clusters.logs(
-                exchange.host("id"), lines, exchange.query("after").orElse("")));
+                exchange.host("id"),
+                exchange.query("component").orElse(""),
+                lines,
+                exchange.query("after").orElse("")));
     }
 
     private void credentials(Exchange exchange) throws IOException {

@@ -42,7 +42,8 @@ class ClusterTest {
             "demo",
             "roles-only",
             Optional.empty(),
-            Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE, FakeClusters.BETA, NodeRole.WORKER));
+            Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE, FakeClusters.BETA, NodeRole.WORKER),
+            Map.of());
 
     @TempDir
     Path data;

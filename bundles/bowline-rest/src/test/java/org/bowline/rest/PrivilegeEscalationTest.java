@@ -122,7 +122,7 @@ class PrivilegeEscalationTest {
 
     private void create(String driver, NodeRole beta) throws Exception {
         Map<HostId, NodeRole> nodes = Map.of(ALPHA, NodeRole.CONTROL_PLANE, BETA, beta);
-        api.clusters.change(new ClusterChange.Create("demo", driver, Optional.empty(), nodes), Actor.SYSTEM);
+        api.clusters.change(new ClusterChange.Create("demo", driver, Optional.empty(), nodes, Map.of()), Actor.SYSTEM);
     }
 
     /**

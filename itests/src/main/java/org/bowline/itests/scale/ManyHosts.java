@@ -144,7 +144,8 @@ final class ManyHosts implements AutoCloseable {
         Clusters clusters = leader.service(Clusters.class);
         leader.call(() -> {
             clusters.change(
-                    new ClusterChange.Create("many", "roles-only", Optional.empty(), roles), InProcessAgent.OPERATOR);
+                    new ClusterChange.Create("many", "roles-only", Optional.empty(), roles, Map.of()),
+                    InProcessAgent.OPERATOR);
             return roles;
         });
         Site.await(

@@ -58,11 +58,13 @@ final class RoleHosts implements AutoCloseable {
                 new HostId(IDS.substring(number, number + 1).repeat(HostId.LENGTH)),
                 "edge-" + number,
                 network + number,
-                role);
+                role,
+                0);
         Path data = Files.createDirectories(folder.resolve(peer.name()));
         RoleDriver driver = new ProcessDriver(TestHost.linkable(peer.name(), data), store);
         Node node = new Node(peer, data, driver, nodes.isEmpty());
-        assertThat(driver.check(new Placement(provider, Map.of(), Optional.empty(), peer, List.of(peer)))
+        assertThat(driver.check(new Placement(
+                                provider, Map.of(), Optional.empty(), peer, List.of(peer), Map.of(), false))
                         .missing())
                 .isEmpty();
         if (!node.first()) {
@@ -103,7 +105,8 @@ final class RoleHosts implements AutoCloseable {
                 node.first(),
                 node.peer(),
                 nodes.stream().map(Node::peer).toList(),
-                nodes.stream().map(Node::peer).toList());
+                nodes.stream().map(Node::peer).toList(),
+                Map.of());
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.bowline.api.identity.HostId;
  * @param self this host
  * @param nodes the nodes that have joined or are joining, including this host, in join order
  * @param planned all nodes in join order, including those that are still waiting to join
+ * @param parameters the value of each {@linkplain RoleDriver#parameters parameter} by name
  */
 public record Assignment(
         String cluster,
@@ -28,22 +29,25 @@ public record Assignment(
         boolean first,
         Peer self,
         List<Peer> nodes,
-        List<Peer> planned) {
+        List<Peer> planned,
+        Map<String, String> parameters) {
     public Assignment {
         images = Map.copyOf(images);
         nodes = List.copyOf(nodes);
         planned = List.copyOf(planned);
+        parameters = Map.copyOf(parameters);
     }
 
     /**
      * A node of the cluster.
      *
      * @param host the host id
-     * @param name the host name, which need not be unique
+     * @param name the {@linkplain Cluster.Node#name node name}, which does not change when the host is renamed
      * @param address the IP address at which the other nodes reach this node
      * @param role the node's role
+     * @param number the {@linkplain Cluster.Node#number node number}
      */
-    public record Peer(HostId host, String name, String address, NodeRole role) {}
+    public record Peer(HostId host, String name, String address, NodeRole role, int number) {}
 
     /** Omits the secret, so that it cannot appear in logs. */
     @Override

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param since the creation time, according to the clock of {@code by}
  * @param nodes the nodes in join order
  * @param upgrade the progress of the current upgrade
+ * @param parameters the value of each {@linkplain RoleDriver#parameters parameter} by name
  */
 public record Cluster(
         String id,
@@ -38,7 +39,8 @@ public record Cluster(
         String secretHash,
         Instant since,
         List<Node> nodes,
-        UpgradeProgress upgrade) {
+        UpgradeProgress upgrade,
+        Map<String, String> parameters) {
     /** The name of the cluster module's slice. */
     public static final String SLICE = "cluster";
 
@@ -48,6 +50,7 @@ public record Cluster(
     public Cluster {
         nodes = List.copyOf(nodes);
         upgrade = Objects.requireNonNullElse(upgrade, UpgradeProgress.NONE); // null if written by an older release
+        parameters = Map.copyOf(Objects.requireNonNullElse(parameters, Map.of()));
     }
 
     /** The lifecycle phase of a cluster. */
@@ -108,16 +111,28 @@ public record Cluster(
      * @param stage the lifecycle stage
      * @param why the error from the last attempt to join or leave; empty if there was none
      * @param restarts the number of restarts that operators have requested
+     * @param name the node name: a lower-case DNS label that is unique in the cluster. It is derived from the host's
+     *     name when the node is added, and never changes
+     * @param number the lowest number, starting at 0, that no other node had when this node was added; never changes
      */
-    public record Node(HostId host, long link, NodeRole role, boolean first, Stage stage, String why, int restarts) {
+    public record Node(
+            HostId host,
+            long link,
+            NodeRole role,
+            boolean first,
+            Stage stage,
+            String why,
+            int restarts,
+            String name,
+            int number) {
         /** Returns a copy with the given stage and failure reason. */
         public Node withStage(Stage next, String reason) {
-            return new Node(host, link, role, first, next, reason, restarts);
+            return new Node(host, link, role, first, next, reason, restarts, name, number);
         }
 
         /** Returns a copy with the restart count incremented. */
         public Node restarted() {
-            return new Node(host, link, role, first, stage, why, restarts + 1);
+            return new Node(host, link, role, first, stage, why, restarts + 1, name, number);
         }
 
         /** Returns whether this is a control-plane node that is not leaving. */
@@ -152,12 +167,12 @@ public record Cluster(
 
     /** Returns a copy with the given secret hash. */
     public Cluster withSecret(String hash) {
-        return new Cluster(id, name, provider, by, phase, hash, since, nodes, upgrade);
+        return new Cluster(id, name, provider, by, phase, hash, since, nodes, upgrade, parameters);
     }
 
     /** Returns a copy that is marked as being deleted by the given host. */
     public Cluster deletedBy(HostId host) {
-        return new Cluster(id, name, provider, host, Phase.DELETING, secretHash, since, nodes, upgrade);
+        return new Cluster(id, name, provider, host, Phase.DELETING, secretHash, since, nodes, upgrade, parameters);
     }
 
     /** Returns a copy with the given phase and nodes. The upgrade steps of removed nodes are dropped. */
@@ -166,12 +181,17 @@ public record Cluster(
         List<UpgradeProgress.Step> steps = upgrade.steps().stream()
                 .filter(step -> hosts.contains(step.host()))
                 .toList();
-        return new Cluster(id, name, provider, by, next, secretHash, since, newNodes, upgrade.with(steps));
+        return new Cluster(id, name, provider, by, next, secretHash, since, newNodes, upgrade.with(steps), parameters);
     }
 
     /** Returns a copy with the given provider version and upgrade progress. */
     public Cluster with(Provider version, UpgradeProgress progress) {
-        return new Cluster(id, name, version, by, phase, secretHash, since, nodes, progress);
+        return new Cluster(id, name, version, by, phase, secretHash, since, nodes, progress, parameters);
+    }
+
+    /** Returns a copy with the given parameter values. */
+    public Cluster withParameters(Map<String, String> values) {
+        return new Cluster(id, name, provider, by, phase, secretHash, since, nodes, upgrade, values);
     }
 
     /** Returns the provider version that the given node should currently run. */

@@ -15,11 +15,30 @@ public sealed interface ClusterChange {
      * @param content the content item that the driver runs; empty if it does not need one
      * @param nodes the role of each host. The number of control-plane nodes must be odd, and the host that receives the
      *     request must be one of them
+     * @param parameters the values of the driver's {@linkplain RoleDriver#parameters parameters}; omitted ones get
+     *     their defaults
      */
-    record Create(String name, String driver, Optional<Digest> content, Map<HostId, NodeRole> nodes)
+    record Create(
+            String name,
+            String driver,
+            Optional<Digest> content,
+            Map<HostId, NodeRole> nodes,
+            Map<String, String> parameters)
             implements ClusterChange {
         public Create {
             nodes = Map.copyOf(nodes);
+            parameters = Map.copyOf(parameters);
+        }
+    }
+
+    /**
+     * Changes {@linkplain ClusterParameter#changeable changeable} parameters on all nodes at once.
+     *
+     * @param parameters the new values by name; omitted parameters keep their values
+     */
+    record Configure(Map<String, String> parameters) implements ClusterChange {
+        public Configure {
+            parameters = Map.copyOf(parameters);
         }
     }
 

@@ -2,9 +2,12 @@ package org.bowline.api.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
@@ -50,6 +53,9 @@ public record ClusterView(
      * @param previous the title of the version that a rollback would restore; empty if there is none
      * @param by the host that created the cluster or is deleting it
      * @param warning a warning about an even number of control-plane nodes; empty if the number is odd
+     * @param parameters the value of each parameter by name
+     * @param parameterDefinitions the driver's parameters; empty while the driver is unavailable on this host
+     * @param hasCredentials whether the driver offers {@linkplain Clusters#credentials credentials}
      */
     public record Details(
             String id,
@@ -62,9 +68,47 @@ public record ClusterView(
             HostId by,
             Instant since,
             String warning,
-            List<Node> nodes) {
+            List<Node> nodes,
+            Map<String, String> parameters,
+            List<ClusterParameter> parameterDefinitions,
+            boolean hasCredentials) {
+        private static final int MAX_NAMED_NODES = 3;
+
         public Details {
             nodes = List.copyOf(nodes);
+            parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
+            parameterDefinitions = List.copyOf(parameterDefinitions);
+        }
+
+        /**
+         * Returns why a running cluster is degraded, such as {@code b is unreachable}. Unreachable and failed nodes are
+         * named first, because they usually cause the problems that other nodes report. Empty if every node is healthy
+         * or the state is not {@link State#RUNNING}.
+         */
+        @JsonProperty
+        public Optional<String> degraded() {
+            List<String> problems = Stream.of(
+                            describe(NodeState.AWAY, " is unreachable"),
+                            describe(NodeState.FAILED, " has failed"),
+                            describe(NodeState.STARTING, " is restarting"),
+                            describe(NodeState.RUNNING, " reports a problem"))
+                    .flatMap(List::stream)
+                    .toList();
+            if (state != State.RUNNING || problems.isEmpty()) {
+                return Optional.empty();
+            }
+            int shown = Math.min(problems.size(), MAX_NAMED_NODES);
+            String others = shown == problems.size() ? "" : ", and " + (problems.size() - shown) + " more";
+            return Optional.of(String.join(", ", problems.subList(0, shown)) + others);
+        }
+
+        private List<String> describe(NodeState wanted, String problem) {
+            return nodes.stream()
+                    .filter(node -> node.state() == wanted)
+                    .filter(node ->
+                            wanted != NodeState.RUNNING || !node.reason().isEmpty())
+                    .map(node -> node.name() + problem)
+                    .toList();
         }
 
         private boolean settled() {
@@ -108,7 +152,8 @@ public record ClusterView(
      * @param state the node's state
      * @param reason why the role is not running; empty if it is running
      * @param fix the suggested fix; empty if no action is needed
-     * @param facts the information that the role publishes; see {@link RoleState#facts}
+     * @param facts the information that the role publishes; see {@link RoleState#facts}. Empty while the node is
+     *     unreachable
      * @param outdated the title of the older version that the node is still running; empty if the node is up to date
      * @param deciding whether the node is already a voter; every control-plane node eventually becomes one
      * @param cannotRemove why this host cannot remove the node; empty if that is allowed
@@ -181,6 +226,16 @@ public record ClusterView(
      * @param content the content item; empty if the driver does not need one
      * @param title a human-readable title
      * @param unfit why the provider cannot be run; empty if it can
+     * @param parameters the parameters that its driver accepts
      */
-    public record ProviderOption(String driver, Optional<Digest> content, String title, Optional<Reason> unfit) {}
+    public record ProviderOption(
+            String driver,
+            Optional<Digest> content,
+            String title,
+            Optional<Reason> unfit,
+            List<ClusterParameter> parameters) {
+        public ProviderOption {
+            parameters = List.copyOf(parameters);
+        }
+    }
 }

@@ -60,12 +60,13 @@ public interface Clusters {
      * Returns the log output of a node's programs, waiting up to 10 s for the node to respond. A control-plane node can
      * read the logs of any node, but a worker can read only its own.
      *
+     * @param component the program whose output to return, as named by the driver; empty for the driver's default
      * @param lines the number of recent lines to return, up to {@link LogPage#MAX_LINES}
      * @param after the cursor of an earlier page, to return only newer lines; otherwise empty
-     * @throws org.bowline.api.RefusedException {@code NO_CLUSTER}, {@code HOST_UNKNOWN}, {@code USE_THE_LEADER} or
-     *     {@code PEER_UNREACHABLE}
+     * @throws org.bowline.api.RefusedException {@code NO_CLUSTER}, {@code HOST_UNKNOWN}, {@code USE_THE_LEADER},
+     *     {@code PEER_UNREACHABLE}, or the driver's refusal of an unknown component
      */
-    LogPage logs(HostId node, int lines, String after) throws IOException;
+    LogPage logs(HostId node, String component, int lines, String after) throws IOException;
 
     /**
      * Returns a node's {@linkplain RoleDriver#credentials credentials}, and records the access in the audit log. The

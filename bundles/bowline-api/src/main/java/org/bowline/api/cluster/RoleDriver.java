@@ -1,10 +1,14 @@
 package org.bowline.api.cluster;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.HealthCheck;
 import org.osgi.annotation.versioning.ConsumerType;
 
@@ -65,9 +69,27 @@ public interface RoleDriver {
     }
 
     /**
+     * Returns the parameters that a cluster of this driver accepts, in display order. The defaults may depend on this
+     * host. This method is called every few seconds, so it must be cheap. The cluster module checks names, lengths and
+     * flags; {@link #check} validates everything else.
+     */
+    default List<ClusterParameter> parameters() {
+        return List.of();
+    }
+
+    /**
+     * Returns one line for each piece of user data that stays on a host when it leaves the cluster, such as
+     * {@code Volume default/data-db-0 (1.2 GiB)}. It is called on the host that plans the change, including for
+     * unreachable hosts, and must not block.
+     */
+    default List<String> retainedData(HostId host) {
+        return List.of();
+    }
+
+    /**
      * Checks whether this host could run content that {@link #inspect} has accepted. It is called on each affected host
-     * to build a plan, so it must not change anything, must not run code from the content, and must finish within a few
-     * seconds.
+     * to build a plan, so it must not change anything, must not run code from the content, and should finish within a
+     * few seconds. A host that takes more than a minute is reported as unreachable.
      *
      * @throws org.bowline.api.RefusedException to report an unmet prerequisite
      * @since 2.0
@@ -92,13 +114,24 @@ public interface RoleDriver {
     /**
      * Returns the log output of the role's programs on this host, without waiting for new output.
      *
+     * @param component the program whose output to return; empty for the default. The name is untrusted
      * @param lines the maximum number of recent lines to return
      * @param after the cursor of an earlier page, to return only newer lines. The cursor is untrusted; if it is empty
      *     or invalid, return the most recent lines
+     * @throws RefusedException if the component is unknown
      * @since 2.0
      */
-    default LogPage logs(int lines, String after) throws IOException {
+    default LogPage logs(String component, int lines, String after) throws IOException {
+        if (!component.isEmpty()) {
+            throw new RefusedException(
+                    Refusal.REQUEST_INVALID, "The " + name() + " driver has no log components. Omit the component");
+        }
         return LogPage.EMPTY;
+    }
+
+    /** Returns whether this driver implements {@link #credentials}. If not, the Local UI does not offer them. */
+    default boolean hasCredentials() {
+        return false;
     }
 
     /**
@@ -130,7 +163,8 @@ public interface RoleDriver {
 
     /**
      * Removes a node from the running cluster software. It is called on one control-plane node, before the leaving node
-     * stops its role. The leaving node may be unreachable.
+     * stops its role. The leaving node may be unreachable. If this method throws, the message is shown on the node and
+     * the call is repeated every 2 seconds, so a driver can throw while it waits for the node to drain.
      *
      * @param own this host's assignment; its role may be down or not yet reconciled
      * @param node the leaving node

@@ -340,6 +340,7 @@ public final class RoleReconciler {
                         .findFirst()
                         .orElseThrow(),
                 nodes,
-                cluster.nodes().stream().map(snapshot::peer).toList());
+                cluster.nodes().stream().map(snapshot::peer).toList(),
+                cluster.parameters());
     }
 }

@@ -119,6 +119,7 @@ public final class ActingHostFailover {
                 "",
                 cluster.since(),
                 ClusterWriter.bootstrappedBy(successor, cluster.nodes()),
-                cluster.upgrade());
+                cluster.upgrade(),
+                cluster.parameters());
     }
 }

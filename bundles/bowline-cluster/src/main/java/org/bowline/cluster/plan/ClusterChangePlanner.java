@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +70,7 @@ public final class ClusterChangePlanner {
     private final List<String> warnings = new ArrayList<>();
     private final List<Precondition> preconditions = new ArrayList<>();
     private boolean rollsBack;
+    private boolean workersFirst;
 
     /**
      * Creates a planner for a single change.
@@ -89,7 +89,7 @@ public final class ClusterChangePlanner {
         this.snapshot = snapshot;
         this.view = snapshot.view();
         this.checks = checks;
-        this.texts = new PlanTexts(snapshot, checks);
+        this.texts = new PlanTexts(snapshot, checks, queries.drivers());
         this.inCatalog = inCatalog;
         this.queries = queries;
         this.catalog = catalog;
@@ -113,11 +113,14 @@ public final class ClusterChangePlanner {
         Cluster cluster = snapshot.cluster().get();
         if (change instanceof ClusterChange.Add add) {
             List<Node> joining = nodes(add.nodes());
-            Cluster next = with(cluster, joining);
+            Cluster next = NodeLists.with(cluster, joining);
             return draft(next, List.of(), texts.add(next, joining, check(next, joining)));
         }
         if (change instanceof ClusterChange.Upgrade upgrade) {
             return upgrade(cluster, upgrade);
+        }
+        if (change instanceof ClusterChange.Configure configure) {
+            return configure(cluster, configure.parameters());
         }
         if (change instanceof ClusterChange.Rollback) {
             return rollback(cluster);
@@ -148,6 +151,11 @@ public final class ClusterChangePlanner {
         } else if (leaders % 2 == 0) {
             addMissing("", Refusal.CONTROL_PLANE_EVEN, "The cluster would have " + leaders + " control-plane nodes");
         }
+        ParameterValues parameters = queries.drivers()
+                .find(change.driver())
+                .map(driver -> ParameterValues.create(driver.parameters(), change.parameters()))
+                .orElse(new ParameterValues(Map.of(), List.of())); // provider() reports the unknown driver
+        parameters.problems().forEach(problem -> addMissing("", Optional.of(problem)));
         Cluster next = new Cluster(
                 ids.get(),
                 change.name(),
@@ -157,8 +165,25 @@ public final class ClusterChangePlanner {
                 "",
                 Instant.now(),
                 ClusterWriter.bootstrappedBy(self, nodes(change.nodes())),
-                UpgradeProgress.NONE);
+                UpgradeProgress.NONE,
+                parameters.values());
         return draft(next, List.of(), texts.create(next, check(next, next.nodes())));
+    }
+
+    private Draft configure(Cluster cluster, Map<String, String> requested) throws IOException {
+        RoleDriver driver = queries.drivers().get(cluster.provider().driver());
+        ParameterValues parameters = ParameterValues.change(driver.parameters(), cluster.parameters(), requested);
+        parameters.problems().forEach(problem -> addMissing("", Optional.of(problem)));
+        if (!parameters.problems().isEmpty()) {
+            return refused();
+        }
+        if (parameters.values().equals(cluster.parameters())) {
+            addMissing("", Refusal.REQUEST_INVALID, "Specify a new value for at least one parameter");
+            return refused();
+        }
+        Cluster next = cluster.withParameters(parameters.values());
+        check(next, next.nodes());
+        return draft(next, List.of(), texts.configure(cluster, next));
     }
 
     /** Inspects the provider. The returned title is empty if the provider cannot be run. */
@@ -193,7 +218,7 @@ public final class ClusterChangePlanner {
     private HostFindings check(Cluster next, List<Node> nodes) throws IOException {
         Digest content = next.provider().content();
         if (content == null || next.provider().title().isEmpty() || !snapshot.canCommit()) {
-            return new HostFindings(view, Map.of());
+            return new HostFindings(view, Map.of(), false);
         }
         List<Assignment.Peer> all = next.nodes().stream()
                 .filter(node -> node.stage() != Stage.LEAVING)
@@ -202,10 +227,16 @@ public final class ClusterChangePlanner {
         List<Placement> planned = nodes.stream()
                 .filter(node -> node.stage() != Stage.LEAVING && checks.reachable(node.host()))
                 .map(node -> new Placement(
-                        content, next.provider().images(), runningProvider(node.host()), snapshot.peer(node), all))
+                        content,
+                        next.provider().images(),
+                        runningProvider(node.host()),
+                        snapshot.peer(node),
+                        all,
+                        next.parameters(),
+                        workersFirst))
                 .toList();
-        HostFindings found =
-                new HostFindings(view, queries.check(view, next.provider().driver(), planned));
+        HostFindings found = new HostFindings(
+                view, queries.check(view, next.provider().driver(), planned), planned.size() == all.size());
         for (ClusterPlan.Missing one : found.missing()) {
             if (rollsBack && one.reason().refusal() != Refusal.UPGRADE_REFUSED) { // one host cannot block a rollback
                 warnings.add((one.host().isEmpty() ? "" : one.host() + ": ")
@@ -220,8 +251,7 @@ public final class ClusterChangePlanner {
 
     private Optional<Digest> runningProvider(HostId host) {
         return snapshot.cluster()
-                .filter(now ->
-                        now.node(host).filter(ClusterChangePlanner::mayRun).isPresent())
+                .filter(now -> now.node(host).filter(NodeLists::mayRun).isPresent())
                 .map(now -> now.providerOf(host).content());
     }
 
@@ -240,10 +270,11 @@ public final class ClusterChangePlanner {
                             .formatted(item.get().name(), driver));
             return refused();
         }
-        return upgrade(cluster, provider(driver, Optional.of(change.content())), change.workersFirst());
+        workersFirst = change.workersFirst();
+        return upgrade(cluster, provider(driver, Optional.of(change.content())));
     }
 
-    private Draft upgrade(Cluster cluster, Provider target, boolean workersFirst) throws IOException {
+    private Draft upgrade(Cluster cluster, Provider target) throws IOException {
         if (target.title().isEmpty()) {
             return refused();
         }
@@ -268,7 +299,7 @@ public final class ClusterChangePlanner {
                 .title()
                 .isEmpty();
         rollsBack = true;
-        return runnable ? upgrade(cluster, previous, false) : refused();
+        return runnable ? upgrade(cluster, previous) : refused();
     }
 
     private Draft restart(Cluster cluster, HostId host) {
@@ -284,7 +315,7 @@ public final class ClusterChangePlanner {
 
     private Draft remove(Cluster cluster, HostId host) {
         addMissing(view.name(host), checks.toRemove(host));
-        Cluster next = without(cluster, host);
+        Cluster next = NodeLists.without(cluster, host);
         return draft(next, List.of(), texts.remove(next, host));
     }
 
@@ -297,7 +328,7 @@ public final class ClusterChangePlanner {
         }
         addMissing(view.name(host), checks.toReplace(old.get()));
         List<Node> joining = nodes(Map.of(change.by(), old.get().role()));
-        Cluster next = with(without(cluster, host), joining);
+        Cluster next = NodeLists.with(NodeLists.without(cluster, host), joining);
         return draft(
                 next, List.of(), texts.add(next, joining, check(next, joining)).and(texts.remove(next, host)));
     }
@@ -309,49 +340,18 @@ public final class ClusterChangePlanner {
         }
         Cluster next = snapshot.cluster().get().deletedBy(view.self());
         List<PendingRoleRemoval> leaving = next.nodes().stream()
-                .filter(ClusterChangePlanner::mayRun)
+                .filter(NodeLists::mayRun)
                 .filter(node -> !snapshot.leaving().containsKey(node.host()))
                 .map(node -> new PendingRoleRemoval(node.host(), next.id(), next.name()))
                 .toList();
         return draft(next, leaving, texts.delete(next));
     }
 
-    /** Whether the node might be running. A node that timed out may merely have been disconnected. */
-    private static boolean mayRun(Node node) {
-        return node.stage() != Stage.WAITING || !node.why().isEmpty();
-    }
-
-    private static Cluster with(Cluster cluster, List<Node> joining) {
-        List<Node> nodes = new ArrayList<>(cluster.nodes());
-        nodes.addAll(joining);
-        return cluster.with(cluster.phase(), nodes);
-    }
-
-    /**
-     * Removes the node immediately if it never started. Otherwise, marks it as leaving so that it is expelled first.
-     */
-    private static Cluster without(Cluster cluster, HostId host) {
-        List<Node> nodes = new ArrayList<>();
-        for (Node node : cluster.nodes()) {
-            boolean leaves = node.host().equals(host);
-            if (!leaves) {
-                nodes.add(node);
-            } else if (node.stage() != Stage.WAITING) {
-                nodes.add(node.withStage(Stage.LEAVING, ""));
-            }
-        }
-        return cluster.with(cluster.phase(), nodes);
-    }
-
-    /** Creates the nodes, sorted by role (control plane first) and name, and records why any of them cannot join. */
+    /** Creates the nodes, and records why any of them cannot join. */
     private List<Node> nodes(Map<HostId, NodeRole> roles) {
-        List<Node> nodes = new ArrayList<>();
-        roles.forEach((host, role) -> {
-            addMissing(view.name(host), checks.toAdd(host));
-            long link = view.member(host).map(member -> member.link()).orElse(0L);
-            nodes.add(new Node(host, link, role, false, Stage.WAITING, "", 0));
-        });
-        nodes.sort(Comparator.comparing(Node::role).thenComparing(node -> view.name(node.host())));
+        List<Node> nodes =
+                NodeLists.create(view, snapshot.cluster().map(Cluster::nodes).orElse(List.of()), roles);
+        nodes.forEach(node -> addMissing(view.name(node.host()), checks.toAdd(node.host())));
         return nodes;
     }
 

@@ -14,8 +14,11 @@ import org.bowline.api.identity.HostId;
 /**
  * The preflight results of the hosts in a plan, formatted for display. A finding reported by every host concerns the
  * content itself, so it is shown only once. Other findings are shown with the host name.
+ *
+ * @param wholeCluster whether every node was checked. A single host's findings are attributed to that host only if the
+ *     cluster has other nodes
  */
-record HostFindings(GroupView view, Map<HostId, Preflight> byHost) {
+record HostFindings(GroupView view, Map<HostId, Preflight> byHost, boolean wholeCluster) {
     /**
      * Returns a description of what the host would run, to be appended to a sentence, or an empty string if the host
      * reported nothing.
@@ -37,7 +40,7 @@ record HostFindings(GroupView view, Map<HostId, Preflight> byHost) {
         Set<R> lines = new LinkedHashSet<>();
         byHost.forEach((host, found) -> {
             for (T one : part.apply(found)) {
-                boolean everywhere = byHost.size() > 1
+                boolean everywhere = (byHost.size() > 1 || wholeCluster)
                         && byHost.values().stream()
                                 .allMatch(other -> part.apply(other).contains(one));
                 lines.add(line.apply(everywhere ? "" : view.name(host), one));

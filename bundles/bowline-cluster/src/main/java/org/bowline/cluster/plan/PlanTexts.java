@@ -10,20 +10,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.pairing.ActionPlan.Change;
+import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Describes the effects of a cluster change to the user. */
-public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
+public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrivers drivers) {
     private static final String CONTENT_UNCHANGED = "Every host keeps its content";
 
     /** What changes, what stays the same, and any warnings. */
     record Texts(List<Change> changes, List<String> stays, List<String> warnings) {
         Texts and(Texts other) {
-            return new Texts(join(changes, other.changes), other.stays, join(warnings, other.warnings));
+            return new Texts(join(changes, other.changes), other.stays, join(other.warnings, warnings));
         }
     }
 
@@ -37,9 +40,55 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
 
     Texts create(Cluster next, HostFindings found) {
         return new Texts(
-                joins(next, next.nodes(), found),
+                join(joins(next, next.nodes(), found), parameters(next, Map.of())),
                 List.of("Hosts that were not selected stay linked and Ready", CONTENT_UNCHANGED),
                 sharedAddresses(next));
+    }
+
+    Texts configure(Cluster now, Cluster next) {
+        List<String> warnings = next.nodes().stream()
+                .filter(node -> !checks.reachable(node.host()))
+                .map(node -> name(node.host()) + " is unreachable. It applies the change when it reconnects")
+                .toList();
+        return new Texts(
+                parameters(next, now.parameters()), List.of("Every node keeps its data and its role"), warnings);
+    }
+
+    /** Lists the parameters whose values differ from the previous ones, under the name of the cluster. */
+    private List<Change> parameters(Cluster next, Map<String, String> before) {
+        List<Change> changes = new ArrayList<>();
+        for (ClusterParameter parameter :
+                driver(next).map(RoleDriver::parameters).orElse(List.of())) {
+            String old = before.get(parameter.name());
+            String value = next.parameters().get(parameter.name());
+            if (value != null && !value.equals(old)) {
+                String what =
+                        old == null ? " is " + shown(value) : " changes from " + shown(old) + " to " + shown(value);
+                changes.add(new Change("Cluster " + next.name(), parameter.name() + what));
+            }
+        }
+        return changes;
+    }
+
+    private static String shown(String value) {
+        return value.isEmpty() ? "(none)" : value;
+    }
+
+    private Optional<RoleDriver> driver(Cluster cluster) {
+        return drivers.find(cluster.provider().driver());
+    }
+
+    /** Returns a warning for each piece of user data that stays on a departing host. */
+    private List<String> retained(Cluster cluster, HostId host) {
+        return driver(cluster).map(driver -> driver.retainedData(host)).orElse(List.of()).stream()
+                .map(data -> "%s stays on %s. It is not erased, but it will be unavailable to the cluster"
+                        .formatted(data, name(host)))
+                .toList();
+    }
+
+    private static String cleanup(List<String> retained) {
+        return "its cluster workload is stopped and its cluster data is erased"
+                + (retained.isEmpty() ? "" : ", except for the data listed in the warnings");
     }
 
     Texts add(Cluster next, List<Node> joining, HostFindings found) {
@@ -64,10 +113,10 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
 
     Texts remove(Cluster next, HostId host) {
         String name = name(host);
+        List<String> retained = retained(next, host);
         String what = checks.reachable(host)
-                ? "goes back to Ready; its cluster workload is stopped and its cluster data is erased"
-                : "goes back to Ready immediately because it is unreachable; when it reconnects,"
-                        + " its cluster workload is stopped and its cluster data is erased";
+                ? "goes back to Ready; " + cleanup(retained)
+                : "goes back to Ready immediately because it is unreachable; when it reconnects, " + cleanup(retained);
         boolean holdsUpgrade = snapshot.cluster().flatMap(Cluster::upgrading).equals(Optional.of(host));
         List<String> upgrade = holdsUpgrade
                 ? List.of("The upgrade is waiting for " + name + ". Removing it lets the upgrade continue")
@@ -75,7 +124,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
         return new Texts(
                 List.of(new Change(name, what)),
                 List.of(name + " stays linked", CONTENT_UNCHANGED),
-                join(warnings(next), upgrade));
+                join(retained, join(warnings(next), upgrade)));
     }
 
     /** Describes an upgrade, listing the nodes in the order in which they are upgraded. */
@@ -115,14 +164,17 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks) {
     Texts delete(Cluster next) {
         List<Change> changes = new ArrayList<>();
         changes.add(new Change(name(next.by()), "becomes the only leader of the group and generates its tokens"));
+        List<String> warnings = new ArrayList<>();
         for (Node node : next.nodes()) {
+            List<String> retained = retained(next, node.host());
+            warnings.addAll(retained);
             changes.add(new Change(
                     name(node.host()),
                     checks.reachable(node.host())
-                            ? "goes back to Ready; its cluster workload is stopped and its cluster data is erased"
+                            ? "goes back to Ready; " + cleanup(retained)
                             : "is shown as In-Use (deleting) until it reconnects and leaves the cluster"));
         }
-        return new Texts(changes, List.of("All hosts stay linked", CONTENT_UNCHANGED), List.of());
+        return new Texts(changes, List.of("All hosts stay linked", CONTENT_UNCHANGED), warnings);
     }
 
     /** Warns about nodes that advertise the same address and therefore cannot reach each other. */

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class NodeProtocol {
     static final String NAME = "node/1";
     static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The limit for a preflight check, which may read a large archive and probe the network on a busy host. */
+    static final Duration CHECK_TIMEOUT = Duration.ofMinutes(1);
+
     static final int MAX_REQUEST = 256 << 10; // bytes
     static final int MAX_RESPONSE = 4 << 20; // bytes; enough for a full page of logs
 
@@ -42,22 +46,26 @@ final class NodeProtocol {
             Map<String, Digest> images,
             @Nullable Digest replaces,
             Assignment.Peer self,
-            List<Assignment.Peer> nodes) {
+            List<Assignment.Peer> nodes,
+            Map<String, String> parameters,
+            boolean workersFirst) {
         static Check of(Placement planned) {
             return new Check(
                     planned.content(),
                     planned.images(),
                     planned.replaces().orElse(null),
                     planned.self(),
-                    planned.nodes());
+                    planned.nodes(),
+                    planned.parameters(),
+                    planned.workersFirst());
         }
 
         Placement placement() {
-            return new Placement(content, images, Optional.ofNullable(replaces), self, nodes);
+            return new Placement(content, images, Optional.ofNullable(replaces), self, nodes, parameters, workersFirst);
         }
     }
 
-    record Logs(int lines, String after) {}
+    record Logs(String component, int lines, String after) {}
 
     /** @param problems the unmet requirements that a check found, or the reason why the request failed */
     record Response(
@@ -107,7 +115,7 @@ final class NodeProtocol {
         }
     }
 
-    static <T> T receive(Channel channel, Class<T> type, int maxBytes) throws IOException {
-        return Json.read(Frames.receive(channel, maxBytes, TIMEOUT), type);
+    static <T> T receive(Channel channel, Class<T> type, int maxBytes, Duration timeout) throws IOException {
+        return Json.read(Frames.receive(channel, maxBytes, timeout), type);
     }
 }

@@ -2,6 +2,7 @@ package org.bowline.cluster.query;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +63,10 @@ public record NodeQueries(Peers peers, RoleDrivers drivers) {
     }
 
     /** See {@link org.bowline.api.cluster.Clusters#logs}. */
-    public LogPage logs(Snapshot snapshot, HostId node, int lines, String after) throws RefusedException {
-        return queryNode(snapshot, node, new NodeProtocol.Logs(lines, after)).log();
+    public LogPage logs(Snapshot snapshot, HostId node, String component, int lines, String after)
+            throws RefusedException {
+        return queryNode(snapshot, node, new NodeProtocol.Logs(component, lines, after))
+                .log();
     }
 
     /** See {@link org.bowline.api.cluster.Clusters#credentials}. */
@@ -93,7 +96,8 @@ public record NodeQueries(Peers peers, RoleDrivers drivers) {
         }
         try (Channel channel = peers.open(host, NodeProtocol.NAME)) {
             Frames.send(channel, Json.bytes(request));
-            return NodeProtocol.receive(channel, Response.class, NodeProtocol.MAX_RESPONSE);
+            Duration timeout = request.check() == null ? NodeProtocol.TIMEOUT : NodeProtocol.CHECK_TIMEOUT;
+            return NodeProtocol.receive(channel, Response.class, NodeProtocol.MAX_RESPONSE, timeout);
         } catch (IOException e) {
             return Response.refused(Refusal.PEER_UNREACHABLE, view.name(host) + " did not respond: " + e.getMessage());
         }

@@ -55,7 +55,7 @@ public final class NodeQueryHandler implements ProtocolHandler {
         if (!group.view().voters().contains(channel.peer())) {
             throw new IOException(channel.peer() + " is not a leader");
         }
-        Request request = NodeProtocol.receive(channel, Request.class, NodeProtocol.MAX_REQUEST);
+        Request request = NodeProtocol.receive(channel, Request.class, NodeProtocol.MAX_REQUEST, NodeProtocol.TIMEOUT);
         Frames.send(channel, Json.bytes(respond(new RoleDrivers(() -> drivers), request)));
         new DeadlineInput(channel, NodeProtocol.TIMEOUT).read(); // wait until the client has read the response
     }
@@ -70,7 +70,10 @@ public final class NodeQueryHandler implements ProtocolHandler {
             return logs == null
                     ? Response.of(LogPage.EMPTY, driver.credentials())
                     : Response.of(
-                            driver.logs(Math.max(0, Math.min(logs.lines(), LogPage.MAX_LINES)), logs.after()),
+                            driver.logs(
+                                    logs.component(),
+                                    Math.max(0, Math.min(logs.lines(), LogPage.MAX_LINES)),
+                                    logs.after()),
                             Map.of());
         } catch (RefusedException e) {
             return Response.refused(e.refusal(), e.detail());

@@ -75,7 +75,7 @@ public final class ClusterSlices {
 
         /** Returns the node's identity, address and role as seen by other nodes. */
         public Assignment.Peer peer(Cluster.Node node) {
-            return new Assignment.Peer(node.host(), view.name(node.host()), address(node.host()), node.role());
+            return new Assignment.Peer(node.host(), node.name(), address(node.host()), node.role(), node.number());
         }
 
         /** Whether this host is a voter and has not been superseded by a takeover. */

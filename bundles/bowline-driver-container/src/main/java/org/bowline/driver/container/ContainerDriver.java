@@ -182,7 +182,7 @@ public final class ContainerDriver implements RoleDriver {
     }
 
     @Override
-    public LogPage logs(int lines, String after) throws IOException {
+    public LogPage logs(String component, int lines, String after) throws IOException {
         Assigned now = assigned;
         return now == null ? LogPage.EMPTY : pods.logs(now.assignment().cluster(), lines, after);
     }

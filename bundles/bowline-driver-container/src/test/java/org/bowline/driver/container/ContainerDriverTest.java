@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** On a host without podman. With podman it is tested from outside, in {@code ContainersNetnsIT}. */
 class ContainerDriverTest {
     private static final Peer SELF =
-            new Peer(new HostId("a".repeat(HostId.LENGTH)), "edge", "127.0.0.1", NodeRole.WORKER);
+            new Peer(new HostId("a".repeat(HostId.LENGTH)), "edge", "127.0.0.1", NodeRole.WORKER, 0);
     private static final String POD =
             "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {nodeName: %s, containers: [{name: web, image: web, ports: [{containerPort: 80, hostPort: %d}]}]}}";
 
@@ -74,7 +74,7 @@ class ContainerDriverTest {
     }
 
     private List<Reason> missing(Digest content) throws IOException {
-        return driver.check(new Placement(content, Map.of(), Optional.empty(), SELF, List.of(SELF)))
+        return driver.check(new Placement(content, Map.of(), Optional.empty(), SELF, List.of(SELF), Map.of(), false))
                 .missing();
     }
 
@@ -93,7 +93,7 @@ class ContainerDriverTest {
     void aNodeWithoutPodsNeedsNoPodman() throws IOException {
         Digest content = pod("other", 8080);
         Assignment wanted = new Assignment(
-                "c1", "site", Optional.of(content), Map.of(), "", true, SELF, List.of(SELF), List.of(SELF));
+                "c1", "site", Optional.of(content), Map.of(), "", true, SELF, List.of(SELF), List.of(SELF), Map.of());
 
         assertThat(missing(content)).extracting(Reason::refusal).containsExactly(Refusal.IMAGE_MISSING);
         assertThat(driver.reconcile(wanted)).isEqualTo(RoleState.running(Map.of()));
@@ -103,7 +103,16 @@ class ContainerDriverTest {
     @Test
     void logsOfAllContainersAreMergedAndFollowed() throws IOException {
         driver.reconcile(new Assignment(
-                "c1", "site", Optional.of(pod("other", 1)), Map.of(), "", true, SELF, List.of(SELF), List.of(SELF)));
+                "c1",
+                "site",
+                Optional.of(pod("other", 1)),
+                Map.of(),
+                "",
+                true,
+                SELF,
+                List.of(SELF),
+                List.of(SELF),
+                Map.of()));
         Path logs = Files.createDirectories(data.resolve("containers/clusters/c1/logs"));
         String line = "2026-01-01T01:00:0%d.5+01:00 stdout F %s";
         Files.writeString(
@@ -111,12 +120,12 @@ class ContainerDriverTest {
                 line.formatted(1, "one\n") + line.formatted(3, "three\n") + line.formatted(4, "fo"));
         Files.writeString(logs.resolve("db_b.log"), "rest of a line\n" + line.formatted(2, "two\n"));
 
-        LogPage first = driver.logs(2, "");
+        LogPage first = driver.logs("", 2, "");
         Files.writeString(logs.resolve("web_a.log"), "ur\n", StandardOpenOption.APPEND);
         Files.writeString(logs.resolve("db_b.log"), line.formatted(5, "anew\n"));
 
         assertThat(first.lines()).containsExactly("2026-01-01T00:00:02Z db/b two", "2026-01-01T00:00:03Z web/a three");
-        assertThat(driver.logs(9, first.cursor()).lines())
+        assertThat(driver.logs("", 9, first.cursor()).lines())
                 .containsExactly("2026-01-01T00:00:04Z web/a four", "2026-01-01T00:00:05Z db/b anew");
     }
 }

@@ -204,9 +204,17 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     @Override
-    public LogPage logs(int lines, String after) throws IOException {
+    public LogPage logs(String component, int lines, String after) throws IOException {
+        if (!component.isEmpty()) {
+            return RoleDriver.super.logs(component, lines, after); // refuses the component
+        }
         Optional<NodeRecord> now = node;
         return now.isPresent() ? supervisor.logs(lines, after, now.get().secret()) : LogPage.EMPTY;
+    }
+
+    @Override
+    public boolean hasCredentials() {
+        return true;
     }
 
     @Override

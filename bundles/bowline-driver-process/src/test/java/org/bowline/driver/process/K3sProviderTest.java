@@ -42,7 +42,7 @@ class K3sProviderTest {
     private final Map<Peer, Machine> machines = new LinkedHashMap<>();
 
     private static Peer peer(String letter, int number, NodeRole role) {
-        return new Peer(new HostId(letter.repeat(HostId.LENGTH)), "edge-" + number, "10.0.0." + number, role);
+        return new Peer(new HostId(letter.repeat(HostId.LENGTH)), "edge-" + number, "10.0.0." + number, role, 0);
     }
 
     @BeforeEach
@@ -91,7 +91,7 @@ class K3sProviderTest {
         List<Peer> nodes = List.copyOf(machines.keySet());
         Optional<Digest> content = Optional.of(machines.get(peer).store.put(provider));
         return new Assignment(
-                "c1", "site", content, Map.of(), Nodes.SECRET, peer.equals(PEERS.get(0)), peer, nodes, nodes);
+                "c1", "site", content, Map.of(), Nodes.SECRET, peer.equals(PEERS.get(0)), peer, nodes, nodes, Map.of());
     }
 
     private void create(byte[] provider) throws IOException {
@@ -193,7 +193,8 @@ class K3sProviderTest {
         Digest old = machine.store.put(pack("1.30.2+k3s1", "k3s-images.txt"));
         Digest next = machine.store.put(pack("1.32.0+k3s1", "images.tar"));
 
-        Preflight found = machine.driver.check(new Placement(next, Map.of(), Optional.of(old), self, List.of(self)));
+        Preflight found = machine.driver.check(
+                new Placement(next, Map.of(), Optional.of(old), self, List.of(self), Map.of(), false));
 
         assertThat(found.missing())
                 .filteredOn(reason -> reason.refusal() != Refusal.HOST_UNFIT) // as the machine of this test is

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanCheckTest {
-    private static final Peer SELF = new Peer(Nodes.A.host(), "edge", "127.0.0.1", NodeRole.CONTROL_PLANE);
+    private static final Peer SELF = new Peer(Nodes.A.host(), "edge", "127.0.0.1", NodeRole.CONTROL_PLANE, 0);
 
     @TempDir
     Path data;
@@ -55,7 +55,7 @@ class PlanCheckTest {
     private Preflight check(Assignment next, Assignment... old) throws IOException {
         Optional<Digest> replaces = Stream.of(old).findFirst().flatMap(Assignment::content);
         return machine.driver.check(
-                new Placement(next.content().orElseThrow(), Map.of(), replaces, SELF, List.of(SELF)));
+                new Placement(next.content().orElseThrow(), Map.of(), replaces, SELF, List.of(SELF), Map.of(), false));
     }
 
     @Test

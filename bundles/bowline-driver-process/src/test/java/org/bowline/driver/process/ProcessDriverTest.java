@@ -301,7 +301,7 @@ class ProcessDriverTest {
                 """));
         machine.replaceAgent();
 
-        assertThat(machine.driver.logs(2, "").lines()).containsExactly("trying ***", "refused");
+        assertThat(machine.driver.logs("", 2, "").lines()).containsExactly("trying ***", "refused");
     }
 
     @Test

@@ -145,7 +145,7 @@ public final class ClusterChangeCommands {
             }
             return submit(
                     out,
-                    new ClusterChange.Create(name, choice.driver(), choice.content(), nodes),
+                    new ClusterChange.Create(name, choice.driver(), choice.content(), nodes, Map.of()),
                     "Create the cluster %s with %d hosts?".formatted(name, nodes.size()),
                     "Creating the cluster " + name + ".");
         }

@@ -35,10 +35,16 @@ public final class NodeCommands {
         @Completion(Completers.NodeName.class)
         List<String> words;
 
+        @Option(
+                name = "--component",
+                description = "The program to show, such as kubelet. The default depends on the driver.",
+                valueToShowInHelp = "")
+        String component = "";
+
         @Override
         protected int run(CommandOutput out) throws Exception {
             HostId node = host(words).id();
-            print(out, (lines, after) -> service(Clusters.class).logs(node, lines, after));
+            print(out, (lines, after) -> service(Clusters.class).logs(node, component, lines, after));
             return OK;
         }
     }

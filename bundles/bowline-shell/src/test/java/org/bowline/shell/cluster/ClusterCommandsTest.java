@@ -39,7 +39,8 @@ class ClusterCommandsTest {
             "demo",
             "roles-only",
             Optional.empty(),
-            Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE, FakeClusters.BETA, NodeRole.WORKER));
+            Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE, FakeClusters.BETA, NodeRole.WORKER),
+            Map.of());
 
     private final FakeClusters clusters = new FakeClusters();
     private final FakePairing pairing = new FakePairing();
@@ -180,7 +181,8 @@ class ClusterCommandsTest {
                         "demo",
                         "programs",
                         Optional.of(FakeClusters.PROVIDER),
-                        Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE)));
+                        Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE),
+                        Map.of()));
     }
 
     @Test
@@ -232,7 +234,8 @@ class ClusterCommandsTest {
                         FakeClusters.BETA,
                         NodeRole.WORKER,
                         FakeClusters.GAMMA,
-                        NodeRole.WORKER));
+                        NodeRole.WORKER),
+                Map.of());
         String control = " --control-plane alpha --provider roles-only -y";
 
         run("cluster:create --worker beta --worker gamma demo" + control);

@@ -56,7 +56,7 @@ class KubernetesManifestTest {
             """;
 
     private static Peer node(String name, NodeRole role) {
-        return new Peer(new HostId(name.repeat(HostId.LENGTH)), name, "192.0.2." + (name.charAt(0) - 'a' + 1), role);
+        return new Peer(new HostId(name.repeat(HostId.LENGTH)), name, "192.0.2." + (name.charAt(0) - 'a' + 1), role, 0);
     }
 
     private static KubernetesManifest read(String yaml) throws RefusedException {

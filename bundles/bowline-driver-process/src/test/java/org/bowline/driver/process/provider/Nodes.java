@@ -19,7 +19,7 @@ public final class Nodes {
     private Nodes() {}
 
     private static Peer node(String name, String address, NodeRole role) {
-        return new Peer(new HostId(name.repeat(26)), "edge-" + name, address, role);
+        return new Peer(new HostId(name.repeat(26)), "edge-" + name, address, role, 0);
     }
 
     /** Returns the host's assignment in the three-node cluster {@code c1}. */
@@ -29,6 +29,6 @@ public final class Nodes {
 
     public static Assignment assign(String cluster, Optional<Digest> content, Peer self, List<Peer> nodes) {
         return new Assignment(
-                cluster, "site", content, Map.of(), SECRET, self.equals(nodes.get(0)), self, nodes, nodes);
+                cluster, "site", content, Map.of(), SECRET, self.equals(nodes.get(0)), self, nodes, nodes, Map.of());
     }
 }
