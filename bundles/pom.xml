@@ -16,8 +16,8 @@
 
   <!-- The modules whose tests take longest come first, so that a parallel build is not left with one of them at its end. -->
   <modules>
-    <module>bowline-base</module>
     <module>bowline-api</module>
+    <module>bowline-base</module>
     <module>bowline-spi</module>
     <module>bowline-group</module>
     <module>bowline-local-ui</module>

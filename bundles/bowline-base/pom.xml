@@ -16,6 +16,11 @@
   <dependencies>
     <!-- Optional: a module that uses these packages declares the dependency itself. -->
     <dependency>
+      <groupId>org.bowline</groupId>
+      <artifactId>bowline-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <optional>true</optional>

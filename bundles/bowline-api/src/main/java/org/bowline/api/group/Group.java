@@ -8,7 +8,6 @@ import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
-import org.bowline.base.time.Timers;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -21,7 +20,7 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Group {
     /** How long the leader must be unreachable before a follower can take over or accept another host's takeover. */
-    Duration LEADER_LOST_TIMEOUT = Timers.of("leader-lost", Duration.ofSeconds(30));
+    Duration LEADER_LOST_TIMEOUT = Duration.ofSeconds(Long.getLong("bowline.timer.leader-lost", 30));
 
     /** Returns this host's current view of the group. */
     GroupView view();

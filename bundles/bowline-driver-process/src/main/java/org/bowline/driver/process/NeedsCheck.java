@@ -14,8 +14,8 @@ import org.bowline.api.Refusal;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.base.process.LocalPorts;
+import org.bowline.base.supervisor.PreparedCommand;
 import org.bowline.driver.process.provider.Needs;
-import org.bowline.driver.process.run.PreparedCommand;
 
 /**
  * Checks whether this host meets the requirements of a role. Has no side effects and runs no programs.

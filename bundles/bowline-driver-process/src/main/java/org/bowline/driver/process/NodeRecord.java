@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bowline.driver.process.run.PreparedCommand;
+import org.bowline.base.supervisor.PreparedCommand;
 import org.jspecify.annotations.Nullable;
 
 /**

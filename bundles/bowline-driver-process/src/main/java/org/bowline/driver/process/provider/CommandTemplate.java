@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.bowline.driver.process.run.PreparedCommand;
+import org.bowline.base.supervisor.PreparedCommand;
 
 /**
  * A command as written in {@code provider.yaml}, before its variables are expanded.

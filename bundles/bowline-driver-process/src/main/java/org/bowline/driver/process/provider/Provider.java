@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
-import org.bowline.driver.process.run.PreparedCommand;
-import org.bowline.driver.process.run.ProcessSpec;
+import org.bowline.base.supervisor.PreparedCommand;
+import org.bowline.base.supervisor.ProcessSpec;
 
 /**
  * Describes what each role in a cluster runs.

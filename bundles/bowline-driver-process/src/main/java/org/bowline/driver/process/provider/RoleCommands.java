@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.bowline.driver.process.run.ProcessSpec;
-import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
-import org.bowline.driver.process.run.ProcessSpec.Stop;
+import org.bowline.base.supervisor.ProcessSpec;
+import org.bowline.base.supervisor.ProcessSpec.HealthProbe;
+import org.bowline.base.supervisor.ProcessSpec.Stop;
 
 /**
  * The commands and settings of one role.

@@ -1,4 +1,4 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
@@ -10,8 +10,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
-import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
-import org.bowline.driver.process.run.ProcessSpec.Stop;
+import org.bowline.base.supervisor.ProcessSpec.HealthProbe;
+import org.bowline.base.supervisor.ProcessSpec.Stop;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +33,7 @@ final class ProcessRecords {
      * The supervised process, with the parts of its spec that are still needed after the desired spec has changed.
      *
      * @param mark the {@link ProcessSpec#mark} of its spec
-     * @param content the digest of its provider
+     * @param content the digest of the content that it was started from
      * @param ready whether it has been healthy at any time since it started
      */
     record SavedProcess(
@@ -107,7 +107,7 @@ final class ProcessRecords {
                     LOG.info(
                             "Killing process {}, a command left behind by a previous agent",
                             fingerprint.get().pid());
-                    new DetachedProcess(fingerprint.get(), Optional.empty()).kill();
+                    DetachedProcess.adopt(fingerprint.get()).kill();
                     Files.delete(record);
                 }
             }

@@ -1,4 +1,4 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.supervisor.OneShotCommand.Outcome;
+import org.bowline.base.supervisor.ProcessRecords.SavedProcess;
+import org.bowline.base.supervisor.ProcessSpec.HealthProbe;
+import org.bowline.base.supervisor.ProcessStatus.Failure;
 import org.bowline.base.thread.Backoff;
-import org.bowline.driver.process.run.OneShotCommand.Outcome;
-import org.bowline.driver.process.run.ProcessRecords.SavedProcess;
-import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
-import org.bowline.driver.process.run.ProcessStatus.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *    ^ backoff, if the process exited unexpectedly                            |
  * </pre>
  *
- * <p>Not thread-safe, except for {@link #status}.
+ * <p>Not thread-safe, except for {@link #status} and {@link #isRunning}.
  */
 final class ProcessReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessReconciler.class);
@@ -37,7 +37,7 @@ final class ProcessReconciler {
     private final ProcessLog log;
     private final Backoff restarts;
     private final UpgradeSnapshot snapshot;
-    private Optional<RunningProcess> running;
+    private volatile Optional<RunningProcess> running;
     private Optional<OneShotCommand> preparing = Optional.empty();
     private Optional<ProcessSpec> current = Optional.empty();
     private boolean written; // whether the spec's files are up to date
@@ -52,19 +52,27 @@ final class ProcessReconciler {
         this.log = log;
         this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.maxPause());
         this.snapshot = new UpgradeSnapshot(records, limits);
-        Optional<SavedProcess> saved = records.read();
-        running = saved.isPresent() && !saved.get().fingerprint().descendants().isEmpty()
-                ? Optional.of(adopt(saved.get()))
-                : Optional.empty();
+        running = adopt();
     }
 
-    private RunningProcess adopt(SavedProcess saved) {
-        LOG.info("Process {} is still running", saved.fingerprint().pid());
-        return new RunningProcess(
-                new DetachedProcess(saved.fingerprint(), Optional.empty()),
-                saved,
-                new LivenessProbe(records, limits.pause(), saved.ready()),
-                0);
+    private Optional<RunningProcess> adopt() throws IOException {
+        Optional<RunningProcess> recorded = records.read()
+                .map(saved -> new RunningProcess(
+                        DetachedProcess.adopt(saved.fingerprint()),
+                        saved,
+                        new LivenessProbe(records, limits.pause(), saved.ready()),
+                        0));
+        if (recorded.isEmpty() || !recorded.get().exists()) {
+            return Optional.empty();
+        }
+        LOG.info(
+                "Process {} is still running",
+                recorded.get().process().fingerprint().pid());
+        return recorded;
+    }
+
+    boolean isRunning() {
+        return running.filter(process -> process.process().alive()).isPresent();
     }
 
     ProcessStatus status() {
@@ -227,6 +235,10 @@ final class ProcessReconciler {
     }
 
     private void launch(ProcessSpec spec) throws IOException {
+        running = adopt(); // the previous supervisor may have finished a start after this one was created
+        if (running.isPresent()) {
+            return;
+        }
         long logged = log.output().size();
         DetachedProcess process = DetachedProcess.start(
                 spec.start(),
@@ -259,7 +271,10 @@ final class ProcessReconciler {
     /** Records that a step failed with an I/O error. */
     void stepFailed(Optional<ProcessSpec> desired, IOException cause) {
         if (!stepFailed) {
-            LOG.warn("Cannot supervise the provider's process; retrying", cause);
+            LOG.warn(
+                    "Cannot supervise {}; retrying",
+                    desired.map(ProcessSpec::title).orElse("a process"),
+                    cause);
         }
         stepFailed = true;
         desired.ifPresent(spec -> status = ProcessStatus.failed(

@@ -1,5 +1,5 @@
 /** Keeps one process running, even across crashes and updates of the agent. */
 @NullMarked
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,12 +1,12 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.bowline.driver.process.run.OneShotCommand.Outcome;
-import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
+import org.bowline.base.supervisor.OneShotCommand.Outcome;
+import org.bowline.base.supervisor.ProcessSpec.HealthProbe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +67,7 @@ final class LivenessProbe implements Closeable {
                 cannotStart = false;
             } catch (IOException e) {
                 if (!cannotStart) {
-                    LOG.warn("Cannot start the provider's health command; retrying", e);
+                    LOG.warn("Cannot start the health command {}; retrying", config.command(), e);
                 }
                 cannotStart = true;
                 message = "its health command cannot be started: " + e.getMessage();

@@ -1,4 +1,4 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,16 +13,17 @@ import org.bowline.base.hash.Sha256;
  * The process that should run on this host.
  *
  * @param title the display name
- * @param content the digest of its provider
+ * @param content the digest of the content that the program comes from; a different digest means an upgrade
  * @param folder the working and data directory
- * @param texts the contents of files to write to that directory, by name; kept up to date while the process runs
+ * @param texts the contents of files to write to that directory, by name; kept up to date while the process runs,
+ *     without restarting it
  * @param snapshot the command to run before the previous version's process is stopped
  * @param prepare the command that must succeed before each start
  * @param start the command that starts the process
- * @param health the health check
+ * @param health the health check; without one, the process is healthy once it has outlived the restart delay
  * @param stop how to stop the process
  * @param facts the values to publish once the process is running
- * @param secret the value to mask in its log
+ * @param secret the value to mask in its log; empty if there is none
  */
 public record ProcessSpec(
         String title,

@@ -1,11 +1,11 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
+import org.bowline.base.supervisor.OneShotCommand.Outcome;
+import org.bowline.base.supervisor.ProcessStatus.Failure;
 import org.bowline.base.thread.Backoff;
-import org.bowline.driver.process.run.OneShotCommand.Outcome;
-import org.bowline.driver.process.run.ProcessStatus.Failure;
 
 /**
  * Runs the snapshot command, which backs up the data before an upgrade stops the old process. The command is retried

@@ -1,4 +1,4 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,10 +42,13 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
 
     /**
      * Returns all related processes that are still alive: this process, the members of its session, any process that
-     * carries its mark, and all their descendants. The session can be searched even after this process has exited,
-     * because a session id is not reused while the session has members.
+     * carries its mark, and all their descendants. A session id is not reused while the session has members, but an
+     * unrelated daemon may get the same id later, or in another PID namespace. After this process has exited, its
+     * session therefore counts only if a member carries the mark or the session was seen recently.
+     *
+     * @param seenRecently whether this process or its session existed too recently for the PID to have been reused
      */
-    List<Long> descendants() throws IOException {
+    List<Long> descendants(boolean seenRecently) throws IOException {
         if (!thisBoot()) {
             return List.of();
         }
@@ -53,11 +56,14 @@ record ProcessFingerprint(long pid, String boot, long started, String mark) {
         Set<Long> descendants = new HashSet<>(ProcessTable.withEnvironmentVariable(VARIABLE + "=" + mark, all));
         boolean reused = // if the PID was reused, the original session has ended
                 all.stream().anyMatch(row -> row.pid() == pid && row.started() != started);
+        boolean ownSession = !reused
+                && (seenRecently
+                        || all.stream().anyMatch(row -> row.session() == pid && descendants.contains(row.pid())));
         boolean grown = true;
         while (grown) {
             grown = false;
             for (Row row : all) {
-                boolean ours = !reused && (row.pid() == pid || row.session() == pid);
+                boolean ours = ownSession && (row.pid() == pid || row.session() == pid);
                 if (ours || descendants.contains(row.parent())) {
                     grown |= descendants.add(row.pid());
                 }

@@ -1,12 +1,12 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bowline.driver.process.run.ProcessRecords.SavedProcess;
-import org.bowline.driver.process.run.ProcessSpec.HealthProbe;
-import org.bowline.driver.process.run.ProcessSpec.Stop;
+import org.bowline.base.supervisor.ProcessRecords.SavedProcess;
+import org.bowline.base.supervisor.ProcessSpec.HealthProbe;
+import org.bowline.base.supervisor.ProcessSpec.Stop;
 
 /** The supervised process, either started by this agent or adopted from a previous one. */
 final class RunningProcess {
@@ -46,7 +46,7 @@ final class RunningProcess {
         return spec.mark().equals(saved.mark());
     }
 
-    /** Whether the spec belongs to a different version of the provider. */
+    /** Whether the spec belongs to a different version of the content. */
     boolean isReplacedBy(ProcessSpec spec) {
         return !spec.content().value().equals(saved.content());
     }
@@ -99,12 +99,17 @@ final class RunningProcess {
         return false;
     }
 
+    /** Whether there is anything left to supervise or stop. */
+    boolean exists() throws IOException {
+        return !remaining().isEmpty();
+    }
+
     private List<Long> remaining() throws IOException {
         ProcessFingerprint main = process.fingerprint();
         if (saved.stop().childrenStay()) {
             return main.alive() ? List.of(main.pid()) : List.of();
         }
-        return main.descendants();
+        return process.descendants();
     }
 
     private void kill(List<Long> remaining) throws IOException {

@@ -1,4 +1,4 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,16 +10,16 @@ import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
 import org.bowline.api.peers.HealthCheck.Problem;
+import org.bowline.base.supervisor.OneShotCommand.Outcome;
+import org.bowline.base.supervisor.ProcessSpec.Stop;
 import org.bowline.base.thread.NamedThreads;
-import org.bowline.driver.process.run.OneShotCommand.Outcome;
-import org.bowline.driver.process.run.ProcessSpec.Stop;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this host's process running according to its spec. The process outlives the supervisor, and the next supervisor
- * that uses the same directory adopts it.
+ * Keeps one process running according to its spec. The process outlives the supervisor, and the next supervisor that
+ * uses the same directory adopts it.
  *
  * <p>Thread-safe. Owns the {@code bowline-process} thread while a process is running or should be running.
  */
@@ -57,7 +57,7 @@ public final class ProcessSupervisor {
      */
     public synchronized RoleState run(ProcessSpec spec) throws IOException {
         if (retired) {
-            throw new IOException("the process driver is being replaced");
+            throw new IOException("the module that supervises the process is being replaced");
         }
         desired = Optional.of(spec);
         wake();
@@ -65,12 +65,20 @@ public final class ProcessSupervisor {
         return reconciler.status().state();
     }
 
+    /**
+     * Whether the main process is alive right now, healthy or not. This includes an adopted process, even before
+     * {@link #run} is called. Does not block.
+     */
+    public boolean isRunning() {
+        return reconciler.isRunning();
+    }
+
     /** Returns the current health problem, if any. */
     public Optional<Problem> problem() {
         return reconciler.status().problem();
     }
 
-    /** Returns the provider of the most recently started process, or empty if that process is known to have exited. */
+    /** Returns the content of the most recently started process, or empty if that process is known to have exited. */
     public Optional<Digest> runningContent() throws IOException {
         return records.read().map(saved -> new Digest(saved.content()));
     }
@@ -108,7 +116,7 @@ public final class ProcessSupervisor {
         wake();
         await(() -> thread == null, Stop.MAX_TIMEOUT.plus(EXIT_TIMEOUT));
         if (reconciler.isBusy()) {
-            throw new IOException("the process driver was replaced before the process stopped");
+            throw new IOException("the module that supervises the process was replaced before the process stopped");
         }
     }
 

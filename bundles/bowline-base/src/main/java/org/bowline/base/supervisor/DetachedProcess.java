@@ -1,4 +1,4 @@
-package org.bowline.driver.process.run;
+package org.bowline.base.supervisor;
 
 import java.io.File;
 import java.io.IOException;
@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,14 +16,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 
-/**
- * A process that outlives the agent that started it.
- *
- * @param fingerprint identifies the process after an agent restart
- * @param own the handle that provides the exit code; present only if this agent started the process. No exit callback
- *     is registered on it, because that would keep the classes of a replaced module loaded
- */
-record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
+/** A process that outlives the agent that started it. Thread-safe. */
+final class DetachedProcess {
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     /**
@@ -30,6 +25,32 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
      * after it has recorded the process, so a crash in between cannot leave an untracked process running.
      */
     private static final String GATE = "read -r go && exec \"$@\" </dev/null";
+
+    /**
+     * How long after its last sighting a PID is assumed not to have been reused. The kernel assigns PIDs cyclically.
+     */
+    private static final Duration PID_REUSE_TIME = Duration.ofSeconds(30);
+
+    private final ProcessFingerprint fingerprint;
+
+    /**
+     * The handle that provides the exit code; present only if this agent started the process. No exit callback is
+     * registered on it, because that would keep the classes of a replaced module loaded.
+     */
+    private final Optional<Process> own;
+
+    private volatile long trustedUntil; // a System.nanoTime value
+
+    private DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
+        this.fingerprint = fingerprint;
+        this.own = own;
+        this.trustedUntil = System.nanoTime() + (own.isPresent() ? PID_REUSE_TIME.toNanos() : 0);
+    }
+
+    /** Returns a process that a previous agent recorded. The process may have exited long ago. */
+    static DetachedProcess adopt(ProcessFingerprint fingerprint) {
+        return new DetachedProcess(fingerprint, Optional.empty());
+    }
 
     /** Persists the fingerprint of a new process. */
     interface Recorder {
@@ -69,8 +90,26 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
         }
     }
 
+    ProcessFingerprint fingerprint() {
+        return fingerprint;
+    }
+
     boolean alive() {
-        return own.map(Process::isAlive).orElseGet(fingerprint::alive);
+        boolean alive = own.map(Process::isAlive).orElseGet(fingerprint::alive);
+        if (alive) {
+            trustedUntil = System.nanoTime() + PID_REUSE_TIME.toNanos();
+        }
+        return alive;
+    }
+
+    /** Returns the PIDs of this process and of the processes that it started, as far as they are still alive. */
+    List<Long> descendants() throws IOException {
+        boolean trusted = alive() || System.nanoTime() - trustedUntil < 0;
+        List<Long> found = fingerprint.descendants(trusted);
+        if (trusted && !found.isEmpty()) {
+            trustedUntil = System.nanoTime() + PID_REUSE_TIME.toNanos();
+        }
+        return found;
     }
 
     /** Returns the exit code of the finished process, or empty if the process was started by a previous agent. */
@@ -92,10 +131,10 @@ record DetachedProcess(ProcessFingerprint fingerprint, Optional<Process> own) {
     /** Kills the process and all its descendants, even those forked during this call, without waiting for them. */
     void kill() throws IOException {
         Set<Long> killed = new HashSet<>();
-        List<Long> left = fingerprint.descendants();
+        List<Long> left = descendants();
         while (killed.addAll(left)) {
             left.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
-            left = fingerprint.descendants();
+            left = descendants();
         }
     }
 }

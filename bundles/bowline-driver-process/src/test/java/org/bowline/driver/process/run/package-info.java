@@ -1,4 +1,0 @@
-@NullMarked
-package org.bowline.driver.process.run;
-
-import org.jspecify.annotations.NullMarked;
