@@ -23,7 +23,6 @@
     <module>bowline-local-ui</module>
     <module>bowline-cluster</module>
     <module>bowline-driver-process</module>
-    <module>bowline-driver-container</module>
     <module>bowline-update</module>
     <module>bowline-content</module>
     <module>bowline-registry</module>

@@ -95,12 +95,6 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
-      <artifactId>bowline-driver-container</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.bowline</groupId>
       <artifactId>bowline-backup</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

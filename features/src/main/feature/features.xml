@@ -19,7 +19,6 @@
     <feature version="${project.version}">bowline-settings</feature>
     <feature version="${project.version}">bowline-cluster</feature>
     <feature version="${project.version}">bowline-driver-process</feature>
-    <feature version="${project.version}">bowline-driver-container</feature>
     <feature version="${project.version}">bowline-monitoring</feature>
     <feature version="${project.version}">bowline-backup</feature>
     <feature version="${project.version}">bowline-power</feature>
@@ -135,13 +134,6 @@
     <feature version="${project.version}" dependency="true">bowline-registry</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-driver-process/${project.version}</bundle>
-  </feature>
-
-  <feature name="bowline-driver-container" version="${project.version}" description="Runs a Kubernetes manifest with podman">
-    <feature version="${project.version}" dependency="true">bowline-api</feature>
-    <feature version="${project.version}" dependency="true">bowline-registry</feature>
-    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
-    <bundle>mvn:org.bowline/bowline-driver-container/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-update" version="${project.version}" description="Releases and rollouts">

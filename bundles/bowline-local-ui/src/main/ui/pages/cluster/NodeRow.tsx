@@ -147,7 +147,7 @@ function programEntries(state: State, onAction: (action: NodeAction) => void): E
   };
   return [
     { text: 'Logs', icon: 'terminal', action: () => onAction('logs'), reason: viewer },
-    ...(cluster.driver === 'containers' ? [] : [credentials]),
+    credentials,
     {
       text: 'Restart',
       icon: 'play',

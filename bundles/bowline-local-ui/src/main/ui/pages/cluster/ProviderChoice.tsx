@@ -30,8 +30,8 @@ export function ProviderChoice({ name, onName, ...choice }: Props) {
       />
       <Providers legend="Provider" {...choice}>
         <p class="hint">
-          To run containers, upload their images and a Kubernetes manifest on the Content page. To run
-          other programs, upload a provider: an uncompressed tar archive that starts with provider.yaml.
+          To run a program, upload a provider on the Content page. A provider is
+          an uncompressed tar archive that starts with provider.yaml.
         </p>
       </Providers>
     </>

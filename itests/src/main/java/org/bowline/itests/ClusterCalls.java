@@ -51,17 +51,7 @@ public final class ClusterCalls {
         }
         return provider.isEmpty()
                 ? Map.of("name", "edge", "driver", "roles-only", "nodes", nodes)
-                : Map.of("name", "edge", "driver", driver(by, provider), "content", provider, "nodes", nodes);
-    }
-
-    private static String driver(Agent seenBy, String content) throws IOException {
-        for (JsonNode item : seenBy.rest().get("/content").path("items")) {
-            if (item.path("digest").asText().equals(content)
-                    && item.path("kind").asText().equals("manifest")) {
-                return "containers";
-            }
-        }
-        return "process";
+                : Map.of("name", "edge", "driver", "process", "content", provider, "nodes", nodes);
     }
 
     /** The entry for one host in a cluster request. */

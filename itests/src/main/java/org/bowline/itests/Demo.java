@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
@@ -29,7 +28,6 @@ public final class Demo {
     private final Path folder;
     private final Site site;
     private final CountDownLatch cleaned = new CountDownLatch(1);
-    private volatile Optional<ClusterDemo> cluster = Optional.empty();
     private volatile boolean failed; // after a failure the directory is kept for its logs
 
     private Demo(DemoOptions options, long startNanos) throws IOException {
@@ -86,10 +84,8 @@ public final class Demo {
         Path content = options.content().isPresent() ? options.content().get() : sampleContent();
         sync(linked, content);
         if (options.cluster()) {
-            List<String> ids = linked.get(0).rest().get("/hosts").path("items").findValuesAsText("id");
             ClusterDemo demo = new ClusterDemo(
-                    linked.subList(0, 3), ids, Path.of(System.getProperty("bowline.providers")), folder, this::print);
-            cluster = Optional.of(demo);
+                    linked.subList(0, 3), Path.of(System.getProperty("bowline.providers")), folder, this::print);
             demo.play();
         }
         if (options.json().isPresent()) {
@@ -208,9 +204,6 @@ public final class Demo {
     private void clean() {
         site.close();
         try {
-            if (cluster.isPresent()) {
-                cluster.get().removePods();
-            }
             if (!failed) {
                 AtomicFiles.deleteTree(folder);
             }

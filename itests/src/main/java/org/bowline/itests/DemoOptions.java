@@ -32,7 +32,7 @@ record DemoOptions(
               --unlinked N    number of additional standalone hosts (default 0)
               --content FILE  file to upload (default: the largest file in the installation directory)
               --cluster       also create a cluster that serves a page on each host, add a host, lose one,
-                              and delete it (needs Linux and port 8080; containers as root with podman and busybox)
+                              and delete it (needs Linux and port 8080)
               --json FILE     write {"agents": [{"name", "url", "token", "pid", "base"}]} when finished""";
 
     private static final int MAX_HOSTS = 40;

@@ -51,7 +51,6 @@ public final class ModuleOutages {
             Map.entry("bowline-settings", "/config"),
             Map.entry("bowline-cluster", "/cluster"),
             Map.entry("bowline-driver-process", "/cluster"),
-            Map.entry("bowline-driver-container", "/cluster"),
             Map.entry("bowline-audit", "/audit?limit=1"),
             Map.entry("bowline-peers", "/hosts"),
             Map.entry("bowline-identity", "/hosts"),

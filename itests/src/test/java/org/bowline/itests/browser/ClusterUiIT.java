@@ -24,9 +24,9 @@ class ClusterUiIT {
     private static final String PASSWORD = "correct horse battery";
     private static final String PROVIDER = """
             name: idle
-            version: 1.0.0
+            version: %s
             every-node:
-              start: echo a secret >"${data}/admin.conf"; exec sleep 600
+              start: echo a secret >"${data}/admin.conf"; echo started on ${node.name}; %s
               credentials: {kubeconfig: admin.conf}
             """;
 
@@ -127,19 +127,17 @@ class ClusterUiIT {
     @Test
     @Order(4)
     void aNodeWithAWorkloadHasAdditionalMenuEntries(@TempDir Path folder) throws Exception {
-        Path source = Files.createDirectory(folder.resolve("source"));
-        Files.writeString(source.resolve("provider.yaml"), PROVIDER);
-        String provider = alpha.rest()
-                .upload(ProviderFile.write(folder.resolve("idle.provider"), source), "idle.provider")
-                .findValue("digest")
-                .asText();
-        site.awaitSynced();
+        String provider = upload(folder, "1.0.0", "exec sleep 600");
         ClusterCalls.create(alpha, provider, List.of(alpha), List.of());
         a.seeRow("alpha", "Running");
 
         a.choose("alpha", "Credentials");
         a.unfold("kubeconfig");
         a.checkAndDismiss("node-credentials", "a secret");
+        a.choose("alpha", "Logs");
+        a.see("started on alpha");
+        a.look("node-logs");
+        a.press("Close");
         a.choose("alpha", "Restart");
         a.checkAndDismiss("node-restart", "Planned changes");
         a.choose("alpha", "Replace");
@@ -154,8 +152,36 @@ class ClusterUiIT {
         a.choose("beta", "Remove");
         a.checkAndDismiss("node-remove", "Planned changes");
 
+        upload(folder, "2.0.0", "exit 3");
+        a.press("Upgrade");
+        a.tick("idle 2.0.0");
+        a.see("to idle 2.0.0");
+        a.look("cluster-upgrade");
+        a.press("Confirm");
+        a.seeRow("beta", "Still on idle 1.0.0");
+        a.see("The upgrade to idle 2.0.0 has stopped");
+        a.look("cluster-upgrade-stopped");
+        a.press("Roll back");
+        a.look("cluster-roll-back");
+        a.press("Confirm");
+        ClusterCalls.awaitRunning(alpha, 2);
+        a.seeRow("alpha", "Running");
+
         a.press("Delete"); // otherwise the programs would outlive their agents
         a.press("Confirm");
         a.see("No cluster yet");
+    }
+
+    /** Uploads a version of the provider, and returns its digest once both hosts have it. */
+    private static String upload(Path folder, String version, String command) throws Exception {
+        Path source = Files.createDirectory(folder.resolve(version));
+        Files.writeString(source.resolve("provider.yaml"), PROVIDER.formatted(version, command));
+        String name = "idle-" + version + ".provider";
+        String digest = alpha.rest()
+                .upload(ProviderFile.write(folder.resolve(name), source), name)
+                .findValue("digest")
+                .asText();
+        site.awaitSynced();
+        return digest;
     }
 }

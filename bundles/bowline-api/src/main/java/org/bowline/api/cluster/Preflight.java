@@ -6,7 +6,7 @@ import org.bowline.api.Reason;
 /**
  * The result of a driver's pre-flight checks on one host. It is shown in the plan, before anything is started.
  *
- * @param runs what this host would run, such as {@code Pods: web, db}; empty if the provider's title is sufficient
+ * @param runs what this host would run; empty if the provider's title is sufficient
  * @param missing the unmet prerequisites, such as a missing image or a port that is in use
  * @param warnings one sentence for each warning; warnings do not block the change
  */

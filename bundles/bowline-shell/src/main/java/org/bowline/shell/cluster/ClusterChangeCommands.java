@@ -129,7 +129,7 @@ public final class ClusterChangeCommands {
 
         @Option(
                 name = "--provider",
-                description = "What the cluster runs: the name or digest of a manifest or provider, or roles-only.",
+                description = "What the cluster runs: the name or digest of a provider, or roles-only.",
                 valueToShowInHelp = "")
         @Completion(Completers.Provider.class)
         String provider = "";
@@ -237,7 +237,7 @@ public final class ClusterChangeCommands {
             name = "upgrade",
             description = "Upgrades the cluster one node at a time. Exits with code 9 if a node fails.")
     public static final class UpgradeClusterCommand extends ClusterChangeCommand {
-        @Argument(name = "content", description = "The name or digest of a manifest or a provider.", multiValued = true)
+        @Argument(name = "content", description = "The name or digest of a provider.", multiValued = true)
         @Completion(Completers.Provider.class)
         List<String> words;
 
