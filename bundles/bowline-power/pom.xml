@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-power</artifactId>
   <name>Bowline :: power</name>
-  <description>Reboots and shuts down this machine.</description>
+  <description>Reboots and shuts down this machine, and shuts down the whole site.</description>
 
   <dependencies>
     <dependency>

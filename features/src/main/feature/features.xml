@@ -152,7 +152,7 @@
     <bundle>mvn:org.bowline/bowline-backup/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-power" version="${project.version}" description="Reboots and shuts down this machine">
+  <feature name="bowline-power" version="${project.version}" description="Reboots and shuts down hosts">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-power/${project.version}</bundle>
   </feature>

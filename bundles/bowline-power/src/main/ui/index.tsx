@@ -15,6 +15,7 @@ import {
   type Extension,
 } from 'bowline';
 import type { PowerPlan } from 'rest';
+import { SiteButton } from './Site';
 
 const ACTIONS = [
   { path: '/host/reboot', verb: 'Reboot', icon: 'sync', after: 'They will start again after the reboot.' },
@@ -48,7 +49,7 @@ function Power() {
     >
       {scheduled && (
         <Notice kind="warn">
-          {scheduled.host} will go down in {scheduled.delaySeconds} seconds.
+          {scheduled.host} will go down in {scheduled.delaySeconds} seconds. {scheduled.warnings.join(' ')}
         </Notice>
       )}
       {selected && <PowerDialog action={selected} onScheduled={setScheduled} onClose={() => select(null)} />}
@@ -74,7 +75,9 @@ function PowerDialog({ action: { path, verb, after }, onScheduled, onClose }: Pr
       action={() => post<PowerPlan>(path, { name: name.trim() }).then(onScheduled)}
       onClose={onClose}
     >
-      <p>All programs on this machine will stop, including cluster workloads. {after}</p>
+      <p>
+        Cluster workloads are stopped first, which can take two minutes. All other programs then stop. {after}
+      </p>
       {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
       {plan?.warnings.map((warning) => (
         <Notice kind="warn">{warning}</Notice>
@@ -88,10 +91,14 @@ function PowerDialog({ action: { path, verb, after }, onScheduled, onClose }: Pr
 
 const HELP = { doc: 'power', commands: { 'host:reboot': 'Reboot this host', 'host:poweroff': 'Shut down this host' } };
 
+const SITE_HELP = { doc: 'power', commands: { 'site:poweroff': 'Shut down all hosts' } };
+
 export default {
   cards: [{ page: '/host', order: 60, component: Power, help: HELP }],
+  buttons: [{ page: '/hosts', order: 90, component: SiteButton, help: SITE_HELP }],
   auditTitles: {
     'host.poweroff': 'Shutdown',
     'host.reboot': 'Reboot',
+    'site.poweroff': 'Site shutdown',
   },
 } satisfies Extension;

@@ -212,6 +212,7 @@ class RemoteShellSlowIT {
     void aRebootAndARestoreArePlanned() throws Exception {
         laptop.json(5, "beta", "host:reboot --dry-run");
         laptop.json(5, "beta", "host:poweroff --dry-run");
+        laptop.json(5, "alpha", "site:poweroff --dry-run");
         laptop.save("alpha.backup", "alpha", "host:backup");
         assertThat(laptop.json(0, "alpha", "host:restore @alpha.backup --dry-run")
                         .path("name")

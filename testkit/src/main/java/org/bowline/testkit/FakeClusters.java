@@ -67,6 +67,12 @@ public final class FakeClusters implements Clusters {
     /** The unmet prerequisites that block every change. */
     public volatile List<ClusterPlan.Missing> missing = List.of();
 
+    /** Whether this host's role is suspended. */
+    public volatile boolean suspended;
+
+    /** Whether stopping this host's role fails. */
+    public volatile boolean stuck;
+
     private volatile Optional<Details> cluster = Optional.empty();
 
     /** Sets the state of the cluster and of all nodes except alpha, which keeps running. */
@@ -260,6 +266,19 @@ public final class FakeClusters implements Clusters {
     @Override
     public Map<String, String> credentials(HostId node, Actor actor) {
         return node.equals(ALPHA) ? Map.of("kubeconfig", "kind: Config\n") : Map.of();
+    }
+
+    @Override
+    public void suspendRole() throws IOException {
+        suspended = true;
+        if (stuck) {
+            throw new IOException("a volume is still mounted");
+        }
+    }
+
+    @Override
+    public void resumeRole() {
+        suspended = false;
     }
 
     @Override

@@ -338,6 +338,16 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     @Override
+    public void suspendRole() throws IOException {
+        hostRole.suspend(hostRounds::wake);
+    }
+
+    @Override
+    public void resumeRole() {
+        hostRole.resume();
+    }
+
+    @Override
     public Subscription watch(Runnable changed) {
         return listeners.watch(changed);
     }

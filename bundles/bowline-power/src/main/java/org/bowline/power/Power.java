@@ -1,6 +1,7 @@
 package org.bowline.power;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
+import org.bowline.api.cluster.Clusters;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
@@ -26,6 +28,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reboots or shuts down this machine if {@code system.apply} is enabled. A transient systemd timer is used, so that
@@ -64,6 +68,8 @@ public final class Power implements Routes {
         String root() default "/";
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(Power.class);
+
     private static final RefusalType SYSTEM_APPLY_OFF =
             RefusalType.of("system-apply-off", 409, "Bowline is not allowed to manage this host", HostManagement.FIX);
     private static final RefusalType HOST_NOT_CONFIRMED = RefusalType.of(
@@ -86,14 +92,21 @@ public final class Power implements Routes {
     private final Path program;
     private final Host host;
     private final Group group;
+    private final Clusters clusters;
     private final Audit audit;
 
     @Activate
-    public Power(Config config, @Reference Host host, @Reference Group group, @Reference Audit audit) {
+    public Power(
+            Config config,
+            @Reference Host host,
+            @Reference Group group,
+            @Reference Clusters clusters,
+            @Reference Audit audit) {
         allowed = config.apply();
         program = Path.of(config.root(), SYSTEMD_RUN);
         this.host = host;
         this.group = group;
+        this.clusters = clusters;
         this.audit = audit;
     }
 
@@ -124,11 +137,11 @@ public final class Power implements Routes {
     }
 
     /**
-     * Schedules the action to run a few seconds from now, which leaves time to write the audit record and send a
-     * response. Blocks until systemd has accepted the timer.
+     * Stops this host's cluster role, and schedules the action to run a few seconds later, which leaves time to write
+     * the audit record and send a response. Blocks until the role has stopped and systemd has accepted the timer.
      *
      * @param name the name of this host, as confirmation
-     * @return the plan that is being carried out
+     * @return the plan that is being carried out; its warnings are the problems that occurred
      * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code HOST_NOT_CONFIRMED} or {@code POWER_FAILED}
      */
     public Plan schedule(Action action, String name, Actor actor) throws IOException {
@@ -137,16 +150,51 @@ public final class Power implements Routes {
                 actor,
                 "host." + verb,
                 "",
-                () -> startTimer(verb, name),
+                () -> stopAndStartTimer(verb, name),
                 plan -> plan.host() + " will go down in " + DELAY + " s");
     }
 
-    private Plan startTimer(String verb, String name) throws RefusedException {
+    private Plan stopAndStartTimer(String verb, String name) throws IOException {
         Plan plan = plan();
         RefusedException.throwIf(plan.refused());
         if (!plan.host().equals(name)) {
             throw new RefusedException(HOST_NOT_CONFIRMED, "This host is " + plan.host());
         }
+        try {
+            Optional<String> problem = stopRole();
+            startTimer(verb);
+            return new Plan(name, DELAY, problem.stream().toList(), Optional.empty());
+        } catch (IOException e) {
+            clusters.resumeRole();
+            throw e;
+        }
+    }
+
+    /**
+     * Stops this host's cluster role, and returns the problem if that fails. A failure must not prevent the shutdown,
+     * because a stuck workload is a common reason to reboot.
+     */
+    Optional<String> stopRole() throws InterruptedIOException {
+        try {
+            clusters.suspendRole();
+            return Optional.empty();
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            LOG.warn("The cluster role did not stop gracefully; continuing with the shutdown", e);
+            return Optional.of("The cluster role did not stop gracefully: " + e.getMessage());
+        }
+    }
+
+    /** Schedules the power-off as the last step of a {@link SiteShutdown}, which has already stopped the role. */
+    void powerOffWithSite(Actor actor) throws IOException {
+        audit.run(actor, "host.poweroff", "", "The whole site is shutting down", () -> {
+            RefusedException.throwIf(plan().refused());
+            startTimer("poweroff");
+        });
+    }
+
+    private void startTimer(String verb) throws RefusedException {
         try {
             String accuracy = "--timer-property=AccuracySec=1s"; // the default accuracy is one minute
             List<String> line = List.of(
@@ -155,7 +203,6 @@ public final class Power implements Routes {
         } catch (IOException e) {
             throw new RefusedException(POWER_FAILED, String.valueOf(e.getMessage()), e);
         }
-        return plan;
     }
 
     @Override
@@ -166,8 +213,9 @@ public final class Power implements Routes {
     }
 
     private Route route(String path, Action action, String verb) {
-        String summary = verb + " this machine after a short delay. The request must contain the host name. Requires"
-                + " either 'bowline manage-host', or root with system.apply enabled.";
+        String summary =
+                verb + " this machine after stopping its cluster role. The request must contain the host name. Requires"
+                        + " either 'bowline manage-host', or root with system.apply enabled.";
         return Route.of("POST", path, Role.ADMIN, exchange -> schedule(exchange, action))
                 .describedAs(summary)
                 .withBody(Confirmation.class)

@@ -1,4 +1,4 @@
-/** Reboots and shuts down this machine. */
+/** Reboots and shuts down this machine, and shuts down the whole site. */
 @NullMarked
 package org.bowline.power;
 

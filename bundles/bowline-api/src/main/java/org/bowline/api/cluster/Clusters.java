@@ -1,6 +1,7 @@
 package org.bowline.api.cluster;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
@@ -18,6 +19,12 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Clusters {
+    /** How long {@link #suspendRole} waits. A driver may need 90 s to stop its workloads gracefully. */
+    Duration STOP_TIMEOUT = Duration.ofMinutes(2);
+
+    /** How long a role stays suspended if the machine does not go down. */
+    Duration SUSPENSION = Duration.ofMinutes(5);
+
     /** Returns the cluster, its nodes, and the actions that are available on this host. */
     ClusterView view();
 
@@ -73,6 +80,18 @@ public interface Clusters {
      * timeout and exceptions are the same as for {@link #logs}.
      */
     Map<String, String> credentials(HostId node, Actor actor) throws IOException;
+
+    /**
+     * Stops this host's role gracefully before the machine goes down, and keeps its data. The role stays stopped until
+     * the agent next starts, {@link #resumeRole} is called, or {@link #SUSPENSION} has passed. Has no effect if this
+     * host has no role.
+     *
+     * @throws IOException if the role cannot be stopped within {@link #STOP_TIMEOUT}; it remains suspended
+     */
+    void suspendRole() throws IOException;
+
+    /** Starts this host's role again if it is suspended. Does not block. */
+    void resumeRole();
 
     /** Registers a change listener, which must not block. Notifications may be coalesced. */
     Subscription watch(Runnable changed);

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts, updates or stops this host's role to match the replicated log. Confined to the reconcile thread, except for
- * {@link #assignment}, {@link #running} and {@link #state}.
+ * {@link #assignment}, {@link #running}, {@link #state}, {@link #suspend} and {@link #resume}.
  */
 public final class RoleReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(RoleReconciler.class);
@@ -57,6 +57,7 @@ public final class RoleReconciler {
     private final StateFile roleFile;
     private final StateFile restored; // created by a restore; deleted when this host starts a new role
     private final LongSupplier nanos;
+    private final RoleSuspension suspension;
     private @Nullable Long driverMissingSince; // monotonic time
     private String lastProblem = ""; // the last logged error; empty if the last round succeeded
     private volatile Optional<Assignment> assignment = Optional.empty();
@@ -75,6 +76,7 @@ public final class RoleReconciler {
             Path folder,
             LongSupplier nanos) {
         this.nanos = nanos;
+        this.suspension = new RoleSuspension(nanos);
         this.slices = slices;
         this.presence = presence;
         this.audit = audit;
@@ -100,8 +102,23 @@ public final class RoleReconciler {
         return state;
     }
 
+    /** See {@link org.bowline.api.cluster.Clusters#suspendRole}. {@code wake} must trigger a round. */
+    public void suspend(Runnable wake) throws IOException {
+        if (Files.exists(roleFile.path())) {
+            suspension.request(wake);
+        }
+    }
+
+    /** Ends a suspension. The role starts in the next round. */
+    public void resume() {
+        suspension.cancel();
+    }
+
     /** Reconciles once and returns the delay until the next round. */
     public Duration round() {
+        if (suspension.apply(() -> RoleSuspension.stop(AssignedRole.read(roleFile), drivers, this::report))) {
+            return RUNNING_INTERVAL;
+        }
         boolean outdated = slices.isRestoring(); // must be read before taking the snapshot
         Snapshot snapshot = slices.snapshot();
         if (outdated || !snapshot.view().hasState()) {

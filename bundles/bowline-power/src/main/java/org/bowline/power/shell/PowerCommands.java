@@ -19,7 +19,9 @@ public final class PowerCommands {
             Power.Plan plan = power.plan();
             return confirmAndRun(
                     out, new Plan(plan, plan.warnings(), plan.refused()), verb + " " + plan.host() + "?", () -> {
-                        power.schedule(action, plan.host(), out.actor());
+                        power.schedule(action, plan.host(), out.actor())
+                                .warnings()
+                                .forEach(out::warn);
                         return plan.host() + " will go down in " + plan.delaySeconds() + " seconds.";
                     });
         }

@@ -14,6 +14,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.power.Power;
 import org.bowline.testkit.CommandRunner;
+import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestConfig;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PowerCommandsTest {
     private final TestIdentity identity = new TestIdentity();
     private final MemoryAudit audit = new MemoryAudit(identity.id());
+    private final FakeClusters clusters = new FakeClusters();
 
     @TempDir
     private Path root;
@@ -40,7 +42,8 @@ class PowerCommandsTest {
         Member follower = new Member(other.id(), other.key(), TestHost.linkableFacts("edge-2"), 0);
         group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(follower)));
         Power.Config config = TestConfig.of(Power.Config.class, Map.of("apply", apply, "root", root.toString()));
-        return new CommandRunner(List.of(PowerCommands.class.getClasses()), new Power(config, host, group, audit));
+        return new CommandRunner(
+                List.of(PowerCommands.class.getClasses()), new Power(config, host, group, clusters, audit));
     }
 
     @Test
@@ -50,11 +53,33 @@ class PowerCommandsTest {
         assertThat(shell.run("host:reboot", "--dry-run").out()).contains("only leader");
         assertThat(shell.run("host:reboot").code()).isEqualTo(2);
         assertThat(audit.events()).isEmpty();
+        assertThat(clusters.suspended).isFalse();
 
         assertThat(shell.run("host:reboot", "-y").code()).isZero();
         assertThat(shell.run("host:poweroff", "-y").code()).isZero();
 
         assertThat(audit.events()).extracting(AuditEvent::action).containsExactly("host.reboot", "host.poweroff");
+        assertThat(clusters.suspended).isTrue();
+    }
+
+    @Test
+    void aStuckRoleDoesNotPreventAReboot() throws Exception {
+        clusters.stuck = true;
+
+        CommandRunner.Result result = shell(true).run("host:reboot", "-y");
+
+        assertThat(result.code()).isZero();
+        assertThat(result.error()).contains("still mounted");
+    }
+
+    @Test
+    void theRoleIsResumedIfSystemdRefuses() throws Exception {
+        CommandRunner shell = shell(true);
+        Files.delete(root.resolve("usr/bin/systemd-run"));
+        Files.createSymbolicLink(root.resolve("usr/bin/systemd-run"), Path.of("/usr/bin/false"));
+
+        assertThat(shell.run("host:reboot", "-y").code()).isEqualTo(5);
+        assertThat(clusters.suspended).isFalse();
     }
 
     @Test
