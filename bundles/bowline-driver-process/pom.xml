@@ -18,11 +18,6 @@
       <artifactId>bowline-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.bowline</groupId>
-      <artifactId>bowline-registry</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

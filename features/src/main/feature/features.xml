@@ -131,7 +131,6 @@
 
   <feature name="bowline-driver-process" version="${project.version}" description="Runs a role as a process">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
-    <feature version="${project.version}" dependency="true">bowline-registry</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-driver-process/${project.version}</bundle>
   </feature>

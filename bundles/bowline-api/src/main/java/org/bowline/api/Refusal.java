@@ -269,7 +269,6 @@ public enum Refusal implements RefusalType {
     HOST_NOT_SYNCED(409, 5, "The host has not synced all content yet", "Wait until the host is Synced."),
     PROVIDER_UNKNOWN(404, 4, "No such provider or driver", "Check the available providers on the Cluster page."),
     PROVIDER_INVALID(400, 5, "The provider is not valid", "Fix provider.yaml and upload the provider again."),
-    IMAGE_MISSING(409, 5, "An image is missing", "Upload an archive that contains the image for this host's platform."),
     PORT_TAKEN(409, 5, "A port is already in use", "Stop the program that is using the port, or choose another port."),
     HOST_UNFIT(
             409,

@@ -50,12 +50,6 @@ public record Image(List<String> names, Digest digest, List<String> platforms, l
         return "linux/" + (architecture.equals("aarch64") ? "arm64" : architecture);
     }
 
-    /** Returns whether the image has layers for any variant of the given platform. */
-    public boolean supports(String platform) {
-        return platforms.stream()
-                .anyMatch(candidate -> candidate.equals(platform) || candidate.startsWith(platform + "/"));
-    }
-
     /**
      * Expands a short name as Docker and Kubernetes do. For example, {@code nginx:1.27} becomes
      * {@code docker.io/library/nginx:1.27}.

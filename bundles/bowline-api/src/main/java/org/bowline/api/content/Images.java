@@ -5,8 +5,6 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -57,26 +55,6 @@ public interface Images {
             }
         }
         return containingImage;
-    }
-
-    /**
-     * Returns the reason this host cannot run the named image, or empty if it can.
-     *
-     * @since 3.1
-     */
-    default Optional<Reason> cannotRun(String name) throws IOException {
-        Optional<Image> image = find(name);
-        if (image.isEmpty()) {
-            return Optional.of(new Reason(Refusal.IMAGE_MISSING, "No uploaded archive contains " + name));
-        }
-        return image.filter(found -> !found.supports(Image.hostPlatform()))
-                .map(found -> new Reason(
-                        Refusal.IMAGE_MISSING,
-                        "%s is built for %s, but this host is %s"
-                                .formatted(
-                                        name.split("@")[0],
-                                        String.join(", ", found.platforms()),
-                                        Image.hostPlatform())));
     }
 
     /**

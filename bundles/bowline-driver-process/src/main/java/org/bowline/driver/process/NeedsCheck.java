@@ -7,31 +7,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Image;
-import org.bowline.api.content.Images;
 import org.bowline.base.process.LocalPorts;
 import org.bowline.base.supervisor.PreparedCommand;
 import org.bowline.driver.process.provider.Needs;
 
-/**
- * Checks whether this host meets the requirements of a role. Has no side effects and runs no programs.
- *
- * @param images the image service; empty while its module is unavailable
- * @param network the {@code /proc/net} directory
- */
-record NeedsCheck(Optional<Images> images, Path network) {
+/** Checks whether this host meets the requirements of a role. Has no side effects and runs no programs. */
+final class NeedsCheck {
     private static final String UDP = "/udp";
 
-    // Patterns for /proc/net/route and ipv6_route. Ignore the default route through lo, which rejects all traffic.
-    private static final Pattern DEFAULT_IPV4 = Pattern.compile("\\S+\\s+0{8}(\\s+\\S+){5}\\s+0{8}\\s.*");
-    private static final Pattern DEFAULT_IPV6 = Pattern.compile("0{32} 00 .*\\s(?!lo$)\\S+");
+    private NeedsCheck() {}
 
     /** Returns all unmet requirements other than port requirements. */
-    List<Reason> missing(Needs needs) throws IOException {
+    static List<Reason> missing(Needs needs) {
         List<Reason> missing = new ArrayList<>();
         for (String condition : needs.host()) {
             unmetCondition(condition).ifPresent(problem -> missing.add(new Reason(Refusal.HOST_UNFIT, problem)));
@@ -40,11 +31,6 @@ record NeedsCheck(Optional<Images> images, Path network) {
             if (!isOnPath(program)) {
                 missing.add(new Reason(Refusal.HOST_UNFIT, "The program " + program + " is not on the agent's PATH"));
             }
-        }
-        for (String image : needs.images()) {
-            images.orElseThrow(() -> new IOException("the image service is unavailable on this host; try again"))
-                    .cannotRun(image)
-                    .ifPresent(missing::add);
         }
         return missing;
     }
@@ -62,14 +48,10 @@ record NeedsCheck(Optional<Images> images, Path network) {
         return taken;
     }
 
-    private Optional<String> unmetCondition(String condition) throws IOException {
+    private static Optional<String> unmetCondition(String condition) {
         String user = System.getProperty("user.name");
         return switch (condition) {
             case Needs.ROOT -> unless(user.equals("root"), "The provider requires root, but the agent runs as " + user);
-            case Needs.DEFAULT_ROUTE ->
-                unless(
-                        hasRoute("route", DEFAULT_IPV4) || hasRoute("ipv6_route", DEFAULT_IPV6),
-                        "The provider requires a default route; a dummy route is sufficient");
             default ->
                 unless(
                         condition.equals(Image.hostPlatform()),
@@ -79,11 +61,6 @@ record NeedsCheck(Optional<Images> images, Path network) {
 
     private static Optional<String> unless(boolean holds, String problem) {
         return holds ? Optional.empty() : Optional.of(problem);
-    }
-
-    private boolean hasRoute(String table, Pattern route) throws IOException {
-        Path file = network.resolve(table);
-        return Files.exists(file) && Files.readAllLines(file).stream().anyMatch(route.asMatchPredicate());
     }
 
     private static boolean isOnPath(String program) {

@@ -7,19 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bowline.base.supervisor.PreparedCommand;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A saved subset of the last assignment, for driver methods that do not take one as a parameter. It is stored on disk
  * because one of those methods may be the first to be called after an agent restart.
  */
-record NodeRecord(
-        String folder,
-        String secret,
-        @Nullable String registry,
-        Map<String, String> credentials,
-        @Nullable PreparedCommand cleanup) {
+record NodeRecord(String folder, String secret, Map<String, String> credentials) {
     private static final int MAX_CREDENTIAL_BYTES = 64 << 10; // total bytes
 
     /** Returns the contents of the credential files that currently exist. */

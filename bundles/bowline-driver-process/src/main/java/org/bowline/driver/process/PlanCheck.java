@@ -21,14 +21,14 @@ import org.bowline.driver.process.provider.UpgradeRule;
  * @param running the provider that is running on this host; during an upgrade, it may differ from the one that the plan
  *     replaces
  */
-record PlanCheck(ProviderStore providers, NeedsCheck host, Optional<Digest> running) {
+record PlanCheck(ProviderStore providers, Optional<Digest> running) {
     Preflight check(Placement planned) throws IOException {
         Provider next = providers
                 .find(planned.content())
                 .orElseThrow(() ->
                         new RefusedException(Refusal.CONTENT_NOT_HERE, "The provider is not synced to this host yet"));
         Needs needs = next.needs(planned.self().role());
-        List<Reason> missing = new ArrayList<>(host.missing(needs));
+        List<Reason> missing = new ArrayList<>(NeedsCheck.missing(needs));
         missing.addAll(
                 NeedsCheck.portsInUse(newPorts(needs, planned), planned.self().address()));
         List<String> warnings = new ArrayList<>();

@@ -5,8 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,14 +12,12 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.LogPage;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
-import org.bowline.api.content.Images;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.file.StateFile;
@@ -36,17 +32,12 @@ import org.bowline.driver.process.provider.NodeContext;
 import org.bowline.driver.process.provider.Provider;
 import org.bowline.driver.process.provider.ProviderStore;
 import org.bowline.driver.process.provider.ProviderStore.Unpacked;
-import org.bowline.registry.api.ImageRegistry;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a role as a process on the host. The process is defined by a provider, which is a content item that contains a
@@ -55,14 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 @Component
 public final class ProcessDriver implements RoleDriver {
-    private static final Logger LOG = LoggerFactory.getLogger(ProcessDriver.class);
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
-
-    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
-    volatile List<Images> images = List.of();
-
-    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
-    volatile List<ImageRegistry> registries = List.of();
 
     private final Path agentData;
     private final Path nodes;
@@ -111,20 +95,6 @@ public final class ProcessDriver implements RoleDriver {
         return providers.read(required(content)).title();
     }
 
-    @Override
-    public Map<String, Digest> images(Digest content) throws IOException {
-        Provider provider = providers.read(content);
-        Map<String, Digest> digests = new HashMap<>();
-        for (Images store : images) {
-            for (NodeRole role : NodeRole.values()) {
-                for (String name : provider.needs(role).images()) {
-                    store.find(name).ifPresent(image -> digests.put(name, image.digest()));
-                }
-            }
-        }
-        return digests;
-    }
-
     private static Digest required(Optional<Digest> content) throws RefusedException {
         return content.orElseThrow(() -> new RefusedException(
                 Refusal.PROVIDER_INVALID, "Specify a provider: an archive that contains a provider.yaml"));
@@ -132,8 +102,7 @@ public final class ProcessDriver implements RoleDriver {
 
     @Override
     public Preflight check(Placement planned) throws IOException {
-        NeedsCheck host = new NeedsCheck(images.stream().findFirst(), Path.of("/proc/net"));
-        return new PlanCheck(providers, host, supervisor.runningContent()).check(planned);
+        return new PlanCheck(providers, supervisor.runningContent()).check(planned);
     }
 
     @Override
@@ -141,7 +110,6 @@ public final class ProcessDriver implements RoleDriver {
         Path data = data(assignment);
         if (!FileTree.siblings(data).isEmpty()) {
             supervisor.stop(); // the process belongs to another cluster
-            cleanUp();
             supervisor.erase();
             FileTree.deleteSiblings(data);
         }
@@ -166,9 +134,7 @@ public final class ProcessDriver implements RoleDriver {
             save(new NodeRecord(
                     context.data().toString(),
                     assignment.secret(),
-                    context.registry().orElse(null),
-                    provider.credentials(assignment.self().role()),
-                    provider.cleanup(assignment, context).orElse(null)));
+                    provider.credentials(assignment.self().role())));
             return spec;
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -176,11 +142,7 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     private NodeContext context(Assignment own, Unpacked unpacked) {
-        Optional<String> registry = registries.stream()
-                .findFirst()
-                .map(found -> found.view().address())
-                .or(() -> node.map(NodeRecord::registry));
-        return new NodeContext(unpacked.files(), data(own), registry);
+        return new NodeContext(unpacked.files(), data(own));
     }
 
     private void save(NodeRecord next) throws IOException {
@@ -227,29 +189,12 @@ public final class ProcessDriver implements RoleDriver {
     public void stop(boolean erase) throws IOException {
         supervisor.stop();
         if (erase) {
-            cleanUp();
             FileTree.delete(nodes);
             nodeFile.delete();
             node = Optional.empty();
             providers.clear();
             supervisor.erase();
         }
-    }
-
-    /**
-     * Runs the provider's cleanup command. A failure does not prevent the host from leaving the cluster unless a mount
-     * is left behind, in which case the cleanup is retried.
-     */
-    private void cleanUp() {
-        node.filter(last -> Files.isDirectory(Path.of(last.folder()))).ifPresent(last -> {
-            try {
-                if (last.cleanup() != null) {
-                    supervisor.runCommand(last.cleanup(), Path.of(last.folder()), "cleanup", last.secret());
-                }
-            } catch (IOException e) {
-                LOG.warn("The provider's cleanup failed and may have left resources on this host: {}", e.getMessage());
-            }
-        });
     }
 
     @Override

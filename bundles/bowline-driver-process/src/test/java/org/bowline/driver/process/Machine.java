@@ -51,7 +51,6 @@ final class Machine implements AutoCloseable {
                         Duration.ofMillis(300),
                         Duration.ofSeconds(20),
                         LOG));
-        next.images = List.of(new OneImage());
         return next;
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
-import org.bowline.driver.process.provider.Needs;
 import org.bowline.driver.process.provider.Nodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,7 +64,7 @@ class PlanCheckTest {
                     machine.provider("""
                     name: x
                     version: 1
-                    needs: {images: ["app:1", "app:2"], host: [%s, linux/vax]}
+                    needs: {host: [%s, linux/vax]}
                     control-plane:
                       needs: {programs: [sh, no-such-program], ports: [%d, %d/udp]}
                       start: x
@@ -78,7 +76,6 @@ class PlanCheckTest {
                     .containsExactly(
                             "host-unfit: The provider requires linux/vax, but this host is " + Image.hostPlatform(),
                             "host-unfit: The program no-such-program is not on the agent's PATH",
-                            "image-missing: No uploaded archive contains app:2",
                             "port-taken: Port " + tcp.getLocalPort() + " cannot be opened",
                             "port-taken: Port " + udp.getLocalPort() + "/udp cannot be opened");
         }
@@ -147,19 +144,5 @@ class PlanCheckTest {
 
         assertThat(found.missing()).isEmpty();
         assertThat(found.warnings()).singleElement().asString().contains("old version", "x 2");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "route, eth0 00000000 010200C0 0003 0 0 0 00000000 0 0 0, true",
-        "route, eth0 000200C0 00000000 0001 0 0 0 00FFFFFF 0 0 0, false",
-        "ipv6_route, Z 00 Z 00 Z 00000400 00000001 00000000 00000003     eth0, true",
-        "ipv6_route, Z 00 Z 00 Z ffffffff 00000001 00000000 00200200       lo, false"
-    })
-    void findsADefaultRoute(String table, String line, boolean isDefault) throws Exception {
-        Files.writeString(data.resolve(table), line.replace("Z", "0".repeat(32)) + "\n");
-        Needs needs = new Needs(List.of(), List.of(), List.of(), List.of(Needs.DEFAULT_ROUTE));
-
-        assertThat(new NeedsCheck(Optional.empty(), data).missing(needs)).hasSize(isDefault ? 0 : 1);
     }
 }

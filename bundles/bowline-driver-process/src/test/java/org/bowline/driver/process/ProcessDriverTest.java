@@ -303,41 +303,4 @@ class ProcessDriverTest {
 
         assertThat(machine.driver.logs("", 2, "").lines()).containsExactly("trying ***", "refused");
     }
-
-    @Test
-    void theRegistryAddressIsRetainedWhileItsModuleIsUnavailable() throws Exception {
-        Assignment assignment = machine.of("start: echo ${registry} >address; echo $$ >pid; exec sleep 1000");
-        assertThatThrownBy(() -> machine.driver.reconcile(assignment))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("registry");
-        machine.driver.registries = List.of(new FakeRegistry("127.0.0.1:5081"));
-        machine.running(assignment);
-        long process = machine.process("pid");
-
-        machine.replaceAgent();
-
-        machine.running(assignment);
-        assertThat(process).matches(Machine::runs);
-        assertThat(machine.file("address")).hasContent("127.0.0.1:5081");
-    }
-
-    @Test
-    void childrenCanSurviveUntilCleanupAndAFailedCleanupDoesNotBlockErasing() throws Exception {
-        machine.running(machine.of("""
-                start: sleep 1000 & echo $! >child; trap '' TERM; echo $$ >pid; wait
-                stop: {children: stay, within: 1s}
-                cleanup: kill $(cat child); exit 1
-                """));
-        long process = machine.process("pid");
-        long child = machine.process("child");
-
-        machine.driver.stop(false);
-        assertThat(Machine.runs(process)).isFalse();
-        assertThat(child).matches(Machine::runs);
-
-        machine.replaceAgent();
-        machine.driver.stop(true);
-        Machine.awaitEnd(child);
-        assertThat(machine.file("child")).doesNotExist();
-    }
 }

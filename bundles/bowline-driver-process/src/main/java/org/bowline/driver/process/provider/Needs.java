@@ -11,28 +11,22 @@ import org.bowline.base.yaml.YamlSection;
  *
  * @param programs the programs that must be on the {@code PATH}
  * @param ports the ports that must be free, such as {@code 80} or {@code 53/udp}
- * @param images the images that must be in the group's content
- * @param host {@link #ROOT}, {@link #DEFAULT_ROUTE}, or a platform such as {@code linux/amd64}
+ * @param host {@link #ROOT} or a platform such as {@code linux/amd64}
  */
-public record Needs(List<String> programs, List<String> ports, List<String> images, List<String> host) {
+public record Needs(List<String> programs, List<String> ports, List<String> host) {
     /** Requires the agent to run as root. */
     public static final String ROOT = "root";
 
-    /** Requires the host to have a default route. */
-    public static final String DEFAULT_ROUTE = "default-route";
-
-    static final Needs NOTHING = new Needs(List.of(), List.of(), List.of(), List.of());
+    static final Needs NOTHING = new Needs(List.of(), List.of(), List.of());
 
     private static final Pattern PROGRAM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._+-]{0,63}");
     private static final Pattern PORT = Pattern.compile("([1-9]\\d{0,4})(/udp)?");
-    private static final Pattern IMAGE = Pattern.compile("[a-z0-9][A-Za-z0-9._:/@-]{0,254}");
-    private static final Pattern HOST = Pattern.compile(ROOT + "|" + DEFAULT_ROUTE + "|linux/[a-z0-9]{1,16}");
+    private static final Pattern HOST = Pattern.compile(ROOT + "|linux/[a-z0-9]{1,16}");
     private static final int MAX_PORT = 65_535;
 
     public Needs {
         programs = List.copyOf(programs);
         ports = List.copyOf(ports);
-        images = List.copyOf(images);
         host = List.copyOf(host);
     }
 
@@ -42,11 +36,7 @@ public record Needs(List<String> programs, List<String> ports, List<String> imag
                 .map(section -> section.requireNoUnknownKeys(new Needs(
                         section.texts("programs", PROGRAM.asMatchPredicate(), "the name of a program"),
                         section.texts("ports", Needs::isPort, "a port such as 80 or 53/udp"),
-                        section.texts("images", IMAGE.asMatchPredicate(), "the name of an image"),
-                        section.texts(
-                                "host",
-                                HOST.asMatchPredicate(),
-                                "root, default-route, or a platform such as linux/amd64"))))
+                        section.texts("host", HOST.asMatchPredicate(), "root, or a platform such as linux/amd64"))))
                 .orElse(NOTHING);
     }
 
@@ -56,11 +46,7 @@ public record Needs(List<String> programs, List<String> ports, List<String> imag
     }
 
     Needs and(Needs more) {
-        return new Needs(
-                union(programs, more.programs),
-                union(ports, more.ports),
-                union(images, more.images),
-                union(host, more.host));
+        return new Needs(union(programs, more.programs), union(ports, more.ports), union(host, more.host));
     }
 
     private static List<String> union(List<String> one, List<String> other) {

@@ -64,11 +64,6 @@ public record Provider(
         return Optional.ofNullable(roles.get(own.self().role())).map(role -> role.spec(title(), values));
     }
 
-    /** Returns the command to run after this node has left the cluster, if any. */
-    public Optional<PreparedCommand> cleanup(Assignment own, NodeContext context) {
-        return command(RoleCommands::cleanup, own, own.self(), context);
-    }
-
     /** Returns the files in the node's data directory that deployers may read, by credential name. */
     public Map<String, String> credentials(NodeRole role) {
         return roles.containsKey(role) ? roles.get(role).credentials() : Map.of();

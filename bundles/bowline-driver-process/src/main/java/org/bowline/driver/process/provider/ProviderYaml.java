@@ -28,7 +28,7 @@ final class ProviderYaml {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
 
     /** Valid list names. They must not clash with built-in variables or with the {@code BOWLINE_PROCESS} marker. */
-    private static final Pattern LIST = Pattern.compile("(?!(first|files|data|java|registry|process)$)[a-z]{1,32}");
+    private static final Pattern LIST = Pattern.compile("(?!(first|files|data|java|process)$)[a-z]{1,32}");
 
     private static final String EVERY_NODE = "every-node";
     private static final Pattern ROLE = Pattern.compile(EVERY_NODE + "|control-plane|worker");

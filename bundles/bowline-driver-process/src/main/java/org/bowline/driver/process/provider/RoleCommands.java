@@ -17,7 +17,6 @@ import org.bowline.base.supervisor.ProcessSpec.Stop;
  * @param start the main process, which runs as long as the node has this role
  * @param health checks whether the main process is working
  * @param stop how to stop the main process
- * @param cleanup runs after the node has left and its process has stopped, before its data directory is deleted
  * @param admit runs on a control-plane node before another node gets this role
  * @param expel runs on a control-plane node before another node loses this role
  * @param facts the values that the node publishes
@@ -31,7 +30,6 @@ record RoleCommands(
         CommandTemplate start,
         Optional<Health> health,
         Stop stop,
-        Optional<CommandTemplate> cleanup,
         Optional<CommandTemplate> admit,
         Optional<CommandTemplate> expel,
         Map<String, Template> facts,

@@ -26,7 +26,6 @@ final class RoleYaml {
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
     private static final Stop STOP = new Stop("TERM", Duration.ofSeconds(10), false);
     private static final Pattern DURATION = Pattern.compile("(\\d{1,4})(s|m)");
-    private static final Pattern CHILDREN = Pattern.compile("end|stay");
     private static final Pattern SIGNAL = Pattern.compile("TERM|INT|QUIT|HUP|USR1|USR2");
     private static final Pattern FACT = Pattern.compile("[a-z][a-z0-9-]{0,31}");
     private static final int MAX_FACTS = 4;
@@ -55,7 +54,6 @@ final class RoleYaml {
                 yaml.start(),
                 yaml.health(),
                 yaml.stop(),
-                yaml.command("cleanup", yaml.variables, MINUTE),
                 yaml.command("admit", withPeer, MINUTE),
                 yaml.command("expel", withPeer, MINUTE),
                 yaml.facts(),
@@ -86,8 +84,7 @@ final class RoleYaml {
         return section.requireNoUnknownKeys(new Stop(
                 named ? section.text("signal", SIGNAL, "one of " + SIGNAL) : STOP.signal(),
                 duration(section, "within", STOP.within(), Stop.MAX_TIMEOUT),
-                section.find("children").isPresent()
-                        && section.text("children", CHILDREN, "end or stay").equals("stay")));
+                false));
     }
 
     /** Facts must not contain the secret, because they are visible to everyone who can view the cluster. */

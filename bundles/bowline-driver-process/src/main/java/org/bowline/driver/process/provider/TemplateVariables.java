@@ -1,6 +1,5 @@
 package org.bowline.driver.process.provider;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -37,7 +36,6 @@ record TemplateVariables(
             "files",
             "data",
             "java",
-            "registry",
             "control-plane.addresses",
             "worker.addresses");
 
@@ -56,9 +54,7 @@ record TemplateVariables(
         return names;
     }
 
-    /**
-     * @throws UncheckedIOException if the value is currently unavailable, or the total size of all values is too large
-     */
+    /** @throws UncheckedIOException if the total size of all values is too large */
     String value(String variable) {
         String value = lookUp(variable);
         if (expanded.addAndGet(value.length()) > MAX_EXPANDED) {
@@ -76,10 +72,6 @@ record TemplateVariables(
             case "first" -> String.valueOf(own.first());
             case "files" -> context.files().toString();
             case "data" -> context.data().toString();
-            case "registry" ->
-                context.registry()
-                        .orElseThrow(() -> new UncheckedIOException(
-                                new IOException("The provider needs this host's registry, which is unavailable")));
             case "java" ->
                 Path.of(System.getProperty("java.home"), "bin", "java").toString();
             case "control-plane.addresses" -> addresses(NodeRole.CONTROL_PLANE);

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProviderYamlTest {
-    private static final NodeContext CONTEXT =
-            new NodeContext(Path.of("/files"), Path.of("/data"), Optional.of("127.0.0.1:5081"));
+    private static final NodeContext CONTEXT = new NodeContext(Path.of("/files"), Path.of("/data"));
     private static final String FULL = """
             name: store
             version: 3.4
@@ -153,7 +152,7 @@ class ProviderYamlTest {
         TemplateVariables values = new TemplateVariables(on(Nodes.A), Optional.of(Nodes.B), CONTEXT, provider.lists());
 
         assertThat(TemplateVariables.names(true, Set.of()))
-                .hasSize(20)
+                .hasSize(19)
                 .allSatisfy(name -> assertThat(values.value(name)).isNotBlank());
     }
 
@@ -190,7 +189,7 @@ class ProviderYamlTest {
                     needs: {ports: {tcp: 80}} ~ line 3: ports: expected a single value
                     needs:\\n  ports:\\n  - 80\\n  - 65536 ~ line 6: ports: expected a port such as 80 or 53/udp
                     needs: {programs: [../sh]} ~ line 3: programs: expected the name of a program
-                    every-node: {start: x, needs: {host: [gpu]}} ~ line 3: host: expected root, default-route
+                    every-node: {start: x, needs: {host: [gpu]}} ~ line 3: host: expected root, or
                     upgrade: {to: [2]} ~ line 3: upgrade: unknown key to; valid keys are from, warning
                     description: none ~ line 1: provider.yaml: every-node is missing
                     every-node: {start: [x, ${node.name}]} ~ line 3: invalid YAML: expected ',' or ']', but got {; inside
