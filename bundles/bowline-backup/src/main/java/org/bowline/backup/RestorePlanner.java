@@ -27,6 +27,9 @@ final class RestorePlanner {
     /** The only protocol that a host serves to untrusted peers. */
     private static final String PAIRING = "pair/1";
 
+    /** Exists until the workload has stopped. A restore would delete it, and leave the workload running unmanaged. */
+    private static final String ROLE = "cluster/role";
+
     private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10); // for all endpoints
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Logger LOG = LoggerFactory.getLogger(RestorePlanner.class);
@@ -66,6 +69,9 @@ final class RestorePlanner {
         }
         if (group.slice(Cluster.SLICE, Cluster.class).get(Cluster.KEY).isPresent()) {
             return reason(Refusal.HAS_WORKLOAD, "A backup can be restored only on a host without a cluster");
+        }
+        if (Files.exists(host.data().resolve(ROLE))) {
+            return reason(Refusal.HAS_WORKLOAD, "This host has not yet stopped the workload of its former cluster");
         }
         for (BackupPart part : parts) {
             Path directory = host.data().resolve(part.directory());

@@ -135,6 +135,16 @@ class BackupsTest {
     }
 
     @Test
+    void aRestoreIsRefusedUntilTheWorkloadOfAFormerClusterHasStopped() throws IOException {
+        byte[] backup = backup(true);
+        old.close();
+        Files.createFile(
+                Files.createDirectories(fresh.base.resolve("data/cluster")).resolve("role"));
+
+        assertRefused(backup, Refusal.HAS_WORKLOAD);
+    }
+
+    @Test
     void aTruncatedOrModifiedBackupIsRefused() throws IOException {
         byte[] whole = backup(true);
         old.close();

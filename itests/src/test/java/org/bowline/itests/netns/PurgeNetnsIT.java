@@ -9,7 +9,7 @@ import org.bowline.itests.ExternalProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the package's {@code postrm purge} in a mount namespace with its own {@code /etc} and {@code /var/lib}. */
+/** Runs the package's removal scripts in a mount namespace with its own {@code /etc} and {@code /var/lib}. */
 class PurgeNetnsIT {
     private static final String SCRIPT = """
             cd "$1"
@@ -27,6 +27,40 @@ class PurgeNetnsIT {
             cd /
             sh "$2" purge
             """;
+
+    /** Prints the exit code of prerm with a running daemon, with only a mount, and with neither. Then purges. */
+    private static final String KUBERNETES = """
+            cd "$1"
+            mkdir -p etc run lib/bowline-volumes lib/bowline/data/kubernetes/rootfs
+            touch lib/bowline-volumes/precious lib/bowline/data/kubernetes/node
+            mount --bind etc /etc
+            mount --bind run /run
+            mount --bind lib /var/lib
+            state=/var/lib/bowline/data/kubernetes
+            control=$2
+            remove() { sh "$control/prerm" remove 2>/dev/null && echo 0 || echo $?; }
+            cp /bin/sh $state/kubelet
+            $state/kubelet -c 'sh "$0/prerm" remove 2>/dev/null; echo $?' "$control"
+            mount -t tmpfs none $state/rootfs
+            remove
+            umount $state/rootfs
+            remove
+            sh "$control/postrm" purge 2>/dev/null
+            """;
+
+    @Test
+    void removalIsRefusedWhileKubernetesRunsAndPurgeKeepsItsVolumes(@TempDir Path folder) throws IOException {
+        String control = Path.of("../karaf-assembly/src/main/deb/control")
+                .toAbsolutePath()
+                .toString();
+
+        String codes =
+                ExternalProgram.run("unshare", "--mount", "sh", "-ec", KUBERNETES, "sh", folder.toString(), control);
+
+        assertThat(codes.lines()).containsExactly("1", "1", "0");
+        assertThat(folder.resolve("lib/bowline")).doesNotExist();
+        assertThat(folder.resolve("lib/bowline-volumes/precious")).exists();
+    }
 
     @Test
     void purgeSkipsBindMountsFromTheSameDisk(@TempDir Path folder) throws IOException {
