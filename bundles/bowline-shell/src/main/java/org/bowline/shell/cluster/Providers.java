@@ -40,7 +40,9 @@ final class Providers {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         Refusal.PROVIDER_UNKNOWN,
-                        "%s is not one of the available providers: %s.".formatted(query, all(view))));
+                        ("%s is not one of the available providers: %s. A provider is"
+                                        + " an uncompressed tar archive whose first entry is provider.yaml.")
+                                .formatted(query, all(view))));
     }
 
     /** Lists the usable providers, each with a value that {@code --provider} accepts. */
