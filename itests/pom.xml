@@ -21,6 +21,7 @@
     <tests.long>**/*LongIT.java</tests.long>
     <tests.root>**/netns/*IT.java</tests.root>
     <tests.previous>**/previous/*IT.java</tests.previous>
+    <tests.kubernetes>**/kubernetes/*IT.java</tests.kubernetes>
     <tests.run>**/*IT.java</tests.run>
     <!-- Test classes that run in parallel. Agents mostly wait. -->
     <tests.at.once>2</tests.at.once>
@@ -333,12 +334,14 @@
             <exclude>${tests.long}</exclude>
             <exclude>${tests.root}</exclude>
             <exclude>${tests.previous}</exclude>
+            <exclude>${tests.kubernetes}</exclude>
           </excludes>
           <environmentVariables>
             <BOWLINE_JVM_OPTS>${agent.jvm.options}</BOWLINE_JVM_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
             <bowline.home>${bowline.home}</bowline.home>
+            <bowline.checkout>${project.basedir}/..</bowline.checkout>
             <bowline.previous>${project.build.directory}/previous/home</bowline.previous>
             <bowline.plugin>${project.build.directory}/plugin-example.jar</bowline.plugin>
             <bowline.plugin.transport>${project.build.directory}/transport-example.jar</bowline.plugin.transport>
@@ -441,6 +444,19 @@
         <tests.unit.skip>true</tests.unit.skip>
         <tests.root>none</tests.root>
         <tests.run>**/netns/*IT.java</tests.run>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Real Kubernetes, as root. Its long tests run only if -Dit.test names them. -->
+      <id>kubernetes</id>
+      <properties>
+        <tests.unit.skip>true</tests.unit.skip>
+        <tests.kubernetes>none</tests.kubernetes>
+        <!-- One cluster keeps two cores busy. -->
+        <tests.at.once>1</tests.at.once>
+        <!-- A bundle has hundreds of megabytes, so TLS and hashing need the second compiler. -->
+        <agent.jvm.options>-XX:TieredStopAtLevel=4 -Xms96m ${agent.timers}</agent.jvm.options>
+        <tests.run>**/kubernetes/*IT.java</tests.run>
       </properties>
     </profile>
     <profile>

@@ -28,10 +28,10 @@ public final class Agent implements AutoCloseable {
 
     private final Path home;
     private final Path base;
-    private final AgentFiles files;
-    private final Rest rest;
     private final Map<String, String> environment = new HashMap<>();
     private final List<String> jvmOptions = new ArrayList<>();
+    private volatile AgentFiles files;
+    private volatile Rest rest;
     private List<String> inside = List.of();
     private List<String> modulePaths = MODULE_PATHS;
     private @Nullable Process launcher;
@@ -77,6 +77,12 @@ public final class Agent implements AutoCloseable {
     /** A REST client that uses the API token. */
     public Rest rest() {
         return rest;
+    }
+
+    /** Makes {@link #url} and {@link #rest} use the host's new address. The agent must listen on all addresses. */
+    public void movedTo(String ip) {
+        files = new AgentFiles(name(), ip, files.ui(), files.tls(), files.adminHash(), token(), files.more());
+        rest = new Rest(url(), token());
     }
 
     /** The process ID of the JVM, not of the launcher. */

@@ -32,11 +32,22 @@ public final class ClusterCalls {
      * unreachable.
      */
     public static void submit(Agent by, String path, Object order) throws IOException {
-        Site.await("the preconditions are met for POST " + path, Site.TIMEOUT, () -> {
-            Rest.Response plan = by.rest().send("POST", path + "?dryRun=true", Rest.json(order));
-            return plan.status() < 300 && plan.body().path("missing").isEmpty();
-        });
+        awaitPreconditions(by, path, order);
         by.rest().post(path, order);
+    }
+
+    /** Waits until a dry run of the request reports no unmet preconditions. */
+    public static void awaitPreconditions(Agent by, String path, Object request) throws IOException {
+        JsonNode[] last = {Json.MAPPER.nullNode()};
+        try {
+            Site.await("the preconditions are met for POST " + path, Site.TIMEOUT, () -> {
+                Rest.Response plan = by.rest().send("POST", path + "?dryRun=true", Rest.json(request));
+                last[0] = plan.body();
+                return plan.status() < 300 && plan.body().path("missing").isEmpty();
+            });
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "; the last dry run returned " + last[0], e);
+        }
     }
 
     /** The JSON request body for {@link #create}. */

@@ -75,6 +75,11 @@ public class Site implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** The process ID of an agent's JVM. */
+    public long pid(Agent agent) throws IOException {
+        return agent.pid();
+    }
+
     /** Waits until all agents are ready. */
     public void awaitReady() throws IOException {
         for (Agent agent : agents) {

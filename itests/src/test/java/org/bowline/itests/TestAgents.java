@@ -3,6 +3,7 @@ package org.bowline.itests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bowline.itests.kubernetes.KubernetesSite;
 import org.bowline.itests.release.ReleaseSite;
 
 /** Starts packaged agents for tests, and locates the installation directory and the agents' files. */
@@ -63,6 +64,20 @@ public final class TestAgents {
         site.beforeFirstStart(WarmStart::prepare);
         start(site, names).linkAll();
         return site;
+    }
+
+    /** Starts linked agents on hosts that can run Kubernetes. The first one is the leader. Requires root. */
+    public static KubernetesSite kubernetesSite(int hosts) throws IOException {
+        KubernetesSite site = new KubernetesSite(home());
+        try {
+            site.beforeFirstStart(WarmStart::prepare);
+            site.startLinked(hosts, "");
+            return site;
+        } catch (IOException e) {
+            System.err.println(site.diagnostics());
+            site.close();
+            throw e;
+        }
     }
 
     private static Site start(Site site, String... names) throws IOException {
