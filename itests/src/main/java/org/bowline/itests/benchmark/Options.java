@@ -20,6 +20,7 @@ record Options(String name, Map<String, String> values) {
     static final String USAGE = """
             Usage: itests/benchmark [OPTION...] CASE [OPTION...] [CASE [OPTION...]]...
             Runs packaged agents in network namespaces, as root. Options before the first case apply to all cases.
+            For the Kubernetes benchmark, see itests/benchmark kubernetes --help.
 
               fanout          uploads to the leader until all hold it, beside a chain of plain TLS copies
               slow            one follower has a tenth of the rate; measures the others
