@@ -11,10 +11,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
+import org.bowline.itests.kubernetes.Inputs;
+import org.bowline.itests.kubernetes.KubernetesDemo;
+import org.bowline.itests.kubernetes.KubernetesSite;
 
 /**
  * Demonstrates the main workflow: starts agents, links them with tokens, uploads a file and waits until it reaches
@@ -33,8 +37,14 @@ public final class Demo {
     private Demo(DemoOptions options, long startNanos) throws IOException {
         this.options = options;
         this.startNanos = startNanos;
-        this.folder = Files.createTempDirectory("bowline-demo-");
-        this.site = new Site(options.home(), folder);
+        if (options.kubernetes()) {
+            KubernetesSite hosts = new KubernetesSite(options.home());
+            this.folder = hosts.lab().directory();
+            this.site = hosts;
+        } else {
+            this.folder = Files.createTempDirectory("bowline-demo-");
+            this.site = new Site(options.home(), folder);
+        }
     }
 
     /** Runs the demo; see {@link DemoOptions} for its arguments. */
@@ -58,8 +68,11 @@ public final class Demo {
         try {
             demo.run();
         } catch (IOException e) {
+            demo.print(
+                    demo.site instanceof KubernetesSite hosts
+                            ? hosts.diagnostics()
+                            : "The logs are in " + demo.folder + "/*/log");
             demo.print("Failed: " + e.getMessage());
-            demo.print("The logs are in " + demo.folder + "/*/log");
             demo.failed = true;
             System.exit(1);
         }
@@ -69,6 +82,30 @@ public final class Demo {
     private void run() throws IOException {
         String password = AgentFiles.secret();
         String hash = AgentFiles.hash(password);
+        if (site instanceof KubernetesSite hosts) {
+            runKubernetes(hosts, password, hash);
+        } else {
+            runOnLoopback(password, hash);
+        }
+    }
+
+    private void runKubernetes(KubernetesSite hosts, String password, String hash) throws IOException {
+        KubernetesDemo demo = new KubernetesDemo(hosts, this::print);
+        demo.play(hash);
+        if (options.json().isPresent()) {
+            writeJson(
+                    options.json().get(),
+                    Map.of("page", demo.page(), "kubeconfig", hosts.kubeconfig().toString()));
+        }
+        printNextSteps(
+                site.agents(),
+                password,
+                "  Kubernetes",
+                "    page      " + demo.page(),
+                "    kubectl   " + Inputs.program("kubectl") + " --kubeconfig " + hosts.kubeconfig() + " get pods");
+    }
+
+    private void runOnLoopback(String password, String hash) throws IOException {
         int all = options.hosts() + options.unlinked();
         print("Starting " + all + " agents");
         for (int i = 0; i < all; i++) {
@@ -89,7 +126,7 @@ public final class Demo {
             demo.play();
         }
         if (options.json().isPresent()) {
-            writeJson(options.json().get());
+            writeJson(options.json().get(), Map.of());
         }
         printNextSteps(agents, password);
     }
@@ -157,15 +194,16 @@ public final class Demo {
         }
     }
 
-    private void writeJson(Path file) throws IOException {
+    private void writeJson(Path file, Map<String, String> more) throws IOException {
         ObjectNode root = Json.MAPPER.createObjectNode();
+        more.forEach(root::put);
         ArrayNode list = root.putArray("agents");
         for (Agent agent : site.agents()) {
             list.addObject()
                     .put("name", agent.name())
                     .put("url", agent.url())
                     .put("token", agent.token())
-                    .put("pid", agent.pid())
+                    .put("pid", site.pid(agent))
                     .put("base", agent.base().toString());
         }
         Path written = Files.createTempFile(file.toAbsolutePath().getParent(), "demo", ".json");
@@ -173,7 +211,7 @@ public final class Demo {
         Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private void printNextSteps(List<Agent> agents, String password) {
+    private void printNextSteps(List<Agent> agents, String password, String... more) {
         print("Done in " + seconds() + " s");
         System.out.println();
         for (Agent agent : agents) {
@@ -181,6 +219,7 @@ public final class Demo {
             System.out.println("    Local UI  " + agent.url());
             System.out.println("    shell     " + options.home().resolve("bin/bowline") + " --base " + agent.base());
         }
+        Stream.of(more).forEach(System.out::println);
         System.out.println();
         System.out.println("  Sign in as " + AgentFiles.ADMIN + " with password " + password + " on each host.");
         System.out.println("  The certificates are self-signed, so your browser will show a warning.");
@@ -204,7 +243,7 @@ public final class Demo {
     private void clean() {
         site.close();
         try {
-            if (!failed) {
+            if (!failed && !options.kubernetes()) { // a lab removes its own directory
                 AtomicFiles.deleteTree(folder);
             }
         } catch (IOException e) {

@@ -3,6 +3,8 @@ package org.bowline.itests;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The command-line options of the demo.
@@ -12,6 +14,7 @@ import java.util.Optional;
  * @param unlinked the number of additional standalone hosts
  * @param content the file to upload; if empty, the largest file in the installation directory
  * @param cluster whether to create a cluster too
+ * @param kubernetes whether to run the Kubernetes demo instead
  * @param json the file to write the agents' addresses to, for scripts
  * @param help whether to print the usage and exit
  */
@@ -21,10 +24,12 @@ record DemoOptions(
         int unlinked,
         Optional<Path> content,
         boolean cluster,
+        boolean kubernetes,
         Optional<Path> json,
         boolean help) {
     static final String USAGE = """
             Usage: ./bowline-demo [--hosts N] [--unlinked N] [--content FILE] [--cluster] [--json FILE]
+                   ./bowline-demo --kubernetes [--json FILE]
             Starts a leader and followers on loopback, links them, uploads a file and waits until
             every host has it. The agents keep running until Ctrl-C.
 
@@ -33,7 +38,11 @@ record DemoOptions(
               --content FILE  file to upload (default: the largest file in the installation directory)
               --cluster       also create a cluster that serves a page on each host, add a host, lose one,
                               and delete it (needs Linux and port 8080)
-              --json FILE     write {"agents": [{"name", "url", "token", "pid", "base"}]} when finished""";
+              --kubernetes    instead create a Kubernetes cluster on four hosts in namespaces, install a Helm
+                              chart, and cut the power of one host (needs x86-64 Linux, root and 6 GB of memory)
+              --json FILE     write {"agents": [{"name", "url", "token", "pid", "base"}]} when finished;
+                              with --kubernetes also "page" and "kubeconfig"\
+            """;
 
     private static final int MAX_HOSTS = 40;
 
@@ -42,6 +51,7 @@ record DemoOptions(
         int unlinked = 0;
         Optional<Path> content = Optional.empty();
         boolean cluster = false;
+        boolean kubernetes = false;
         Optional<Path> json = Optional.empty();
         boolean help = false;
         for (int i = 0; i < args.length; i++) {
@@ -50,6 +60,7 @@ record DemoOptions(
                 case "--unlinked" -> unlinked = number(args, ++i, 0);
                 case "--content" -> content = Optional.of(Path.of(value(args, ++i)));
                 case "--cluster" -> cluster = true;
+                case "--kubernetes" -> kubernetes = true;
                 case "--json" -> json = Optional.of(Path.of(value(args, ++i)));
                 case "-h", "--help" -> help = true;
                 default -> throw new IllegalArgumentException("unknown option " + args[i]);
@@ -61,8 +72,15 @@ record DemoOptions(
         if (cluster && hosts < 3) {
             throw new IllegalArgumentException("--cluster needs three hosts");
         }
+        if (kubernetes
+                && Stream.of(args).anyMatch(Set.of("--hosts", "--unlinked", "--content", "--cluster")::contains)) {
+            throw new IllegalArgumentException("--kubernetes can be combined only with --json");
+        }
+        if (kubernetes && !System.getProperty("user.name").equals("root")) {
+            throw new IllegalArgumentException("--kubernetes needs root; run sudo ./bowline-demo --kubernetes");
+        }
         return new DemoOptions(
-                Path.of(System.getProperty("bowline.home")), hosts, unlinked, content, cluster, json, help);
+                Path.of(System.getProperty("bowline.home")), hosts, unlinked, content, cluster, kubernetes, json, help);
     }
 
     private static int number(String[] args, int at, int min) {
