@@ -4,6 +4,7 @@ export type {
   ClusterCandidate as Candidate,
   ClusterProviderOption as Provider,
   ClusterNode,
+  ClusterParameter,
   ClusterDetails as Cluster,
   ClusterView as Clusters,
 } from 'rest';
@@ -23,6 +24,7 @@ export interface ClusterRequest {
   driver: string;
   content: string | null;
   nodes: NodeRequest[];
+  parameters: Record<string, string>;
 }
 
 export const ROLE_WORDS: Record<NodeRole, string> = {

@@ -20,8 +20,9 @@ export function ClusterTile({ state }: { state: State }) {
   }
   const leading = cluster.nodes.filter(leads).length;
   const failing = cluster.nodes.filter((node) => node.state === 'failed' || node.state === 'away');
-  const [tone, icon, text]: [Tone, IconName, string] =
-    failing.length > 0
+  const [tone, icon, text]: [Tone, IconName, string] = cluster.degraded
+    ? ['bad', 'alert', 'Degraded']
+    : failing.length > 0
       ? ['bad', 'alert', `${failing.length} not running`]
       : cluster.state !== 'running'
         ? ['busy', 'sync', STATE_WORDS[cluster.state]]
@@ -33,6 +34,7 @@ export function ClusterTile({ state }: { state: State }) {
         {cluster.name}, {many(leading, 'control-plane node')}
       </p>
       <Chip tone={tone} icon={icon} text={text} />
+      {cluster.degraded && <p class="hint">{cluster.degraded}</p>}
     </Tile>
   );
 }

@@ -20,6 +20,7 @@ const CLUSTER = { path: '/cluster', action: 'Cluster' };
 export const nextStep = (state: State): Step =>
   leaderTrouble(state) ??
   stoppedRollout(state) ??
+  unreachableNode(state) ??
   failedNode(state) ??
   toLink(state) ??
   unhealthy(state) ??
@@ -78,6 +79,18 @@ function stoppedRollout(state: State): Step | null {
   };
 }
 
+/** Comes before the problems of other nodes, which are often a result of this one. */
+function unreachableNode(state: State): Step | null {
+  const node = state.cluster?.cluster?.nodes.find((one) => one.state === 'away');
+  if (!node) return null;
+  return {
+    icon: 'warn',
+    title: `Cluster node ${node.name} is unreachable`,
+    text: `Workloads on this node may be unavailable. ${node.fix}`.trim(),
+    ...CLUSTER,
+  };
+}
+
 function failedNode(state: State): Step | null {
   const node = state.cluster?.cluster?.nodes.find((one) => one.state === 'failed');
   if (!node) return null;
@@ -119,7 +132,9 @@ function toLink(state: State): Step | null {
 }
 
 function unhealthy(state: State): Step | null {
-  const affected = state.hosts.find((host) => host.health.state !== 'healthy');
+  const affected =
+    state.hosts.find((host) => host.health.state === 'unreachable') ??
+    state.hosts.find((host) => host.health.state !== 'healthy');
   if (!affected) return null;
   return {
     icon: 'warn',

@@ -11,7 +11,7 @@ import { ProblemNotice } from './Notice';
 interface Props {
   /** The name of the host or node, for the title. */
   name: string;
-  /** The REST path that returns the log, one page at a time. */
+  /** The REST path that returns the log, one page at a time. It may have a query string. */
   path: string;
   onClose: () => void;
 }
@@ -25,7 +25,8 @@ function useLog(path: string): [string[] | null, Problem | null] {
   const [failed, setFailed] = useState<Problem | null>(null);
   useEffect(() => {
     let cursor = '';
-    const next = () => `${path}?lines=${MAX_LINES}&after=${encodeURIComponent(cursor)}`;
+    const start = `${path}${path.includes('?') ? '&' : '?'}`;
+    const next = () => `${start}lines=${MAX_LINES}&after=${encodeURIComponent(cursor)}`;
     const take = (page: LogPage | { failed: Problem }) => {
       setFailed('failed' in page ? page.failed : null);
       if ('lines' in page) {

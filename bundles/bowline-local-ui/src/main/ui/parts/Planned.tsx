@@ -8,20 +8,24 @@ import { Notice, ProblemNotice, Loading } from './Notice';
 
 /** A REST call that makes changes. With `dryRun=true`, it returns a plan instead. */
 export interface Call {
-  method: 'POST' | 'DELETE';
+  method: 'POST' | 'PATCH' | 'DELETE';
   path: string;
   body?: unknown;
   /** Why the call cannot be made yet, for example because a selection is missing. */
   open?: string | null;
+  /** Whether the user types the body. If so, the plan is loaded only after a pause in typing. */
+  typed?: boolean;
 }
+
+const TYPING_PAUSE_MS = 500;
 
 export type Planned = DryRun<Plan>;
 
 /** Returns the plan for a call, or null while it is loading. */
-export function usePlan({ method, path, body, open }: Call): Planned {
+export function usePlan({ method, path, body, open, typed }: Call): Planned {
   const dry = `${path}${path.includes('?') ? '&' : '?'}dryRun=true`;
   const key = open ? null : `${method} ${dry} ${JSON.stringify(body)}`;
-  return useDryRun<Plan>(key, (more) => call<Plan>(method, dry, body, more));
+  return useDryRun<Plan>(key, (more) => call<Plan>(method, dry, body, more), typed ? TYPING_PAUSE_MS : 0);
 }
 
 interface Refusable {
@@ -37,19 +41,26 @@ export type DryRun<T> = T | { failed: Problem } | null;
  *
  * @param key identifies the planned action; if null, nothing is loaded yet
  * @param request performs the dry run with the given extra headers
+ * @param delayMs how long the key must stay the same before the plan is loaded
  */
 export function useDryRun<T extends Refusable>(
   key: string | null,
   request: (more: Record<string, string>) => Promise<T>,
+  delayMs = 0,
 ): DryRun<T> {
   const [planned, setPlanned] = useState<DryRun<T>>(null);
   useEffect(() => {
     setPlanned(null);
     if (key === null) return;
-    return pollWhile(request, (found) => {
-      setPlanned(found);
-      return Boolean(whyNot(found));
-    });
+    const load = () =>
+      pollWhile(request, (found) => {
+        setPlanned(found);
+        return Boolean(whyNot(found));
+      });
+    if (delayMs === 0) return load();
+    let stop = () => clearTimeout(timer);
+    const timer = setTimeout(() => void (stop = load()), delayMs);
+    return () => stop();
   }, [key]);
   return planned;
 }

@@ -6,6 +6,7 @@ export const AUDIT_TITLES: Record<string, string> = {
   'certificate.install': 'Certificate installed',
   'certificate.remove': 'Certificate removed',
   'cluster.add': 'Nodes added to the cluster',
+  'cluster.configure': 'Cluster settings changed',
   'cluster.create': 'Cluster created',
   'cluster.credentials': 'Node credentials viewed',
   'cluster.delete': 'Cluster deleted',

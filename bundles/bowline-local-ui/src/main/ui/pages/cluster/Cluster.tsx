@@ -13,6 +13,7 @@ import { AddNodes, DeleteCluster } from './Changes';
 import { CreateDialog } from './CreateDialog';
 import { Leaders } from './Leaders';
 import { Nodes } from './Nodes';
+import { Settings } from './Parameters';
 import { UpgradeStopped, VersionButtons } from './Upgrade';
 
 /** The Cluster page: the nodes and their actions, or a prompt to create a cluster. */
@@ -30,6 +31,7 @@ export function Cluster() {
       {cluster && <UpgradeStopped cluster={cluster} />}
       {cluster && <Leaders cluster={cluster} />}
       {cluster && <Nodes cluster={cluster} />}
+      {clusters && cluster && <Settings clusters={clusters} cluster={cluster} />}
     </>
   );
 }

@@ -9,6 +9,7 @@ import { useStore, type State } from '../../store';
 import { after, missingRoleToRun, ROOT } from './actions';
 import { HostRoles, nodeRequests, type Roles } from './HostRoles';
 import { ControlPlaneSize, sizeProblem } from './ControlPlaneSize';
+import { ParameterFields, withDefaults, type Values } from './Parameters';
 import { ProviderChoice } from './ProviderChoice';
 
 const STEPS = ['Provider', 'Hosts and roles', 'Plan'];
@@ -20,16 +21,19 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
   const state = useStore();
   const [step, go] = useState(0);
   const [name, setName] = useState('edge');
-  const [provider, setProvider] = useState<Provider | null>(() => onlyProvider(state, clusters));
+  const [provider, setProvider] = useState<Provider | null>(() => suggestedProvider(state, clusters));
   const [roles, setRoles] = useState<Roles>(() => selfLeads(clusters));
+  const [values, setValues] = useState<Values>({});
+  const parameters = provider?.parameters ?? [];
   const request: ClusterRequest = {
     name: name.trim(),
     driver: provider?.driver ?? '',
     content: provider?.content ?? null,
     nodes: nodeRequests(roles, clusters.hosts),
+    parameters: withDefaults(parameters, values),
   };
   const unready = step < LAST ? 'Complete the previous steps first.' : null;
-  const planned = usePlan({ method: 'POST', path: ROOT, body: request, open: unready });
+  const planned = usePlan({ method: 'POST', path: ROOT, body: request, open: unready, typed: parameters.length > 0 });
   const [busy, failed, create] = useAction(() => post(ROOT, request).then(after), onClose);
   const reasons = [cannotRun(request), sizeProblem(request.nodes), whyNot(planned)];
   return (
@@ -59,7 +63,12 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
           <ControlPlaneSize nodes={request.nodes} />
         </>
       )}
-      {step === LAST && <PlannedRows planned={planned} />}
+      {step === LAST && (
+        <>
+          <ParameterFields parameters={parameters} values={request.parameters} onValues={setValues} />
+          <PlannedRows planned={planned} />
+        </>
+      )}
       <ProblemNotice problem={failed} />
     </ActionDialog>
   );
@@ -78,10 +87,10 @@ function WizardSteps({ step }: { step: number }) {
   );
 }
 
-/** Preselects the provider if only one is usable. */
-function onlyProvider(state: State, clusters: Clusters): Provider | null {
+/** Preselects Kubernetes if it is usable, or else the only usable provider. */
+function suggestedProvider(state: State, clusters: Clusters): Provider | null {
   const fit = clusters.providers.filter((one) => !one.unfit && !missingRoleToRun(state, one));
-  return fit.length === 1 ? fit[0] : null;
+  return fit.find((one) => one.driver === 'kubernetes') ?? (fit.length === 1 ? fit[0] : null);
 }
 
 function selfLeads(clusters: Clusters): Roles {

@@ -58,6 +58,7 @@ const STYLES: Record<NodeState, StateStyle> = {
 export function NodeRow({ node, onAction }: { node: ClusterNode; onAction: (action: NodeAction) => void }) {
   const state = useStore();
   const style = STYLES[node.state];
+  const unhealthy = node.state === 'running' && node.reason !== '';
   const joining = node.state === 'waiting' || node.state === 'joining';
   const row = state.hosts.find((host) => host.id === node.host);
   return (
@@ -71,7 +72,7 @@ export function NodeRow({ node, onAction }: { node: ClusterNode; onAction: (acti
       </td>
       <td>
         <span class="cell">
-          <Chip tone={style.tone} icon={style.icon} text={style.word} />
+          <Chip tone={unhealthy ? 'warn' : style.tone} icon={unhealthy ? 'warn' : style.icon} text={style.word} />
           {joining && (
             <span class="track" aria-hidden="true">
               {[1, 2, 3].map((step) => (
@@ -147,7 +148,7 @@ function programEntries(state: State, onAction: (action: NodeAction) => void): E
   };
   return [
     { text: 'Logs', icon: 'terminal', action: () => onAction('logs'), reason: viewer },
-    credentials,
+    ...(cluster.hasCredentials ? [credentials] : []),
     {
       text: 'Restart',
       icon: 'play',

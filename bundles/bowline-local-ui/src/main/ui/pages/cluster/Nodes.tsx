@@ -15,6 +15,7 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
   const state = useStore();
   const [selected, select] = useState<{ node: ClusterNode; action: NodeAction } | null>(null);
   const stopped = cluster.state === 'upgrade-stopped';
+  const bad = stopped || Boolean(cluster.degraded);
   const changing = cluster.state !== 'running' && !stopped;
   const running = cluster.nodes.filter((node) => node.state === 'running').length;
   const done = cluster.nodes.filter((node) => node.state === 'running' && !node.outdated).length;
@@ -25,11 +26,12 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
         <h2 id="cluster-title">
           {cluster.name}{' '}
           <Chip
-            tone={stopped ? 'bad' : changing ? 'busy' : 'good'}
-            icon={stopped ? 'alert' : changing ? 'sync' : 'check'}
-            text={STATE_WORDS[cluster.state]}
+            tone={bad ? 'bad' : changing ? 'busy' : 'good'}
+            icon={bad ? 'alert' : changing ? 'sync' : 'check'}
+            text={cluster.degraded ? 'Degraded' : STATE_WORDS[cluster.state]}
           />
         </h2>
+        {cluster.degraded && <p>{cluster.degraded}.</p>}
         <p class="hint">
           Created {since(cluster.since)}
           {cluster.state !== 'deleting' && ` on ${nameOf(state, cluster.by)}`} · {running} of{' '}

@@ -180,6 +180,7 @@ class RemoteShellSlowIT {
         laptop.json(5, "alpha", "cluster:replace alpha --by beta -y");
         laptop.json(5, "alpha", "cluster:upgrade web.tar -y");
         laptop.json(5, "alpha", "cluster:rollback -y");
+        laptop.json(2, "alpha", "cluster:configure colour=red -y");
         laptop.json(0, "alpha", "cluster:delete --wait 300 -y");
     }
 

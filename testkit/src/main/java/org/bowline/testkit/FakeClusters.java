@@ -64,6 +64,9 @@ public final class FakeClusters implements Clusters {
     /** The log lines returned for every node. */
     public final List<String> log = new CopyOnWriteArrayList<>(List.of("one", "two", "three"));
 
+    /** The usable providers that need content. */
+    public volatile List<Digest> uploads = List.of(PROVIDER);
+
     /** The unmet prerequisites that block every change. */
     public volatile List<ClusterPlan.Missing> missing = List.of();
 
@@ -96,16 +99,17 @@ public final class FakeClusters implements Clusters {
                 .toList();
         Reason none = new Reason(Refusal.NO_CLUSTER, "There is no cluster.");
         Reason broken = new Reason(Refusal.PROVIDER_INVALID, "provider.yaml line 4: colour");
+        List<ClusterView.ProviderOption> providers = new ArrayList<>();
+        providers.add(new ClusterView.ProviderOption(
+                "roles-only", Optional.empty(), "Roles only", Optional.empty(), List.of()));
+        uploads.forEach(content -> providers.add(new ClusterView.ProviderOption(
+                "programs", Optional.of(content), "etcd 3.4", Optional.empty(), PARAMETERS)));
+        providers.add(new ClusterView.ProviderOption(
+                "programs", Optional.of(BROKEN), "broken", Optional.of(broken), List.of()));
         return new ClusterView(
                 now,
                 free,
-                List.of(
-                        new ClusterView.ProviderOption(
-                                "roles-only", Optional.empty(), "Roles only", Optional.empty(), List.of()),
-                        new ClusterView.ProviderOption(
-                                "programs", Optional.of(PROVIDER), "etcd 3.4", Optional.empty(), PARAMETERS),
-                        new ClusterView.ProviderOption(
-                                "programs", Optional.of(BROKEN), "broken", Optional.of(broken), List.of())),
+                providers,
                 now.map(in -> new Reason(Refusal.CLUSTER_EXISTS, in.name() + " already exists.")),
                 now.isEmpty() ? Optional.of(none) : Optional.empty(),
                 now.isEmpty() ? Optional.of(none) : Optional.empty());

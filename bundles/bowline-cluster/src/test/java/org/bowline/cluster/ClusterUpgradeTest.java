@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
@@ -23,6 +24,7 @@ import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
@@ -126,6 +128,28 @@ class ClusterUpgradeTest extends FiveHosts {
     }
 
     @Test
+    void aRollbackDoesNotTrustAReportFromBeforeTheUpgrade() throws IOException {
+        CompletableFuture<Void> unpacking = new CompletableFuture<>();
+        CompletableFuture<Void> unpacked = new CompletableFuture<>();
+        d.driver.onReconcile = () -> {
+            unpacking.complete(null);
+            unpacked.join();
+        };
+        try {
+            a.change(new ClusterChange.Upgrade(TWO, true));
+            soon(() -> assertThat(unpacking).isDone());
+
+            a.change(new ClusterChange.Rollback());
+
+            assertThat(cluster().state()).isEqualTo(ClusterView.State.UPGRADING);
+            assertThat(cluster().nodes().get(3).state()).isEqualTo(ClusterView.NodeState.UPGRADING);
+        } finally {
+            unpacked.complete(null);
+        }
+        awaitVersions(ClusterView.State.RUNNING, "1111");
+    }
+
+    @Test
     void aNodeThatFailsAfterItsTurnStopsTheUpgrade() throws IOException {
         b.driver.slow = true;
         a.change(new ClusterChange.Upgrade(TWO, false));
@@ -191,6 +215,7 @@ class ClusterUpgradeTest extends FiveHosts {
         ClusterPlan plan = a.clusters().plan(new ClusterChange.Upgrade(TWO, true));
 
         assertThat(plan.missing()).containsExactly(new ClusterPlan.Missing("d", port));
+        assertThat(d.driver.checked).map(Placement::workersFirst).hasValue(true);
         assertThat(plan.warnings()).containsExactly("No way back", "d: Old kernel");
         assertThat(plan.changes().get(0))
                 .isEqualTo(new ActionPlan.Change("d", "switches from fake 1 to fake 2. Pods: web"));
@@ -220,6 +245,7 @@ class ClusterUpgradeTest extends FiveHosts {
         assertThat(b.audit.events()).anyMatch(event -> event.action().equals("cluster.credentials"));
 
         refused(Refusal.USE_THE_LEADER, () -> d.clusters().logs(a.id(), "", 1, ""));
+        refused(Refusal.REQUEST_INVALID, () -> b.clusters().logs(d.id(), "unknown", 1, ""));
         refused(Refusal.HOST_UNKNOWN, () -> a.clusters().logs(e.id(), "", 1, ""));
         assertThatIOException().as("a worker that bypasses its own check").isThrownBy(() -> {
             try (Channel channel = d.peers().open(a.id(), "node/1")) {

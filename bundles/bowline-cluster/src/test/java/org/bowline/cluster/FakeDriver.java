@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.HealthCheck;
 
 /** An in-memory driver that tests can configure to fail. */
@@ -24,6 +26,11 @@ final class FakeDriver implements RoleDriver {
     volatile boolean broken;
     volatile Set<Digest> bad = Set.of(); // versions that fail to start
     volatile Preflight found = Preflight.PASSED;
+    volatile Optional<Placement> checked = Optional.empty(); // the last preflight check
+    volatile List<ClusterParameter> parameters = List.of();
+    volatile Map<HostId, List<String>> retained = Map.of();
+    volatile Optional<HealthCheck.Problem> problem = Optional.empty();
+    volatile Runnable onReconcile = () -> {};
     volatile boolean inOrder = true;
     volatile boolean slow;
     volatile boolean stuck;
@@ -57,11 +64,25 @@ final class FakeDriver implements RoleDriver {
 
     @Override
     public Preflight check(Placement planned) {
+        checked = Optional.of(planned);
         return found;
     }
 
     @Override
-    public LogPage logs(String component, int lines, String after) {
+    public List<ClusterParameter> parameters() {
+        return parameters;
+    }
+
+    @Override
+    public List<String> retainedData(HostId host) {
+        return retained.getOrDefault(host, List.of());
+    }
+
+    @Override
+    public LogPage logs(String component, int lines, String after) throws IOException {
+        if (!component.isEmpty()) {
+            return RoleDriver.super.logs(component, lines, after);
+        }
         return new LogPage(List.of(running.orElseThrow().self().name() + " \u001B[31mwrote " + lines), after + "+");
     }
 
@@ -72,6 +93,7 @@ final class FakeDriver implements RoleDriver {
 
     @Override
     public RoleState reconcile(Assignment assignment) {
+        onReconcile.run();
         if (broken || assignment.content().filter(bad::contains).isPresent()) {
             return RoleState.failed("The workload is broken", "Fix the workload.");
         }
@@ -84,7 +106,7 @@ final class FakeDriver implements RoleDriver {
 
     @Override
     public Optional<HealthCheck.Problem> health() {
-        return Optional.empty();
+        return problem;
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -30,6 +31,7 @@ final class Fleet implements Closeable {
     final MemoryGroup.World world = new MemoryGroup.World();
     final MemoryPresence.Board board = new MemoryPresence.Board();
     private final AtomicLong skipped = new AtomicLong();
+    private volatile LongSupplier clock = System::nanoTime;
     private final List<TestAgent> agents = new ArrayList<>();
 
     Fleet(Path base, String... names) throws IOException {
@@ -50,7 +52,13 @@ final class Fleet implements Closeable {
     }
 
     long nanos() {
-        return System.nanoTime() + skipped.get();
+        return clock.getAsLong() + skipped.get();
+    }
+
+    /** Stops the clock, so that only {@link #skip} advances it. */
+    void freezeClock() {
+        long now = System.nanoTime();
+        clock = () -> now;
     }
 
     void skip(Duration time) {

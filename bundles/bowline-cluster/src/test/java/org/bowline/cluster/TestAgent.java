@@ -134,6 +134,14 @@ final class TestAgent implements Closeable {
         group.follow(leader.group.invitation(id()));
     }
 
+    /** Renames the host, and records the new name in the group through the given leader. */
+    void rename(String name, TestAgent leader) throws IOException {
+        host.rename(name);
+        long link = group.view().member(id()).orElseThrow().link();
+        leader.group.commit(
+                Commit.of(ADMIN, new Change.Describe(new Member(id(), identity.key(), host.facts(), link))));
+    }
+
     ClusterView view() {
         return clusters.view();
     }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -200,14 +201,19 @@ public final class ClusterRoutes implements Routes, EventSource {
                         request.driver(),
                         content,
                         nodes,
-                        request.parameters().orElse(Map.of())));
+                        parameters(request.parameters().orElse(Map.of()))));
     }
 
     private void configure(Exchange exchange) throws IOException {
-        submit(
-                exchange,
-                new ClusterChange.Configure(
-                        exchange.body(ConfigureRequest.class).parameters()));
+        ConfigureRequest request = exchange.body(ConfigureRequest.class);
+        submit(exchange, new ClusterChange.Configure(parameters(request.parameters())));
+    }
+
+    private static Map<String, String> parameters(Map<String, String> values) throws RefusedException {
+        if (values.values().stream().anyMatch(Objects::isNull)) {
+            throw Exchange.invalid("A parameter cannot be null. Use an empty string to clear it");
+        }
+        return values;
     }
 
     private void add(Exchange exchange) throws IOException {

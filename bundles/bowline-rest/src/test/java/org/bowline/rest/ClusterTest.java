@@ -121,6 +121,27 @@ class ClusterTest {
     }
 
     @Test
+    void parametersAreSetOnCreationAndChangedByADeployer() throws Exception {
+        String create = PROGRAMS.replace("\"name\"", "\"parameters\":{\"range\":\"10.2.0.0/16\"},\"name\"");
+        var view = TestApi.json(api.send("deployer", "POST", "/cluster", create));
+        assertThat(view.at("/cluster/parameters/range").asText()).isEqualTo("10.2.0.0/16");
+        assertThat(view.at("/providers/1/parameters/1/flag").asBoolean()).isTrue();
+        String change = "{\"parameters\":{\"verbose\":\"true\"}}";
+        assertThat(refused("operator", "PATCH", "/cluster", change)).isEqualTo("forbidden");
+        assertThat(refused("deployer", "PATCH", "/cluster", "{}")).isEqualTo("request-invalid");
+        assertThat(refused("deployer", "PATCH", "/cluster", "{\"parameters\":{\"verbose\":null}}"))
+                .isEqualTo("request-invalid");
+
+        assertThat(api.send("deployer", "PATCH", "/cluster", change).statusCode())
+                .isEqualTo(202);
+
+        assertThat(api.clusters.requests)
+                .map(Request::change)
+                .hasSize(2)
+                .endsWith(new ClusterChange.Configure(Map.of("verbose", "true")));
+    }
+
+    @Test
     void logsUseACursorAndCredentialsRequireADeployer() throws Exception {
         String node = "/cluster/nodes/" + FakeClusters.ALPHA;
         var first = TestApi.json(api.get("operator", node + "/logs?lines=2"));
@@ -131,6 +152,7 @@ class ClusterTest {
 
         assertThat(first.path("lines")).hasToString("[\"two\",\"three\"]");
         assertThat(next.path("lines")).hasToString("[\"four\"]");
+        assertThat(api.get("operator", node + "/logs?component=etcd").body()).contains("output of etcd");
         assertThat(api.get("operator", node + "/logs?lines=1001").statusCode()).isEqualTo(400);
         assertThat(api.get("operator", node + "/credentials").statusCode()).isEqualTo(403);
         assertThat(api.get("deployer", node + "/credentials").body()).contains("kind: Config");

@@ -18,8 +18,17 @@ import org.bowline.cluster.state.ClusterSlices;
  * @param version the {@link RoleReport#version} that was last assigned
  * @param nodes a hash of the cluster's nodes at the time of the assignment
  * @param restarts the number of requested restarts that this host has performed
+ * @param upgrading see {@link RoleReport#upgrading}
  */
-record AssignedRole(String cluster, String driver, String group, long revision, int version, int nodes, int restarts) {
+record AssignedRole(
+        String cluster,
+        String driver,
+        String group,
+        long revision,
+        int version,
+        int nodes,
+        int restarts,
+        boolean upgrading) {
 
     static Optional<AssignedRole> read(StateFile file) throws IOException {
         return file.readOrSetAside(bytes -> Json.MAPPER.readValue(bytes, AssignedRole.class));
@@ -37,15 +46,23 @@ record AssignedRole(String cluster, String driver, String group, long revision, 
                 cluster.provider().driver(),
                 snapshot.view().id(),
                 snapshot.view().revision(),
-                RoleReport.version(cluster.providerOf(node.host())),
+                RoleReport.version(cluster, node.host()),
                 cluster.nodes().stream().map(snapshot::peer).toList().toString().hashCode(),
-                node.restarts());
+                node.restarts(),
+                RoleReport.isUpgrading(cluster, node.host()));
     }
 
     /** Whether the two assignments are equal apart from their revisions. */
     boolean equalsIgnoringRevision(AssignedRole other) {
         return equals(new AssignedRole(
-                other.cluster, other.driver, other.group, revision, other.version, other.nodes, other.restarts));
+                other.cluster,
+                other.driver,
+                other.group,
+                revision,
+                other.version,
+                other.nodes,
+                other.restarts,
+                other.upgrading));
     }
 
     /** Whether this assignment is newer than the snapshot. This can happen while the log is replayed at startup. */

@@ -225,10 +225,11 @@ public final class RoleReconciler {
     /**
      * Whether this host is meant to bootstrap the cluster but has lost contact with the quorum. After
      * {@link org.bowline.api.group.Group#LEADER_LOST_TIMEOUT}, the other nodes bootstrap a new cluster, and this host's
-     * cluster data is erased.
+     * cluster data is erased. That no longer happens once another node has started, however slow this host is.
      */
     private static boolean isCutOff(Snapshot snapshot, Cluster cluster) {
         return snapshot.view().quorumLost().isPresent()
+                && cluster.nodes().stream().allMatch(node -> node.first() || node.stage() == Cluster.Stage.WAITING)
                 && cluster.node(snapshot.view().self())
                         .filter(node -> node.first() && node.stage() == Cluster.Stage.JOINING)
                         .isPresent();
@@ -298,7 +299,8 @@ public final class RoleReconciler {
 
     private void report(AssignedRole role, RoleState next) {
         presence.publish(
-                RoleReport.KEY, new RoleReport(role.cluster(), 0, next, role.version(), role.restarts()).bytes());
+                RoleReport.KEY,
+                new RoleReport(role.cluster(), 0, next, role.version(), role.restarts(), role.upgrading()).bytes());
         boolean changed = !state.map(RoleState::state).equals(Optional.of(next.state()));
         state = Optional.of(next);
         if (changed && next.state() == RoleState.State.FAILED) {

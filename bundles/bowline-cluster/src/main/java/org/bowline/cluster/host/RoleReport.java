@@ -7,6 +7,8 @@ import java.util.TreeMap;
 import org.bowline.api.UntrustedText;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.RoleState;
+import org.bowline.api.cluster.UpgradeProgress;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
@@ -19,12 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param left the revision of the {@link org.bowline.api.cluster.PendingRoleRemoval} that the host has completed; 0 if
  *     none
  * @param role the state of the role; null if the host has no role
- * @param version a hash of the provider version that the report refers to; 0 if the host's release does not support
- *     upgrades
+ * @param version a hash of the provider version and the parameters that the report refers to
  * @param restarts the number of requested restarts that the host has started
+ * @param upgrading whether the host knew that it was its turn in an upgrade. This distinguishes the report from an
+ *     older one for the same version, as happens when an upgrade is rolled back before the host has reported on it
  */
 public record RoleReport(
-        String cluster, long left, @Nullable RoleState role, int version, int restarts) {
+        String cluster, long left, @Nullable RoleState role, int version, int restarts, boolean upgrading) {
     /** The presence key. */
     public static final String KEY = "cluster";
 
@@ -32,7 +35,7 @@ public record RoleReport(
 
     /** Returns the report of a host without a role. */
     public static RoleReport idle(long left) {
-        return new RoleReport("", left, null, 0, 0);
+        return new RoleReport("", left, null, 0, 0, false);
     }
 
     /** Whether the report is for the given cluster and the role is in the given state. */
@@ -44,12 +47,23 @@ public record RoleReport(
     public boolean isCurrent(Cluster desired, Cluster.Node node) {
         return cluster.equals(desired.id())
                 && restarts == node.restarts()
-                && (version == 0 || version == version(desired.providerOf(node.host())));
+                && version == version(desired, node.host())
+                && (upgrading || !isUpgrading(desired, node.host()));
     }
 
-    /** Returns a hash of the provider version that is the same on every host and small enough for a presence report. */
-    static int version(Cluster.Provider provider) {
-        return (provider.content() + " " + new TreeMap<>(provider.images())).hashCode();
+    /** Whether the host's turn in an upgrade has begun and is not finished yet. */
+    static boolean isUpgrading(Cluster cluster, HostId host) {
+        return cluster.upgrade().steps().contains(new UpgradeProgress.Step(host, cluster.provider()));
+    }
+
+    /**
+     * Returns a hash of the node's version and parameters that is the same on every host and small enough for a
+     * presence report.
+     */
+    static int version(Cluster cluster, HostId host) {
+        Cluster.Provider provider = cluster.providerOf(host);
+        return (provider.content() + " " + new TreeMap<>(provider.images()) + new TreeMap<>(cluster.parameters()))
+                .hashCode();
     }
 
     /** Serialises the report. If it is too large, facts are dropped from the end and replaced with a count. */
@@ -76,7 +90,7 @@ public record RoleReport(
     }
 
     private byte[] write(@Nullable RoleState shown) {
-        return Json.bytes(new RoleReport(cluster, left, shown, version, restarts));
+        return Json.bytes(new RoleReport(cluster, left, shown, version, restarts, upgrading));
     }
 
     /** Parses a host's report. Returns empty if there is none or this release cannot read it. */

@@ -47,6 +47,9 @@ public final class ClusterReconciler {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
+    /** A shorter delay for a leaving node, because a driver fails the expulsion for as long as the node is draining. */
+    private static final Duration EXPEL_RETRY_DELAY = Duration.ofSeconds(2);
+
     private final Group group;
     private final ClusterSlices slices;
     private final Presence presence;
@@ -248,7 +251,11 @@ public final class ClusterReconciler {
             String self = snapshot.view().name(snapshot.view().self());
             throw new IOException("the cluster role on " + self + " must be running first");
         }
-        driver(snapshot).expel(local.get(), snapshot.peer(node));
+        try {
+            driver(snapshot).expel(local.get(), snapshot.peer(node));
+        } catch (RefusedException e) {
+            throw new IOException(e.getMessage(), e); // unlike a refused commit, this is shown on the node
+        }
     }
 
     /** An action on one node, including the commit that records it. */
@@ -285,11 +292,16 @@ public final class ClusterReconciler {
 
     /** Schedules a retry so that other nodes can proceed. Returns whether a new failure reason was committed. */
     private boolean scheduleRetry(Snapshot snapshot, Node node, IOException cause) throws IOException {
-        notBefore.put(node.host(), nanos.getAsLong() + RETRY_DELAY.toNanos());
+        boolean leaving = node.stage() == Stage.LEAVING;
+        notBefore.put(node.host(), nanos.getAsLong() + (leaving ? EXPEL_RETRY_DELAY : RETRY_DELAY).toNanos());
         String reason = String.valueOf(cause.getMessage());
-        LOG.warn("Cannot add or remove node {}; will retry: {}", snapshot.view().name(node.host()), reason);
         if (node.why().equals(reason)) {
             return false;
+        }
+        if (leaving) {
+            LOG.info("Node {} cannot leave yet: {}", snapshot.view().name(node.host()), reason);
+        } else {
+            LOG.warn("Cannot add node {}; will retry: {}", snapshot.view().name(node.host()), reason);
         }
         replace(snapshot, node, node.withStage(node.stage(), reason));
         return true;

@@ -178,7 +178,7 @@ public final class ClusterChangePlanner {
             return refused();
         }
         if (parameters.values().equals(cluster.parameters())) {
-            addMissing("", Refusal.REQUEST_INVALID, "Specify a new value for at least one parameter");
+            addMissing("", Optional.of(new Reason(ParameterValues.INVALID, "No value would change")));
             return refused();
         }
         Cluster next = cluster.withParameters(parameters.values());

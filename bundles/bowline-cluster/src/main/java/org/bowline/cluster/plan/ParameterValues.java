@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.UntrustedText;
 import org.bowline.api.cluster.ClusterParameter;
 
@@ -18,6 +18,9 @@ import org.bowline.api.cluster.ClusterParameter;
  * @param problems the reason for each invalid request
  */
 record ParameterValues(Map<String, String> values, List<Reason> problems) {
+    static final RefusalType INVALID = RefusalType.of(
+            "parameter-invalid", 400, "The cluster parameter is not valid", "Correct the parameter and try again.");
+
     /** Returns the values of a new cluster, with defaults for the parameters that were not requested. */
     static ParameterValues create(List<ClusterParameter> definitions, Map<String, String> requested) {
         Map<String, String> defaults = new TreeMap<>();
@@ -43,8 +46,7 @@ record ParameterValues(Map<String, String> values, List<Reason> problems) {
             boolean changes = exists && !value.equals(before.get(name));
             problem(definitions, name, value, changes)
                     .ifPresentOrElse(
-                            detail -> problems.add(new Reason(Refusal.REQUEST_INVALID, detail)),
-                            () -> values.put(name, value));
+                            detail -> problems.add(new Reason(INVALID, detail)), () -> values.put(name, value));
         });
         return new ParameterValues(values, problems);
     }

@@ -113,7 +113,7 @@ class ClusterSecretsTest {
 
     @Test
     void survivesFuzzedRoleReports() {
-        byte[] report = new RoleReport(ID, 7, RoleState.running(Map.of("address", "192.0.2.1")), 0, 0).bytes();
+        byte[] report = new RoleReport(ID, 7, RoleState.running(Map.of("address", "192.0.2.1")), 0, 0, false).bytes();
 
         Fuzz.feed(
                 json -> RoleReport.of(new PresenceReport("boot", Map.of(RoleReport.KEY, json), Duration.ZERO, true)),

@@ -2,9 +2,21 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.function.Consumer;
+import org.bowline.api.cluster.ClusterParameter;
 import org.junit.jupiter.api.Test;
 
 class ClusterPageTest extends PageTest {
+    private static final JsonNode PARAMETERS = new ObjectMapper()
+            .valueToTree(List.of(
+                    new ClusterParameter("virtual-ip", "Virtual IP", "", false, "", true),
+                    new ClusterParameter("range", "Range", "", false, "10.1.0.0/16", false),
+                    new ClusterParameter("verbose", "Verbose log", "", true, "false", true)));
+
     private void open(String state) throws Exception {
         agent.state.set(state);
         browser.open("/cluster");
@@ -215,12 +227,66 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
-    void theOverviewReportsAFailedNode() throws Exception {
+    void theOverviewReportsAnUnreachableNodeBeforeAFailedOne() throws Exception {
         agent.state.set("cluster-failed");
         browser.open("/");
 
-        browser.see("edge-3 has failed", "Stop the process that uses this port.");
-        browser.see("4 nodes", "plant, 3 control-plane nodes", "2 not running");
+        browser.see("Cluster node edge-4-warehouse is unreachable");
+        browser.see("4 nodes", "plant, 3 control-plane nodes", "Degraded");
+        edit("/cluster/nodes/3", node -> node.put("state", "running"));
+        browser.see("Cluster node edge-3 has failed", "Stop the process that uses this port.");
+    }
+
+    /** Changes one object in the current view of the cluster. */
+    private void edit(String pointer, Consumer<ObjectNode> change) {
+        JsonNode view = agent.state.get("cluster").deepCopy();
+        change.accept((ObjectNode) view.at(pointer));
+        agent.state.put("cluster", view);
+    }
+
+    @Test
+    void theWizardPreselectsKubernetesAndSendsItsParameters() throws Exception {
+        agent.state.set("cluster-none");
+        edit("/providers/1", provider -> provider.put("driver", "kubernetes").set("parameters", PARAMETERS));
+        browser.open("/cluster");
+
+        browser.press("Create cluster");
+        browser.press("Next");
+        browser.press("Next");
+        browser.type("Virtual IP", "192.0.2.99");
+        browser.mark("Verbose log");
+        browser.see("Planned changes");
+        browser.press("Create");
+
+        browser.see("Forming");
+        assertThat(agent.state.get("ordered").path("driver").asText()).isEqualTo("kubernetes");
+        assertThat(agent.state.get("ordered").path("parameters"))
+                .hasToString("{\"virtual-ip\":\"192.0.2.99\",\"range\":\"10.1.0.0/16\",\"verbose\":\"true\"}");
+    }
+
+    @Test
+    void settingsAreShownAndOnlyEditedValuesAreSent() throws Exception {
+        agent.state.set("cluster");
+        edit("/cluster", cluster -> {
+            cluster.put("hasCredentials", false).set("parameterDefinitions", PARAMETERS);
+            cluster.putObject("parameters")
+                    .put("virtual-ip", "")
+                    .put("range", "10.2.0.0/16")
+                    .put("verbose", "true");
+        });
+        browser.open("/cluster");
+        browser.see("10.2.0.0/16", "Degraded", "edge-4-warehouse is unreachable.");
+        browser.press("Actions for edge-3");
+        browser.button("Logs");
+        assertThat(browser.has("Credentials")).isFalse();
+
+        browser.press("Change settings");
+        browser.type("Virtual IP", "192.0.2.99");
+        browser.see("Planned changes");
+        browser.press("Confirm");
+
+        browser.see("Scaling");
+        assertThat(agent.state.get("ordered").path("parameters")).hasToString("{\"virtual-ip\":\"192.0.2.99\"}");
     }
 
     @Test

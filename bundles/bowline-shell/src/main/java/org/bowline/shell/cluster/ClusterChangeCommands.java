@@ -12,6 +12,7 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
@@ -129,10 +130,19 @@ public final class ClusterChangeCommands {
 
         @Option(
                 name = "--provider",
-                description = "What the cluster runs: the name or digest of a provider, or roles-only.",
+                description = "What the cluster runs: the name or digest of a provider, or roles-only."
+                        + " Defaults to the uploaded provider if there is only one.",
                 valueToShowInHelp = "")
         @Completion(Completers.Provider.class)
         String provider = "";
+
+        @Option(
+                name = "--set",
+                description = "A parameter as name=value. Repeat the option for several. cluster:plan lists them all.",
+                multiValued = true,
+                valueToShowInHelp = "")
+        @Completion(Completers.ClusterParameterName.class)
+        List<String> parameters = List.of();
 
         @Override
         protected final int run(CommandOutput out) throws Exception {
@@ -145,7 +155,12 @@ public final class ClusterChangeCommands {
             }
             return submit(
                     out,
-                    new ClusterChange.Create(name, choice.driver(), choice.content(), nodes, Map.of()),
+                    new ClusterChange.Create(
+                            name,
+                            choice.driver(),
+                            choice.content(),
+                            nodes,
+                            Parameters.parse(parameters, choice.parameters())),
                     "Create the cluster %s with %d hosts?".formatted(name, nodes.size()),
                     "Creating the cluster " + name + ".");
         }
@@ -162,6 +177,35 @@ public final class ClusterChangeCommands {
         @Override
         protected boolean isDryRun() {
             return true;
+        }
+    }
+
+    /** {@code cluster:configure}: changes parameters of the cluster. */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "cluster", name = "configure", description = "Changes parameters of the cluster.")
+    public static final class ConfigureClusterCommand extends ClusterChangeCommand {
+        @Argument(
+                name = "parameters",
+                description = "The new values, as name=value. cluster:status lists the parameters.",
+                multiValued = true)
+        @Completion(Completers.ClusterParameterName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            List<ClusterParameter> changeable = service(Clusters.class).view().cluster().stream()
+                    .flatMap(cluster -> cluster.parameterDefinitions().stream())
+                    .filter(ClusterParameter::changeable)
+                    .toList();
+            if (words == null || words.isEmpty()) {
+                throw new UsageException("Specify the new values as name=value. " + Parameters.describe(changeable));
+            }
+            return submit(
+                    out,
+                    new ClusterChange.Configure(Parameters.parse(words, changeable)),
+                    "Change the cluster's parameters?",
+                    "The nodes are applying the new parameters.");
         }
     }
 

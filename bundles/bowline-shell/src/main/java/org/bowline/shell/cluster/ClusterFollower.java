@@ -85,7 +85,8 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
     }
 
     static ColouredText state(Node node) {
-        return ColouredText.state(node.state(), node.state() == NodeState.RUNNING, isChanging(node));
+        boolean running = node.state() == NodeState.RUNNING;
+        return ColouredText.state(node.state(), running && node.reason().isEmpty(), running || isChanging(node));
     }
 
     private static boolean isChanging(Node node) {

@@ -77,7 +77,10 @@ public final class ClusterStatusCommand extends ListingCommand {
         out.line(
                 "%s: %s, %s, since %s",
                 cluster.name(),
-                ColouredText.state(cluster.state(), running, true),
+                cluster.degraded()
+                        .map(cause -> ColouredText.state("degraded (" + cause + ")", false, false))
+                        .orElse(ColouredText.state(
+                                cluster.state(), running, cluster.state() != ClusterView.State.UPGRADE_STOPPED)),
                 cluster.provider(),
                 cluster.since());
         String leaders = cluster.nodes().stream()
@@ -87,6 +90,13 @@ public final class ClusterStatusCommand extends ListingCommand {
                 .collect(Collectors.joining(", "));
         if (cluster.state() != ClusterView.State.DELETING) {
             out.line("Leaders (all control-plane nodes): %s", leaders);
+        }
+        if (!cluster.parameters().isEmpty()) {
+            out.line(
+                    "Parameters: %s",
+                    cluster.parameters().entrySet().stream()
+                            .map(entry -> entry.getKey() + "=" + entry.getValue())
+                            .collect(Collectors.joining(" ")));
         }
         if (cluster.state() == ClusterView.State.UPGRADE_STOPPED) {
             out.line(ClusterFollower.STOPPED);

@@ -1,5 +1,6 @@
 package org.bowline.shell.cluster;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
@@ -18,11 +19,19 @@ final class Providers {
     /**
      * Finds a provider: either a driver that needs no content, or a content item given by name, digest or prefix.
      *
+     * @param query if empty, selects the only usable content item
      * @param catalog resolves names; empty while the content module is unavailable
      */
     static ProviderOption find(ClusterView view, Optional<Catalog> catalog, String query)
             throws RefusedException, UsageException {
         if (query.isEmpty()) {
+            List<ProviderOption> uploaded = view.providers().stream()
+                    .filter(choice ->
+                            choice.content().isPresent() && choice.unfit().isEmpty())
+                    .toList();
+            if (uploaded.size() == 1) {
+                return uploaded.get(0);
+            }
             throw new UsageException("Use --provider to specify what the cluster runs: " + all(view) + ".");
         }
         for (ProviderOption choice : view.providers()) {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.api.console.CommandLine;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.content.Catalog;
@@ -88,6 +89,21 @@ public final class Completers {
                             clusters -> clusters.view().cluster().stream().toList())
                     .flatMap(cluster -> cluster.nodes().stream())
                     .map(ClusterView.Node::name);
+        }
+    }
+
+    /** Completes the parameters that can be changed in the cluster, or set for a new cluster if there is none. */
+    @Service
+    public static final class ClusterParameterName extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return query(Clusters.class, clusters -> List.of(clusters.view()))
+                    .flatMap(view -> view.cluster()
+                            .map(cluster ->
+                                    cluster.parameterDefinitions().stream().filter(ClusterParameter::changeable))
+                            .orElseGet(() -> view.providers().stream().flatMap(choice -> choice.parameters().stream())))
+                    .map(parameter -> parameter.name() + "=")
+                    .distinct();
         }
     }
 

@@ -91,7 +91,7 @@ class ClusterCommandsTest {
 
         assertThat(result.code()).isEqualTo(9);
         assertThat(result.out()).startsWith("""
-                        demo: running, Roles only, since 2026-11-25T04:30:00Z
+                        demo: degraded (beta has failed), Roles only, since 2026-11-25T04:30:00Z
                         Leaders (all control-plane nodes): alpha
                         HOST   ROLE           STATE    PROBLEM
                         alpha  control-plane  running \s
@@ -128,6 +128,7 @@ class ClusterCommandsTest {
     @Test
     void logsAndCredentialsArePrintedUnchanged() throws Exception {
         assertThat(run("cluster:logs beta -n 2").out()).isEqualTo("two\nthree\n");
+        assertThat(run("cluster:logs beta --component etcd").out()).isEqualTo("output of etcd\n");
         assertThat(run("cluster:credentials").out()).isEqualTo("kind: Config\n");
         assertThat(run("cluster:credentials beta").code()).isEqualTo(4);
     }
@@ -186,18 +187,46 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void theProviderMayBeOmittedIfOnlyOneUploadIsUsable() throws Exception {
+        clusters.uploads = List.of();
+        assertThat(run("cluster:create demo -y").error()).contains("--provider", "roles-only");
+        clusters.uploads = List.of(FakeClusters.PROVIDER, FakeContent.digest("e"));
+        assertThat(run("cluster:create demo -y").code()).isEqualTo(2);
+        clusters.uploads = List.of(FakeClusters.PROVIDER);
+
+        assertThat(run("cluster:create demo -y").code()).isZero();
+
+        assertThat(clusters.view().cluster().orElseThrow().content()).hasValue(FakeClusters.PROVIDER);
+    }
+
+    @Test
+    void parametersAreSetCompletedShownAndChanged() throws Exception {
+        assertThat(shell.completed("cluster:create demo --set ra")).contains("--set range=");
+        assertThat(run("cluster:create demo --set range -y").error()).contains("range, verbose");
+
+        run("cluster:create --set range=10.2.0.0/16 demo --set verbose=true -y");
+
+        assertThat(run("cluster:status").out()).contains("range=10.2.0.0/16 verbose=true");
+        assertThat(shell.completed("cluster:configure v")).contains("configure verbose=");
+        assertThat(run("cluster:configure").error()).contains("verbose").doesNotContain("range");
+        assertThat(run("cluster:configure verbose=true verbose=false -y").code())
+                .isEqualTo(2);
+        assertThat(run("cluster:configure verbose=false range= -y").code()).isZero();
+        assertThat(orders()).hasSize(2).endsWith(new ClusterChange.Configure(Map.of("verbose", "false", "range", "")));
+    }
+
+    @Test
     void theProviderIsFoundByNameOrDigest() throws Exception {
         content.items = List.of(content.items.get(0), FakeContent.item("notes", 1, FakeContent.digest("e")));
         for (String provider : List.of("etcd.tar", "0d0d0d", FakeClusters.PROVIDER.value())) {
             assertThat(run("cluster:plan demo --provider " + provider).code()).isZero();
         }
-        assertThat(run("cluster:plan demo").error()).contains("--provider", "roles-only, etcd 3.4 (0d0d");
         assertThat(run("cluster:plan demo --provider nginx").error()).contains("No such content");
         Ran notes = run("cluster:plan demo --provider notes");
         assertThat(notes.code()).isEqualTo(4);
         assertThat(notes.error())
                 .startsWith(Refusal.PROVIDER_UNKNOWN.title() + ": notes ")
-                .contains("provider.yaml");
+                .contains("roles-only, etcd 3.4 (0d0d");
     }
 
     @Test

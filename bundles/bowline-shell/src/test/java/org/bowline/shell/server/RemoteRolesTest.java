@@ -84,8 +84,8 @@ class RemoteRolesTest {
                         + " cluster:replace cluster:restart content:add content:get content:remove content:uploads"
                         + " diag:audit diag:audit-verify diag:ping link:stop link:token link:unlink");
         assertThat(byRole.get(Role.DEPLOYER))
-                .isEqualTo("cluster:credentials cluster:rollback cluster:upgrade op:cancel update:apply update:check"
-                        + " update:pause update:remove update:resume update:rollback");
+                .isEqualTo("cluster:configure cluster:credentials cluster:rollback cluster:upgrade op:cancel"
+                        + " update:apply update:check update:pause update:remove update:resume update:rollback");
     }
 
     @Test
