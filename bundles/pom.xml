@@ -39,6 +39,7 @@
     <module>bowline-monitoring</module>
     <module>bowline-backup</module>
     <module>bowline-power</module>
+    <module>bowline-time</module>
     <module>bowline-join-tokens</module>
   </modules>
 

@@ -22,6 +22,7 @@
     <feature version="${project.version}">bowline-monitoring</feature>
     <feature version="${project.version}">bowline-backup</feature>
     <feature version="${project.version}">bowline-power</feature>
+    <feature version="${project.version}">bowline-time</feature>
     <feature version="${project.version}">bowline-join-tokens</feature>
     <feature version="${project.version}">bowline-rest</feature>
     <feature version="${project.version}">bowline-local-ui</feature>
@@ -154,6 +155,11 @@
   <feature name="bowline-power" version="${project.version}" description="Reboots and shuts down hosts">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-power/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-time" version="${project.version}" description="Serves the leaders' time to the group">
+    <feature version="${project.version}" dependency="true">bowline-spi</feature>
+    <bundle>mvn:org.bowline/bowline-time/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-join-tokens" version="${project.version}" description="Links new hosts using a token in their configuration file">

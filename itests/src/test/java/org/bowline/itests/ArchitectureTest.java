@@ -52,6 +52,7 @@ class ArchitectureTest {
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
             Map.entry("power", 7),
+            Map.entry("time", 7),
             Map.entry("join-tokens", 7),
             Map.entry("rest", 8),
             Map.entry("registry", 7),

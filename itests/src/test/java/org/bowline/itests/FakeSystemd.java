@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -17,7 +18,7 @@ public final class FakeSystemd {
     /** Installs a script that accepts every call. */
     public FakeSystemd(Path root) throws IOException {
         script = Files.createDirectories(root.resolve("usr/bin")).resolve("systemd-run");
-        calls = Files.createFile(root.resolve("usr/bin/systemd-run.calls"));
+        calls = Files.writeString(root.resolve("usr/bin/systemd-run.calls"), "");
         accept();
     }
 
@@ -32,6 +33,11 @@ public final class FakeSystemd {
     /** The arguments of each accepted call. */
     public List<String> calls() throws IOException {
         return Files.readAllLines(calls);
+    }
+
+    /** The time of the latest accepted call. */
+    public Instant lastCall() throws IOException {
+        return Files.getLastModifiedTime(calls).toInstant();
     }
 
     private void write(String line) throws IOException {

@@ -214,6 +214,7 @@ class RemoteShellSlowIT {
         laptop.json(5, "beta", "host:reboot --dry-run");
         laptop.json(5, "beta", "host:poweroff --dry-run");
         laptop.json(5, "alpha", "site:poweroff --dry-run");
+        assertThat(items("alpha", "site:time")).isNotEmpty();
         laptop.save("alpha.backup", "alpha", "host:backup");
         assertThat(laptop.json(0, "alpha", "host:restore @alpha.backup --dry-run")
                         .path("name")

@@ -1,6 +1,7 @@
 package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -277,5 +278,85 @@ class SettingsSlowIT {
         Site.await("beta forgets the password", TIMEOUT, () -> text(profile).contains("site@proxy"));
         assertThat(timeServers(b)).contains("192.0.2.9");
         assertThat(b.rest().get(NTP).path("cannotChange").isNull()).isTrue();
+    }
+
+    @Test
+    @Order(10)
+    void aLeaderShutsDownTheSiteAndTheClusterReturnsWithTheHosts() throws Exception {
+        assertThat(set(b, HOST, "*", "name", "beta").status()).isEqualTo(200);
+        Site.link(b, Site.token(a), TIMEOUT);
+        Site.await("alpha lists beta", TIMEOUT, () -> hasRow(a, "beta"));
+        ClusterCalls.create(a, "", List.of(a, b, c), List.of());
+        Site.await("gamma leads", TIMEOUT, () -> ClusterCalls.hasToken(c));
+        Site.await(
+                "three leaders, seen by beta",
+                TIMEOUT,
+                () -> ClusterCalls.leaders(b).size() == 3);
+        FakeSystemd first = new FakeSystemd(systems.resolve("beta"));
+        FakeSystemd last = new FakeSystemd(systems.resolve("gamma"));
+
+        JsonNode plan = c.rest().post("/site/poweroff?dryRun=true", Map.of());
+        assertThat(plan.findValuesAsText("name")).containsExactly("alpha", "beta", "gamma");
+        assertThat(plan.findValuesAsText("outcome")).containsExactly("stays-on", "powers-off", "powers-off");
+        assertThat(plan.at("/hosts/0/fix").asText()).contains("bowline manage-host");
+        assertThat(c.rest()
+                        .send("POST", "/site/poweroff", Rest.json(Map.of("confirm", "gamma")))
+                        .refusal())
+                .isEqualTo("site-not-confirmed");
+        assertThat(Shell.run(c, "", "site:poweroff").exitCode()).isEqualTo(2);
+        assertThat(first.calls()).isEmpty();
+
+        assertThat(Shell.run(c, "", "site:poweroff", "-y").exitCode()).isEqualTo(9); // alpha stays on
+
+        assertThat(first.calls()).singleElement().asString().endsWith("systemctl poweroff");
+        assertThat(last.calls()).singleElement().asString().endsWith("systemctl poweroff");
+        assertThat(last.lastCall()).isAfterOrEqualTo(first.lastCall());
+        assertThat(c.rest().get("/audit").toString()).contains("site.poweroff");
+        Site.await("no role is running", TIMEOUT, () -> nodeStates().equals(Collections.nCopies(3, "starting")));
+
+        for (Agent agent : site.agents()) {
+            agent.kill();
+        }
+        for (Agent agent : site.agents()) {
+            agent.start();
+        }
+        site.awaitReady();
+        Site.await("all roles are running", TIMEOUT, () -> nodeStates().equals(Collections.nCopies(3, "running")));
+    }
+
+    private static List<String> nodeStates() throws IOException {
+        return ClusterCalls.current(a).path("nodes").findValuesAsText("state");
+    }
+
+    @Test
+    @Order(11)
+    void aLeaderThatStartsYearsBehindIsCorrectedUnlessATimeServerIsSet() throws Exception {
+        assumeTrue(FakeClock.isAvailable(), "needs Debian's faketime");
+        FakeClock other = new FakeClock(systems.resolve("beta"), 0);
+        FakeClock clock = new FakeClock(systems.resolve("gamma"), -3 * 365 * 86_400L);
+        c.kill();
+        clock.install(c).start().awaitReady();
+        awaitTimeSources("own-clock", "own-clock", "own-clock");
+        assertThat(clock.steps()).isEmpty();
+
+        assertThat(set(a, NTP, "*", "servers", List.of()).status()).isEqualTo(200);
+
+        awaitTimeSources("own-clock", "leaders", "leaders");
+        assertThat(clock.offset()).isBetween(-1.0, 1.0);
+        clock.set(3600);
+        Site.await("gamma reverts the jump", TIMEOUT, () -> Math.abs(clock.offset()) < 1);
+        assertThat(clock.steps()).hasSize(2);
+        assertThat(other.steps()).isEmpty();
+        assertThat(Shell.run(a, "", "site:time").output()).contains("leaders", "bowline manage-host");
+
+        assertThat(set(a, NTP, "*", "fromLeaders", "false").status()).isEqualTo(200);
+        awaitTimeSources("own-clock", "own-clock", "own-clock");
+    }
+
+    private static void awaitTimeSources(String... kinds) throws IOException {
+        Site.await(
+                "the time sources " + List.of(kinds),
+                TIMEOUT,
+                () -> a.rest().get("/time").findValuesAsText("kind").equals(List.of(kinds)));
     }
 }

@@ -49,6 +49,7 @@ public final class SettingsLinkParticipant implements LinkParticipant {
 
     private static String summary(Setting setting) {
         return setting.fields().stream()
+                .filter(field -> !value(setting, field).equals(field.defaults()))
                 .flatMap(field -> value(setting, field).stream())
                 .map(text -> text.lines().findFirst().orElse(""))
                 .collect(Collectors.joining(", ", setting.name() + ": ", ""));

@@ -23,6 +23,12 @@ public final class SystemProgram {
      * @throws IOException if the program fails; the message contains the last line of its output
      */
     public static void run(String command, List<String> commandLine, IntPredicate ignoredExitCode) throws IOException {
+        query(command, commandLine, ignoredExitCode);
+    }
+
+    /** Like {@link #run}, but returns the last line of the output, or an empty string if there is none. */
+    public static String query(String command, List<String> commandLine, IntPredicate ignoredExitCode)
+            throws IOException {
         Path output = Files.createTempFile("bowline-command", null);
         try {
             Process process = new ProcessBuilder(commandLine)
@@ -34,9 +40,12 @@ public final class SystemProgram {
                 throw new IOException(command + " timed out after " + TIMEOUT + " s");
             }
             int code = process.exitValue();
+            String last = lastLine(output);
             if (code != 0 && !ignoredExitCode.test(code)) {
-                throw new IOException(command + " failed: " + lastLine(output));
+                throw new IOException(
+                        command + " failed: " + (last.isEmpty() ? "the program produced no output" : last));
             }
+            return last;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException(command + " was interrupted", e);
@@ -47,8 +56,6 @@ public final class SystemProgram {
 
     private static String lastLine(Path output) throws IOException {
         List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
-        return lines.isEmpty()
-                ? "the program produced no output"
-                : lines.get(lines.size() - 1).strip();
+        return lines.isEmpty() ? "" : lines.get(lines.size() - 1).strip();
     }
 }

@@ -100,8 +100,13 @@ public final class BuiltInForms {
 
         @AttributeDefinition(
                 name = "NTP servers",
-                description = "IP addresses or host names. Leave empty to use the operating system's defaults.")
+                description = "IP addresses or host names. Leave empty if the site has no time server.")
         String[] servers() default {};
+
+        @AttributeDefinition(
+                name = "Use the leaders' time",
+                description = "Whether managed hosts set their clocks to the leaders' time if no NTP server is set.")
+        boolean fromLeaders() default true;
     }
 
     /** The hosts' DNS configuration. */
