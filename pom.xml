@@ -68,6 +68,15 @@
     <!-- For compiling and testing: the parent pom of the agent's SSHD is not on Maven Central. -->
     <version.sshd.build>2.20.0</version.sshd.build>
     <version.zstd>1.5.7-28</version.zstd>
+    <!-- What bowline pack kubernetes downloads by default. containerd and etcd stay on the newest release lines that
+      Debian packages, because the tests run Debian's builds. -->
+    <version.kubernetes.etcd>3.5.26</version.kubernetes.etcd>
+    <version.kubernetes.containerd>1.7.33</version.kubernetes.containerd>
+    <version.kubernetes.runc>1.3.6</version.kubernetes.runc>
+    <version.kubernetes.cni>1.9.0</version.kubernetes.cni>
+    <version.kubernetes.helm>4.2.0</version.kubernetes.helm>
+    <version.kubernetes.coredns>1.12.1</version.kubernetes.coredns>
+    <version.kubernetes.pause>3.10.1</version.kubernetes.pause>
     <version.preact>10.28.0</version.preact>
     <version.esbuild>0.28.2</version.esbuild>
     <version.typescript>5.9.3</version.typescript>

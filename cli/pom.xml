@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-cli</artifactId>
   <name>Bowline :: command line</name>
-  <description>The scripts in bin, and the client behind bin/bowline. Only release commands load Jackson.</description>
+  <description>The scripts in bin, and the client behind bin/bowline. Only offline commands load Jackson.</description>
 
   <dependencies>
     <dependency>
@@ -46,6 +46,12 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

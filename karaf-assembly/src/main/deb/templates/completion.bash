@@ -7,6 +7,9 @@ _bowline() {
     local -A options=(
 @options@
         [login]=--help [keygen]=--help [release]=--help [sign]=--help [show]=--help
+        [kubectl]=--help [helm]=--help
+        [pack]="--arch --cni-version --containerd-version --coredns-version --etcd-version --from --helm-version --help
+            --mirror --output --pause-version --runc-version -o"
         [manage-host]="--force --help --off"
         [deploy]="--first --help --key --max-failures --name --sequence --version --wait --yes -y"
     )
@@ -16,6 +19,8 @@ _bowline() {
     done
     if [[ -z $command ]]; then
         choices="${!options[*]} help --base --host --help --version"
+    elif [[ $command == pack && $prev == pack && $cur != -* ]]; then
+        choices=kubernetes
     elif [[ $cur == -* ]]; then
         choices=${options[$command]-}
     else

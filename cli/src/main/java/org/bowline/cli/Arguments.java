@@ -33,6 +33,11 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             A single argument is run as a whole command line: bowline 'link:hosts | grep worker'
             To send a local file that the agent cannot read, write its name as @FILE.
 
+            Commands for Kubernetes:
+              pack      Build a Kubernetes bundle (needs no agent)
+              kubectl   Run kubectl as the cluster's administrator (as root, on a control-plane node)
+              helm      Run Helm in the same way
+
             Commands for releases (only deploy needs an agent):
               keygen    Generate a publisher's key pair
               release   Build an unsigned release

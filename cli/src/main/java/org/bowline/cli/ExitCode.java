@@ -17,7 +17,7 @@ public final class ExitCode {
     /** A file exists, but is invalid or unsuitable. */
     public static final int PRECONDITION = 5;
 
-    /** The agent is unreachable. */
+    /** The agent, or a server from which a file is downloaded, is unreachable. */
     public static final int NO_AGENT = 7;
 
     private ExitCode() {}

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.cli.CliException;
+import org.bowline.cli.CommandLine;
+import org.bowline.cli.OfflineCommand;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline release}: builds an unsigned release. */

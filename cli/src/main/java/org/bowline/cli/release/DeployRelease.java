@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.base.hash.Sha256;
 import org.bowline.cli.CliException;
+import org.bowline.cli.CommandLine;
+import org.bowline.cli.OfflineCommand;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.bowline.base.release.Names;
 import org.bowline.cli.CliException;
+import org.bowline.cli.CommandLine;
+import org.bowline.cli.OfflineCommand;
 
 /** {@code bowline keygen}: generates a publisher's key pair. */
 final class Keygen implements OfflineCommand {

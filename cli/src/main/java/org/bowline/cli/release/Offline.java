@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import org.bowline.cli.CliException;
+import org.bowline.cli.CommandLine;
 import org.bowline.cli.ExitCode;
+import org.bowline.cli.OfflineCommand;
+import org.bowline.cli.pack.Pack;
 
-/** The commands that build releases. They run in the client, and only {@code deploy} needs an agent. */
+/** The commands that build releases and bundles. They run in the client, and only {@code deploy} needs an agent. */
 public final class Offline {
     private Offline() {}
 
@@ -25,6 +28,7 @@ public final class Offline {
             case "release" -> new BuildRelease();
             case "sign" -> new SignRelease();
             case "deploy" -> new DeployRelease(agent);
+            case "pack" -> new Pack(err, System.getenv());
             case "show", "inspect" -> new ShowRelease();
             default -> null;
         };

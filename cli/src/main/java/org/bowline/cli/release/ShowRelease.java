@@ -12,6 +12,8 @@ import org.bowline.base.release.Envelope;
 import org.bowline.base.release.PublisherKey;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.cli.CliException;
+import org.bowline.cli.CommandLine;
+import org.bowline.cli.OfflineCommand;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline show}: prints the contents of a release and verifies it. */

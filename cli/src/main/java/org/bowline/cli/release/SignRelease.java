@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import org.bowline.cli.CliException;
+import org.bowline.cli.CommandLine;
+import org.bowline.cli.OfflineCommand;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline sign}: adds a publisher's signature to a release. */

@@ -14,7 +14,10 @@ public final class TarHeader {
     public static final long MAX_USTAR_SIZE = (1L << 33) - 1;
 
     private static final char FILE = '0';
+    private static final char DIRECTORY = '5';
     private static final char SPARSE_FILE = 'S';
+    private static final String READABLE = "0000644";
+    private static final String EXECUTABLE = "0000755";
 
     /** A pax header (POSIX.1-2001): its content overrides fields of the next member. */
     static final char PAX = 'x';
@@ -61,6 +64,20 @@ public final class TarHeader {
      * @throws IllegalArgumentException if the path or the size does not fit in a header
      */
     public static byte[] of(String path, long size) {
+        return of(path, FILE, READABLE, size);
+    }
+
+    /** Like {@link #of}, but everyone may execute the file. */
+    public static byte[] ofProgram(String path, long size) {
+        return of(path, FILE, EXECUTABLE, size);
+    }
+
+    /** Like {@link #of}, but for a directory. */
+    public static byte[] ofDirectory(String path) {
+        return of(path, DIRECTORY, EXECUTABLE, 0);
+    }
+
+    private static byte[] of(String path, char kind, String mode, long size) {
         if (size < 0 || size > MAX_USTAR_SIZE) {
             throw new IllegalArgumentException("cannot create a tar header: " + path + " is " + size
                     + " bytes long, expected at most " + MAX_USTAR_SIZE);
@@ -69,7 +86,7 @@ public final class TarHeader {
         if (path.length() > NAME_LENGTH && (slash < 1 || slash > PREFIX)) {
             throw new IllegalArgumentException("cannot create a tar header: the path " + path + " is too long");
         }
-        return header(slash < 0 ? "" : path.substring(0, slash), path.substring(slash + 1), FILE, size);
+        return header(slash < 0 ? "" : path.substring(0, slash), path.substring(slash + 1), kind, mode, size);
     }
 
     /**
@@ -79,16 +96,16 @@ public final class TarHeader {
     public static byte[] ofAnyPath(String path, long size) {
         byte[] name = (path + '\0').getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(2 * BLOCK + name.length + padding(name.length))
-                .put(header("", "././@LongLink", LONG_NAME, name.length))
+                .put(header("", "././@LongLink", LONG_NAME, READABLE, name.length))
                 .put(Arrays.copyOf(name, name.length + padding(name.length)))
-                .put(header("", "file", FILE, size))
+                .put(header("", "file", FILE, READABLE, size))
                 .array();
     }
 
-    private static byte[] header(String prefix, String name, char kind, long size) {
+    private static byte[] header(String prefix, String name, char kind, String mode, long size) {
         byte[] header = new byte[BLOCK];
         put(header, 0, name);
-        put(header, MODE_AT, "0000644");
+        put(header, MODE_AT, mode);
         put(header, 108, "0000000"); // owner
         put(header, 116, "0000000"); // group
         if (size > MAX_USTAR_SIZE) {
@@ -187,7 +204,7 @@ public final class TarHeader {
             case FILE, '7' -> TarReader.Type.FILE;
             case '1' -> TarReader.Type.HARD_LINK;
             case '2' -> TarReader.Type.SYMBOLIC_LINK;
-            case '5' -> TarReader.Type.DIRECTORY;
+            case DIRECTORY -> TarReader.Type.DIRECTORY;
             case SPARSE_FILE -> TarReader.Type.SPARSE_FILE;
             default -> TarReader.Type.OTHER;
         };

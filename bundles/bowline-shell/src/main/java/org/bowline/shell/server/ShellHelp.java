@@ -114,7 +114,7 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
                 client.remote()
                         ? "Only commands available to the " + client.role().label() + " role are listed."
                         : "Run \"help --all\" to also list Karaf's commands.");
-        System.out.println("Run \"bowline --help\" for the commands that build and sign releases.");
+        System.out.println("Run \"bowline --help\" for pack, kubectl, helm and the commands that build releases.");
     }
 
     private static String name(Command command) {

@@ -1,26 +1,25 @@
-package org.bowline.cli.release;
+package org.bowline.cli;
 
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
-import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
 
 /** Iterates over the arguments of a command. {@code --option=value} counts as two arguments. */
-final class CommandLine {
+public final class CommandLine {
     private final Iterator<String> arguments;
     private final String command;
     private @Nullable String value; // the value of the last --option=value, until it is consumed
 
-    CommandLine(String command, List<String> arguments) {
+    public CommandLine(String command, List<String> arguments) {
         this.command = command;
         this.arguments = arguments.iterator();
     }
 
     /** Returns whether there are more arguments. */
-    boolean more() throws CliException {
+    public boolean more() throws CliException {
         if (value != null) {
             throw usageError("unexpected value \"" + value + "\" for an option that takes no value");
         }
@@ -28,7 +27,7 @@ final class CommandLine {
     }
 
     /** Returns the next option or operand. */
-    String next() {
+    public String next() {
         String argument = arguments.next();
         int equals = argument.startsWith("--") ? argument.indexOf('=') : -1;
         if (equals < 0) {
@@ -39,7 +38,7 @@ final class CommandLine {
     }
 
     /** Returns the value of the current option. */
-    String value(String option) throws CliException {
+    public String value(String option) throws CliException {
         String given = value;
         value = null;
         if (given == null && arguments.hasNext()) {
@@ -52,7 +51,7 @@ final class CommandLine {
     }
 
     /** Converts an operand or an option value to a path. */
-    Path path(String argument) throws CliException {
+    public Path path(String argument) throws CliException {
         if (argument.startsWith("-")) {
             throw usageError("unknown option " + argument);
         }
@@ -64,7 +63,7 @@ final class CommandLine {
     }
 
     /** Returns the path of an input file, which must exist. */
-    Path input(String argument) throws CliException {
+    public Path input(String argument) throws CliException {
         Path file = path(argument);
         if (!Files.isRegularFile(file)) {
             throw CliException.notFound("File not found: " + file, "Check the path");
@@ -73,7 +72,7 @@ final class CommandLine {
     }
 
     /** Returns the path of an output file, whose directory must exist. */
-    Path output(String argument) throws CliException {
+    public Path output(String argument) throws CliException {
         Path file = path(argument).toAbsolutePath();
         if (Files.isDirectory(file) || !Files.isDirectory(file.resolveSibling(""))) {
             throw CliException.notFound(
@@ -84,14 +83,14 @@ final class CommandLine {
     }
 
     /** Returns a required option or operand, or throws if it is missing. */
-    <T> T required(@Nullable T given, String what) throws CliException {
+    public <T> T required(@Nullable T given, String what) throws CliException {
         if (given == null) {
             throw usageError(what + " is missing");
         }
         return given;
     }
 
-    CliException usageError(String message) {
+    public CliException usageError(String message) {
         return CliException.usage(message, "Run \"bowline " + command + " --help\" for usage");
     }
 }

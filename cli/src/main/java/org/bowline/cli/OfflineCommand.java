@@ -1,10 +1,10 @@
-package org.bowline.cli.release;
+package org.bowline.cli;
 
 import java.io.IOException;
 import java.io.PrintStream;
 
 /** A command that runs in the client. */
-interface OfflineCommand {
+public interface OfflineCommand {
     /** Returns the text that {@code --help} prints. */
     String help();
 

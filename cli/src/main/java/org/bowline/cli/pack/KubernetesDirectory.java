@@ -1,0 +1,96 @@
+package org.bowline.cli.pack;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.cli.CliException;
+
+/**
+ * Takes the content of a Kubernetes bundle from a directory of programs.
+ *
+ * @param log receives warnings
+ */
+record KubernetesDirectory(Path directory, Workspace workspace, PrintStream log) {
+    private static final String PAUSE = "pause";
+    private static final String DNS = "coredns";
+
+    /**
+     * Checks the programs and builds the images.
+     *
+     * @param etcdVersion the version that the user specified; required if this machine cannot run the programs
+     */
+    KubernetesBundle collect(String version, String architecture, Optional<String> etcdVersion) throws IOException {
+        Map<String, Path> programs = programs(architecture);
+        String etcd;
+        if (LocalPrograms.canRun(architecture)) {
+            reportedVersion("kubelet", "Kubernetes v", Optional.of(version));
+            etcd = reportedVersion("etcd", "etcd Version: ", etcdVersion);
+        } else {
+            etcd = etcdVersion.orElseThrow(() -> CliException.usage(
+                    "This machine cannot run etcd for linux/" + architecture + " to find out its version",
+                    "Specify the version with --etcd-version"));
+            log.println("Warning: this machine cannot run programs for linux/" + architecture
+                    + ", so the versions of the kubelet and etcd are not checked.");
+        }
+        ImageLayout layout = new ImageLayout(workspace);
+        ProgramImage images = new ProgramImage(workspace, layout, architecture);
+        // Distributions package catatonit instead of the pause program. It needs an option to act as one.
+        boolean catatonit = file(PAUSE).toRealPath().endsWith("catatonit");
+        String pause = images.add(PAUSE, file(PAUSE), catatonit ? List.of("-P") : List.of());
+        String dns = images.add(DNS, file(DNS), List.of());
+        return new KubernetesBundle(version, architecture, etcd, programs, layout, pause, dns);
+    }
+
+    private Path file(String name) {
+        return directory.toAbsolutePath().resolve(name);
+    }
+
+    private Map<String, Path> programs(String architecture) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw CliException.notFound("Directory not found: " + directory, "Check the path");
+        }
+        List<String> missing = Stream.concat(KubernetesManifest.REQUIRED.stream(), Stream.of(DNS, PAUSE))
+                .filter(name -> !Files.isRegularFile(file(name)))
+                .toList();
+        if (!missing.isEmpty()) {
+            throw CliException.notFound(
+                    directory + " does not contain " + String.join(", ", missing),
+                    "Add these programs, or symbolic links to them");
+        }
+        Map<String, Path> programs = new TreeMap<>();
+        Stream.concat(KubernetesManifest.REQUIRED.stream(), KubernetesManifest.OPTIONAL.stream())
+                .filter(name -> Files.isRegularFile(file(name)))
+                .forEach(name -> programs.put(name, file(name)));
+        for (Path program : programs.values()) {
+            ElfFile.require(program.toString(), program, architecture);
+        }
+        return programs;
+    }
+
+    /** Returns the version that a program prints after the prefix, without any suffix such as {@code +dfsg1}. */
+    private String reportedVersion(String name, String prefix, Optional<String> expected) throws IOException {
+        String output = LocalPrograms.output(workspace, file(name).toString(), "--version");
+        Matcher version =
+                Pattern.compile(prefix + "(" + KubernetesManifest.VERSION + ")").matcher(output);
+        if (!version.find() || !expected.orElse(version.group(1)).equals(version.group(1))) {
+            throw CliException.preconditionFailed(
+                    "%s is not %s%s: it reports \"%s\""
+                            .formatted(
+                                    file(name),
+                                    name,
+                                    expected.map(" "::concat).orElse(""),
+                                    output.lines().findFirst().orElse("")),
+                    "Specify the version of the programs in " + directory + ", or replace the programs");
+        }
+        return version.group(1);
+    }
+}

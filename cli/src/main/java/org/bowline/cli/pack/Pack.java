@@ -1,0 +1,35 @@
+package org.bowline.cli.pack;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.Map;
+import org.bowline.cli.CommandLine;
+import org.bowline.cli.OfflineCommand;
+
+/** {@code bowline pack}: the first argument selects what is packed. */
+public final class Pack implements OfflineCommand {
+    private final PrintStream log;
+    private final Map<String, String> environment;
+
+    /**
+     * @param log receives progress and warnings
+     * @param environment the environment variables, which may name a proxy
+     */
+    public Pack(PrintStream log, Map<String, String> environment) {
+        this.log = log;
+        this.environment = environment;
+    }
+
+    @Override
+    public String help() {
+        return PackKubernetes.help();
+    }
+
+    @Override
+    public void run(CommandLine line, PrintStream out) throws IOException {
+        if (!line.more() || !line.next().equals("kubernetes")) {
+            throw line.usageError("specify what to pack: bowline pack kubernetes VERSION");
+        }
+        new PackKubernetes(line, log, environment).run(out);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.bowline.cli.pack;
+
+import org.jspecify.annotations.NullMarked;
