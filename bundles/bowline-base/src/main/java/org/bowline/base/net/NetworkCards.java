@@ -2,6 +2,7 @@ package org.bowline.base.net;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,6 +41,12 @@ public final class NetworkCards {
     private static final Pattern UPLINK_NAME = Pattern.compile("(eth|en|bond|team|host).*");
 
     private static final int MAX_DEPTH = 4; // bridge, VLAN, bond, card
+
+    /**
+     * The /32 addresses that were seen as additions to a subnet address. They stay floating if the interface later
+     * loses its own address, for example while it waits for a new DHCP lease.
+     */
+    private static final Set<InetAddress> FLOATING = ConcurrentHashMap.newKeySet();
 
     private NetworkCards() {}
 
@@ -116,15 +125,17 @@ public final class NetworkCards {
         card.getInterfaceAddresses()
                 .forEach(address -> all.add(new Address(address.getAddress(), address.getNetworkPrefixLength())));
         Collections.reverse(all); // Java lists the newest first
-        List<InetAddress> fixed = fixed(all);
+        List<InetAddress> fixed = fixed(all, FLOATING);
         return fixed.isEmpty() || scope(card) == Scope.INTERNAL ? List.of() : fixed;
     }
 
     /**
      * Filters out floating addresses, which Linux does not mark as such. keepalived and kube-vip add a /32 or /128
      * address alongside the interface's own address, and Pacemaker adds a secondary address in the same subnet.
+     *
+     * @param known the /32 addresses that earlier calls identified as floating; this call adds to them
      */
-    static List<InetAddress> fixed(List<Address> oldestFirst) {
+    static List<InetAddress> fixed(List<Address> oldestFirst, Set<InetAddress> known) {
         List<Address> unicast = oldestFirst.stream()
                 .filter(address -> !address.ip().isLinkLocalAddress()
                         && !address.ip().isLoopbackAddress()
@@ -132,8 +143,14 @@ public final class NetworkCards {
                 .toList();
         List<Address> fixed = new ArrayList<>();
         for (Address address : unicast) {
+            if (address.isSingle()
+                    && address.ip() instanceof Inet4Address
+                    && fixed.stream().anyMatch(older -> address.isSameFamily(older) && !older.isSingle())) {
+                known.add(address.ip());
+            }
             boolean floating = address.isSingle()
-                    ? fixed.stream().anyMatch(address::isSameFamily)
+                    ? known.contains(address.ip())
+                            || fixed.stream().anyMatch(address::isSameFamily)
                             || unicast.stream().anyMatch(other -> address.isSameFamily(other) && !other.isSingle())
                     : fixed.stream().anyMatch(address::isSameIpv4Subnet);
             if (!floating) {

@@ -7,13 +7,18 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.bowline.base.net.NetworkCards.Scope;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkCardsTest {
+    private final Set<InetAddress> floating = new HashSet<>();
+
     @ParameterizedTest
     @CsvSource({
         "eth0, eth0/device, LAN",
@@ -24,6 +29,7 @@ class NetworkCardsTest {
         "br0, br0/bridge br0/lower_eth0 eth0, LAN",
         "docker0, docker0/bridge docker0/lower_nic0 nic0/device, LAN",
         "cni0, cni0/bridge cni0/lower_veth12 veth12, INTERNAL",
+        "cni-bowline, cni-bowline/bridge cni-bowline/lower_veth12 veth12, INTERNAL",
         "docker0, docker0/bridge, INTERNAL",
         "br-0123456789ab, br-0123456789ab/bridge, INTERNAL",
         "flannel.1, flannel.1, INTERNAL",
@@ -51,14 +57,32 @@ class NetworkCardsTest {
         "2001:db8::7/64 2001:db8::100/128 127.0.0.1/8, 2001:db8:0:0:0:0:0:7"
     })
     void floatingAddressesAreLeftOut(String oldestFirst, String expected) throws IOException {
+        assertThat(fixed(oldestFirst)).containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void aVirtualIpStaysFloatingWhileTheInterfaceHasNoOtherAddress() throws IOException {
+        fixed("192.0.2.7/24 192.0.2.100/32");
+
+        assertThat(fixed("192.0.2.100/32")).isEmpty();
+        assertThat(fixed("192.0.2.100/24")).containsExactly("192.0.2.100");
+    }
+
+    @Test
+    void aHostsOwnSingleAddressIsUsedAgainAfterATemporaryAddressIsRemoved() throws IOException {
+        fixed("192.0.2.7/32 198.51.100.7/24");
+
+        assertThat(fixed("192.0.2.7/32")).containsExactly("192.0.2.7");
+    }
+
+    private List<String> fixed(String oldestFirst) throws IOException {
         List<NetworkCards.Address> addresses = new ArrayList<>();
         for (String address : oldestFirst.split(" ")) {
             String[] parts = address.split("/");
             addresses.add(new NetworkCards.Address(InetAddress.getByName(parts[0]), Integer.parseInt(parts[1])));
         }
-
-        assertThat(NetworkCards.fixed(addresses))
+        return NetworkCards.fixed(addresses, floating).stream()
                 .map(InetAddress::getHostAddress)
-                .containsExactly(expected.split(" "));
+                .toList();
     }
 }
