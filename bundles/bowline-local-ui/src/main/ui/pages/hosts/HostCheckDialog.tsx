@@ -6,15 +6,19 @@ import { post } from '../../http';
 import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
 import { Fact } from '../../parts/Fact';
+import { Field } from '../../parts/Field';
 import { ProblemNotice, Loading } from '../../parts/Notice';
 import { Steps } from '../../parts/Steps';
-import { self, useStore } from '../../store';
+import { needsRole, self, useStore } from '../../store';
 
-/** Tests the connection from this host to each of another host's addresses. */
+/** Tests the connection from this host to each of another host's addresses, or to a new address. */
 export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () => void }) {
   const [found, setFound] = useState<HostCheck | null>(null);
-  const [busy, failed, check] = useAction(() => post<HostCheck>(`/hosts/${host.id}/check`).then(setFound));
-  const here = self(useStore())?.name ?? 'this host';
+  const [address, setAddress] = useState('');
+  const query = address.trim() && `?address=${encodeURIComponent(address.trim())}`;
+  const [busy, failed, check] = useAction(() => post<HostCheck>(`/hosts/${host.id}/check${query}`).then(setFound));
+  const state = useStore();
+  const here = self(state)?.name ?? 'this host';
   useEffect(check, []);
   return (
     <Dialog
@@ -37,6 +41,14 @@ export function HostCheckDialog({ host, onClose }: { host: HostRow; onClose: () 
         <ProblemNotice problem={failed} />
         {!busy && !failed && found && <Found check={found} host={host} here={here} />}
       </div>
+      {(address || host.health.state === 'unreachable') && !needsRole(state, 'admin') && (
+        <Field
+          label="New address"
+          value={address}
+          onInput={setAddress}
+          hint={`If ${host.name} has a new IP address, enter it and check again. The hosts then reconnect.`}
+        />
+      )}
     </Dialog>
   );
 }

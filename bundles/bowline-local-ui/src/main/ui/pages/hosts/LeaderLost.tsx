@@ -58,7 +58,9 @@ function Lost({ seconds: lost, blocked, onFind }: LostProps) {
           <p>
             {majorityLost(state)} Content and host status remain available, but changes are refused on
             this host. If you do not expect {missing} to return soon, take over.
-            {!voter && ' If the leader’s address has changed, paste a new token from it.'}
+            {voter
+              ? ' If a node’s address has changed, choose “Run check” in its menu and enter the new address.'
+              : ' If the leader’s address has changed, paste a new token from it.'}
           </p>
         )}
         <div class="notice-actions">

@@ -268,8 +268,8 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     }
 
     @Override
-    public ReachabilityCheck check(HostId host) throws IOException {
-        return new ReachabilityChecker(services).check(host);
+    public ReachabilityCheck check(HostId host, Optional<String> address) throws IOException {
+        return new ReachabilityChecker(services).check(host, address);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.bowline.pairing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.operation.Operation.Status;
@@ -224,16 +226,32 @@ class HostFactsUpdaterTest {
 
     @Test
     void aReachabilityCheckTriesEveryAddressAndReportsTheMembership() throws IOException {
-        ReachabilityCheck check = a.pairing().check(b.id());
+        ReachabilityCheck check = a.pairing().check(b.id(), Optional.empty());
 
         assertThat(check.tries()).hasSize(1);
         assertThat(check.tries().get(0).failed()).isEmpty();
         assertThat(check.standing()).contains("recognises this host");
 
         lan.network.isolate(b.id());
-        ReachabilityCheck cut = a.pairing().check(b.id());
+        ReachabilityCheck cut = a.pairing().check(b.id(), Optional.empty());
         assertThat(cut.tries().get(0).failed().map(Reason::refusal)).contains(Refusal.PEER_UNREACHABLE);
         assertThat(cut.standing()).isEmpty();
+    }
+
+    @Test
+    void aReachabilityCheckTriesANewAddressWithTheKnownPort() throws IOException {
+        Endpoint known = b.host.facts().endpoints().get(0);
+
+        ReachabilityCheck check = a.pairing().check(b.id(), Optional.of("198.51.100.7"));
+
+        assertThat(check.tries())
+                .extracting(ReachabilityCheck.ConnectionAttempt::endpoint)
+                .containsExactly(new Endpoint(known.transport(), "198.51.100.7", known.port()).toString());
+        for (String invalid : List.of("", "edge-3", "224.0.0.1", "198.51.100.7:22")) {
+            assertThatThrownBy(() -> a.pairing().check(b.id(), Optional.of(invalid)))
+                    .isInstanceOfSatisfying(
+                            RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.REQUEST_INVALID));
+        }
     }
 
     private HostFacts at(String ip) {

@@ -54,12 +54,12 @@ public final class HostsRoutes implements Routes, EventSource {
                         .withQuery("forget", "If true, the leader removes an unreachable follower.")
                         .withDryRun(ActionPlan.class)
                         .returns(204),
-                Route.of(
-                                "POST",
-                                "/hosts/{id}/check",
-                                Role.OPERATOR,
-                                exchange -> exchange.respond(pairing.check(exchange.host("id"))))
+                Route.of("POST", "/hosts/{id}/check", Role.OPERATOR, this::check)
                         .describedAs("Checks whether this host can reach each of another host's addresses.")
+                        .withQuery(
+                                "address",
+                                "A new IP address to try instead. If the host responds there, the two hosts reconnect."
+                                        + " Requires the admin role.")
                         .returns(ReachabilityCheck.class));
     }
 
@@ -83,6 +83,14 @@ public final class HostsRoutes implements Routes, EventSource {
 
     private void show(Exchange exchange) throws IOException {
         exchange.respond(row(exchange.host("id")));
+    }
+
+    private void check(Exchange exchange) throws IOException {
+        Optional<String> address = exchange.query("address");
+        if (address.isPresent()) {
+            exchange.require(Role.ADMIN);
+        }
+        exchange.respond(pairing.check(exchange.host("id"), address));
     }
 
     /** Each host determines its own addresses, so the pairing module always refuses this request and explains why. */

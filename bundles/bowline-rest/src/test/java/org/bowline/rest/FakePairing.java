@@ -240,7 +240,7 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public ReachabilityCheck check(HostId host) throws IOException {
+    public ReachabilityCheck check(HostId host, Optional<String> address) throws IOException {
         if (rows.stream().noneMatch(row -> row.id().equals(host))) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, "There is no " + host);
         }
@@ -248,7 +248,8 @@ public final class FakePairing implements Pairing {
         return new ReachabilityCheck(
                 host,
                 List.of(
-                        new ReachabilityCheck.ConnectionAttempt("tls 192.0.2.7:5082", 3, Optional.empty()),
+                        new ReachabilityCheck.ConnectionAttempt(
+                                "tls " + address.orElse("192.0.2.7") + ":5082", 3, Optional.empty()),
                         new ReachabilityCheck.ConnectionAttempt("ssh 192.0.2.7:5022", 1, Optional.of(unreachable))),
                 "The host is a member");
     }

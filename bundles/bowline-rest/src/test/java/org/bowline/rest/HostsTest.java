@@ -148,6 +148,17 @@ class HostsTest {
     }
 
     @Test
+    void onlyAnAdminCanCheckAHostAtANewAddress() throws Exception {
+        String path = "/hosts/" + FakePairing.SELF + "/check?address=198.51.100.7";
+
+        assertThat(TestApi.problem(api.send("operator", "POST", path, ""))).isEqualTo("forbidden");
+        assertThat(TestApi.json(api.send("admin", "POST", path, ""))
+                        .at("/tries/0/endpoint")
+                        .asText())
+                .contains("198.51.100.7");
+    }
+
+    @Test
     void checksWhetherAHostCanBeReached() throws Exception {
         var check = api.send("operator", "POST", "/hosts/" + FakePairing.SELF + "/check", "");
         var unknown = api.send("operator", "POST", "/hosts/" + FakePairing.OTHER + "/check", "");

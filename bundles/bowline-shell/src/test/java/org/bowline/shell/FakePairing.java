@@ -43,6 +43,7 @@ public final class FakePairing implements Pairing {
     public volatile Optional<Reason> cannotTakeOver = Optional.empty();
     public volatile Optional<LeaderView.Challenge> challenge = Optional.empty();
     public volatile List<ReachabilityCheck.ConnectionAttempt> tries = List.of();
+    public volatile Optional<String> checkedAddress = Optional.empty();
 
     /** Returns the table row for a healthy host. */
     public static HostRow row(HostId id, String name, boolean leader, boolean self) {
@@ -260,7 +261,8 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public ReachabilityCheck check(HostId host) {
+    public ReachabilityCheck check(HostId host, Optional<String> address) {
+        checkedAddress = address;
         return new ReachabilityCheck(host, tries, "beta follows alpha.");
     }
 

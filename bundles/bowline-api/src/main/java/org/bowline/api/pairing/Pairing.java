@@ -133,8 +133,15 @@ public interface Pairing {
     /** Returns the effects of an action without performing it. */
     ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) throws IOException;
 
-    /** Checks whether the given host is reachable from this host, and which group it belongs to. */
-    ReachabilityCheck check(HostId host) throws IOException;
+    /**
+     * Checks whether the given host is reachable from this host, and which group it belongs to.
+     *
+     * @param address an IP address to try instead of the host's known addresses. If the host authenticates there, the
+     *     two hosts reconnect. Only an admin may supply it, because it can be outside the group
+     * @throws RefusedException {@code HOST_UNKNOWN}, or {@code REQUEST_INVALID} if the address is not a unicast IP
+     *     address
+     */
+    ReachabilityCheck check(HostId host, Optional<String> address) throws IOException;
 
     /**
      * Handles a request to change a host's addresses. The request is always refused: with {@code ADDRESS_FIXED} for a

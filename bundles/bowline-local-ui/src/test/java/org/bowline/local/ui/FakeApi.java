@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.bowline.base.archive.TarReader;
@@ -129,7 +130,8 @@ final class FakeApi extends HttpServlet {
         } else if (call.startsWith("DELETE /hosts/")) {
             advance(response, request.getParameter("forget") == null ? "leader-alone" : "forgotten");
         } else if (call.startsWith("POST /hosts/") && call.endsWith("/check")) {
-            respond(response, 200, state.get("check"));
+            String address = Objects.requireNonNullElse(request.getParameter("address"), "192.0.2.13");
+            respond(response, 200, json.readTree(state.get("check").toString().replace("192.0.2.13", address)));
         } else if (call.startsWith("DELETE /operations/")) {
             advance(response, "cancelled");
         } else if (call.startsWith("DELETE /group/aside/")) {

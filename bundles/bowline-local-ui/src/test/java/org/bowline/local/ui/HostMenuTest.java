@@ -89,6 +89,18 @@ class HostMenuTest extends PageTest {
     }
 
     @Test
+    void runCheckTriesTheNewAddressOfAnUnreachableHost() throws Exception {
+        browser.press("Actions for edge-4-warehouse");
+        browser.press("Run check");
+        browser.see("responded in 4 ms");
+
+        browser.type("New address", "198.51.100.13");
+        browser.press("Check again");
+
+        browser.see("198.51.100.13:5082");
+    }
+
+    @Test
     void detailsShowTheHostsTransports() throws Exception {
         browser.press("Actions for edge-3");
         browser.press("Details");

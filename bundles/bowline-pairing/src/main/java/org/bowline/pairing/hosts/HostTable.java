@@ -35,6 +35,10 @@ import org.bowline.pairing.state.PairingSliceValue;
 
 /** Builds the table of linked hosts from the group's members and their presence reports. Never blocks. */
 public final class HostTable {
+    private static final String UNREACHABLE_FIX = "Check that the host is running and connected to the network."
+            + " If its address has changed, enter the new one under \"Run check\", or run"
+            + " bowline diag:ping HOST --address IP.";
+
     private static final String WAIT = "Wait a moment. If the problem persists, check the host.";
 
     private final PairingServices services;
@@ -123,7 +127,7 @@ public final class HostTable {
             String since = reported.map(PresenceReport::age)
                     .map(age -> "since " + now.minus(age).truncatedTo(ChronoUnit.SECONDS))
                     .orElse("since this agent started");
-            return new Cell("unreachable", 0, since, "Check that the host is running and connected to the network.");
+            return new Cell("unreachable", 0, since, UNREACHABLE_FIX);
         }
         Optional<Cell> otherGroup = self ? Optional.empty() : otherGroup(view, reported);
         if (otherGroup.isPresent()) {

@@ -1,9 +1,11 @@
 package org.bowline.shell.diag;
 
 import java.util.List;
+import java.util.Optional;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -17,6 +19,7 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.WordCompleter;
+import org.jspecify.annotations.Nullable;
 
 /** {@code diag:ping}: tries to connect to each address of a linked host. */
 @Service
@@ -30,10 +33,20 @@ public final class PingCommand extends ListingCommand {
     @Completion(WordCompleter.HostName.class)
     List<String> words;
 
+    @Option(
+            name = "--address",
+            description = "Tries this IP address instead, and reconnects to the host if it responds there."
+                    + " Requires the admin role.")
+    @Nullable
+    String address;
+
     @Override
     protected int run(CommandOutput out) throws Exception {
+        if (address != null) {
+            require(Role.ADMIN);
+        }
         HostRow row = hosts().resolve(required(words, "host"));
-        ReachabilityCheck check = service(Pairing.class).check(row.id());
+        ReachabilityCheck check = service(Pairing.class).check(row.id(), Optional.ofNullable(address));
         Table<ReachabilityCheck.ConnectionAttempt> table = new Table<ReachabilityCheck.ConnectionAttempt>()
                 .column("address", ReachabilityCheck.ConnectionAttempt::endpoint)
                 .column("answer", PingCommand::describe)
@@ -46,8 +59,10 @@ public final class PingCommand extends ListingCommand {
         if (check.tries().stream().noneMatch(PingCommand::responded)) {
             throw new RefusedException(
                     Refusal.PEER_UNREACHABLE,
-                    "%s did not respond at any of its %d addresses."
-                            .formatted(row.name(), check.tries().size()));
+                    address != null
+                            ? "%s did not respond at %s.".formatted(row.name(), address)
+                            : "%s did not respond at any of its %d addresses. If it has a new address, add --address IP."
+                                    .formatted(row.name(), check.tries().size()));
         }
         return OK;
     }

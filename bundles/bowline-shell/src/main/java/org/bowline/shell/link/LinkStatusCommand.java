@@ -52,6 +52,8 @@ public final class LinkStatusCommand extends DetailCommand {
         link.leaderLostSeconds().ifPresent(seconds -> out.line(lost(link.follower(), seconds)));
         if (link.follower() && lost) {
             out.line("If the leader's address has changed, run link:join with a new token from the leader.");
+        } else if (lost) {
+            out.line("If a control-plane node's address has changed, run diag:ping HOST --address IP.");
         }
         leader.challenge()
                 .ifPresent(challenge ->

@@ -71,6 +71,16 @@ class DiagCommandsTest {
     }
 
     @Test
+    void pingTriesANewAddress() throws Exception {
+        pairing.tries = List.of(REACHABLE);
+
+        assertThat(shell.run("", "diag:ping", "beta", "--address", "192.0.2.2").code())
+                .isZero();
+
+        assertThat(pairing.checkedAddress).contains("192.0.2.2");
+    }
+
+    @Test
     void pingFailsIfNoAddressResponds() throws Exception {
         pairing.tries = List.of(UNREACHABLE);
 

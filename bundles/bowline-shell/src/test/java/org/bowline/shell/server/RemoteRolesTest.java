@@ -116,6 +116,7 @@ class RemoteRolesTest {
         assertThat(run(Role.VIEWER, "content:sync etcd.tar --retry").code()).isEqualTo(NOT_ALLOWED);
         for (String line : List.of(
                 "content:uploads --drop u",
+                "diag:ping beta --address 192.0.2.9",
                 "site:certificate --remove",
                 "site:certificate --stdin",
                 "site:certificate chain.pem")) {
