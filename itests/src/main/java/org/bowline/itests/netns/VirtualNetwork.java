@@ -107,6 +107,19 @@ public final class VirtualNetwork implements AutoCloseable {
             ip = other;
         }
 
+        /** Adds a /32 address to the LAN interface, as the holder of a virtual IP does. */
+        void addVirtualIp(String address) throws IOException {
+            in("ip addr add " + address + "/32 dev eth0");
+        }
+
+        /** Adds the bridge of a Kubernetes node, with one pod interface. */
+        void addPodBridge(String address) throws IOException {
+            in("ip link add cni-bowline up type bridge");
+            in("ip addr add " + address + "/24 dev cni-bowline");
+            in("ip link add veth1 up master cni-bowline type veth peer name veth2");
+            in("ip link set veth2 up");
+        }
+
         /** Starts dropping address announcements from other hosts. */
         void dropAnnouncements() throws IOException {
             in("iptables -A INPUT -p udp --dport 5083 -j DROP");
