@@ -111,6 +111,7 @@ final class HostClock {
     private String run(String program, String... arguments) throws IOException {
         List<String> line = new ArrayList<>(List.of(arguments));
         line.add(0, root.resolve(program).toString());
-        return SystemProgram.query("/" + program, line, code -> false);
+        String output = SystemProgram.query("/" + program, line, code -> false);
+        return output.substring(output.lastIndexOf('\n') + 1); // warnings may precede the result
     }
 }

@@ -30,11 +30,18 @@ public final class FileTree {
 
     /** Returns the other entries in the path's parent directory, or an empty list if that directory does not exist. */
     public static List<Path> siblings(Path path) throws IOException {
-        if (!Files.isDirectory(path.getParent())) {
+        return children(path.getParent()).stream()
+                .filter(other -> !other.equals(path))
+                .toList();
+    }
+
+    /** Returns the entries of a directory, or an empty list if it does not exist. */
+    public static List<Path> children(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.list(path.getParent())) {
-            return all.filter(other -> !other.equals(path)).toList();
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.toList();
         }
     }
 }

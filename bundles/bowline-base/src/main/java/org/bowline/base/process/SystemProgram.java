@@ -26,7 +26,7 @@ public final class SystemProgram {
         query(command, commandLine, ignoredExitCode);
     }
 
-    /** Like {@link #run}, but returns the last line of the output, or an empty string if there is none. */
+    /** Like {@link #run}, but returns the output without surrounding white space. */
     public static String query(String command, List<String> commandLine, IntPredicate ignoredExitCode)
             throws IOException {
         Path output = Files.createTempFile("bowline-command", null);
@@ -40,22 +40,18 @@ public final class SystemProgram {
                 throw new IOException(command + " timed out after " + TIMEOUT + " s");
             }
             int code = process.exitValue();
-            String last = lastLine(output);
+            String text = Files.readString(output, StandardCharsets.ISO_8859_1).strip();
+            String last = text.substring(text.lastIndexOf('\n') + 1).strip();
             if (code != 0 && !ignoredExitCode.test(code)) {
                 throw new IOException(
                         command + " failed: " + (last.isEmpty() ? "the program produced no output" : last));
             }
-            return last;
+            return text;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException(command + " was interrupted", e);
         } finally {
             Files.delete(output);
         }
-    }
-
-    private static String lastLine(Path output) throws IOException {
-        List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
-        return lines.isEmpty() ? "" : lines.get(lines.size() - 1).strip();
     }
 }
