@@ -23,6 +23,7 @@
     <module>bowline-local-ui</module>
     <module>bowline-cluster</module>
     <module>bowline-driver-process</module>
+    <module>bowline-driver-kubernetes</module>
     <module>bowline-update</module>
     <module>bowline-content</module>
     <module>bowline-registry</module>

@@ -95,6 +95,12 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
+      <artifactId>bowline-driver-kubernetes</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bowline</groupId>
       <artifactId>bowline-backup</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

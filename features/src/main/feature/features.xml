@@ -19,6 +19,7 @@
     <feature version="${project.version}">bowline-settings</feature>
     <feature version="${project.version}">bowline-cluster</feature>
     <feature version="${project.version}">bowline-driver-process</feature>
+    <feature version="${project.version}">bowline-driver-kubernetes</feature>
     <feature version="${project.version}">bowline-monitoring</feature>
     <feature version="${project.version}">bowline-backup</feature>
     <feature version="${project.version}">bowline-power</feature>
@@ -134,6 +135,15 @@
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-driver-process/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-driver-kubernetes" version="${project.version}" description="Runs upstream Kubernetes">
+    <feature version="${project.version}" dependency="true">bowline-api</feature>
+    <feature version="${project.version}" dependency="true">bowline-registry</feature>
+    <bundle dependency="true">mvn:org.bouncycastle/bcprov-jdk18on/${version.bouncycastle}</bundle>
+    <bundle dependency="true">mvn:org.bouncycastle/bcutil-jdk18on/${version.bouncycastle}</bundle>
+    <bundle dependency="true">mvn:org.bouncycastle/bcpkix-jdk18on/${version.bouncycastle}</bundle>
+    <bundle>mvn:org.bowline/bowline-driver-kubernetes/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-update" version="${project.version}" description="Releases and rollouts">

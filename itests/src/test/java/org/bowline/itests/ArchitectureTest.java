@@ -69,9 +69,9 @@ class ArchitectureTest {
             "rest -> shell", "RemoteShell: REST authenticates users who run remote commands",
             "shell -> rest", "Accounts, SiteCertificate: REST owns the accounts, and the shell restores lost access");
 
-    /** Large libraries, mapped to the only module that may use them. */
+    /** Large libraries, mapped to a pattern of the modules that may use them. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(
-            "org.bouncycastle", "identity",
+            "org.bouncycastle", "identity|driver-kubernetes",
             "org.apache.sshd", "transport-ssh",
             "org.apache.ratis", "group",
             "org.apache.felix.hc", "monitoring",
@@ -168,7 +168,7 @@ class ArchitectureTest {
                     if (imported.startsWith(library)) {
                         assertThat(module(bundle))
                                 .as("the module that imports " + imported)
-                                .isEqualTo(user);
+                                .matches(user);
                     }
                 });
             }
@@ -284,7 +284,7 @@ class ArchitectureTest {
                     .results()
                     .forEach(found -> commands.add(found.group(1) + ":" + found.group(2)));
         }
-        Pattern named = Pattern.compile("\\b(link|content|cluster|update|site|user|diag):[a-z][a-z-]*");
+        Pattern named = Pattern.compile("\\b(link|content|cluster|kubernetes|update|site|user|diag):[a-z][a-z-]*");
         List<Path> texts = files("bundles", ".ts", ".tsx");
         texts.addAll(files("", ".md"));
         for (Path text : texts) {

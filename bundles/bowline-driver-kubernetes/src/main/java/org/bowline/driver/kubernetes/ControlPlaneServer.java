@@ -1,0 +1,78 @@
+package org.bowline.driver.kubernetes;
+
+import java.io.IOException;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
+import org.bowline.driver.kubernetes.client.Etcd;
+import org.bowline.driver.kubernetes.client.Rpc;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.pki.NodeCredentials;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Serves the requests of {@link ControlPlaneClient}. Only nodes of the cluster may send them. */
+@Component
+public final class ControlPlaneServer implements ProtocolHandler {
+    private final KubernetesDriver driver;
+    private final Kubernetes kubernetes;
+
+    @Activate
+    public ControlPlaneServer(@Reference KubernetesDriver driver, @Reference Kubernetes kubernetes) {
+        this.driver = driver;
+        this.kubernetes = kubernetes;
+    }
+
+    @Override
+    public String protocol() {
+        return ControlPlaneClient.PROTOCOL;
+    }
+
+    @Override
+    public void handle(Channel channel) throws IOException {
+        Rpc.serve(channel, this::execute);
+    }
+
+    private Object execute(HostId client, Rpc.Request request) throws IOException {
+        ActiveNode self = driver.active();
+        NodeSpec spec = self.spec();
+        Peer peer = spec.node(client).orElseThrow(() -> new IOException("the host is not in the cluster"));
+        Operation operation = Operation.valueOf(request.operation());
+        boolean forControlPlane = operation != Operation.SIGN && operation != Operation.STATUS;
+        if (!spec.isControlPlane()
+                || forControlPlane && (peer.role() != NodeRole.CONTROL_PLANE || spec.isLeaving(peer))) {
+            throw new IOException("the request is allowed only between control-plane nodes");
+        }
+        return switch (operation) {
+            case STATUS -> kubernetes.statusFromThisNode();
+            case KEYS -> self.node().keys();
+            case SIGN -> {
+                NodeCredentials.SigningRequest signing = request.argument(NodeCredentials.SigningRequest.class);
+                if (!peer.address().equals(signing.address())) {
+                    throw new IOException("the node's new address is not known here yet");
+                }
+                yield self.node().keys().issue(spec, peer, signing.publicKey());
+            }
+            case ADD_MEMBER -> etcd(self).add(peer.name(), spec.etcdPeerUrl(peer));
+            case PROMOTE_MEMBER -> {
+                etcd(self).promote(spec.etcdPeerUrl(peer));
+                yield true;
+            }
+        };
+    }
+
+    private Etcd etcd(ActiveNode self) throws IOException {
+        if (!self.node().hasRecovered(driver.recovery(self.spec()))) {
+            throw new IOException("etcd is being recovered");
+        }
+        if (!self.node().etcd().state().hasQuorum()) {
+            throw new IOException("etcd has no quorum");
+        }
+        return self.node().etcd();
+    }
+}

@@ -1,0 +1,342 @@
+package org.bowline.driver.kubernetes;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.ClusterParameter;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.Placement;
+import org.bowline.api.cluster.Preflight;
+import org.bowline.api.cluster.RoleDriver;
+import org.bowline.api.cluster.RoleState;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Kind;
+import org.bowline.api.group.Entry;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.Host;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.ClockDifference;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.api.peers.Peers;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.file.StateFile;
+import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.client.HostPrograms;
+import org.bowline.driver.kubernetes.client.JsonClient;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.controller.ClusterController;
+import org.bowline.driver.kubernetes.controller.ImagesInUse;
+import org.bowline.driver.kubernetes.model.ClusterConfig;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeReports;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
+import org.bowline.driver.kubernetes.network.Lan;
+import org.bowline.driver.kubernetes.network.NodeNetwork;
+import org.bowline.driver.kubernetes.node.Bundles;
+import org.bowline.driver.kubernetes.node.HostChecks;
+import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.driver.kubernetes.node.NodeHealth;
+import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.registry.api.ImageRegistry;
+import org.bowline.spi.shell.CommandOutput;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a node of upstream Kubernetes. The daemons and containers are independent of the agent: they keep running when
+ * it is stopped, killed or updated, and the next driver adopts them.
+ *
+ * <p>While this host is a node, the driver owns two threads. {@code bowline-kubernetes-network} reacts to lost hosts,
+ * and {@code bowline-kubernetes-control} runs the controllers, which may be slow.
+ */
+@Component(service = {RoleDriver.class, KubernetesDriver.class})
+public final class KubernetesDriver implements RoleDriver {
+    private static final Logger LOG = LoggerFactory.getLogger(KubernetesDriver.class);
+    private static final String NAME = "kubernetes";
+
+    private final Host host;
+    private final Group group;
+    private final ImageRegistry registry;
+    private final Volumes volumes;
+    private final ImagesInUse imagesInUse;
+    private final Bundles bundles;
+    private final ControlPlaneClient controlPlane;
+    private final StateFile clusterFile;
+
+    // Written while holding the lock.
+    private volatile @Nullable LocalNode node;
+    private volatile @Nullable ActiveNode active;
+    private NodeNetwork network;
+    private NodeHealth health = new NodeHealth(System::nanoTime);
+    private volatile boolean closed;
+
+    @Activate
+    public KubernetesDriver(
+            @Reference Host host,
+            @Reference Group group,
+            @Reference Peers peers,
+            @Reference Presence presence,
+            @Reference ContentStore store,
+            @Reference ImageRegistry registry,
+            @Reference Volumes volumes,
+            @Reference ImagesInUse imagesInUse) {
+        this.host = host;
+        this.group = group;
+        this.registry = registry;
+        this.volumes = volumes;
+        this.imagesInUse = imagesInUse;
+        bundles = new Bundles(store, new NodePaths(host.data().toAbsolutePath().resolve(NAME)));
+        controlPlane = new ControlPlaneClient(peers, new NodeReports(presence));
+        network = new NodeNetwork(controlPlane.reports());
+        clusterFile = new StateFile(bundles.paths().node().resolve("cluster"));
+    }
+
+    @Deactivate
+    synchronized void close() throws IOException {
+        closed = true;
+        deactivate();
+        if (node != null) {
+            node.detach();
+        }
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.KUBERNETES;
+    }
+
+    /** All nodes start at once. A control-plane node asks for its admission to etcd itself, whenever it has no data. */
+    @Override
+    public boolean joinsInOrder() {
+        return false;
+    }
+
+    @Override
+    public List<ClusterParameter> parameters() {
+        try {
+            return ClusterConfig.form(
+                    Lan.routes().stream().map(Lan.Route::target).toList());
+        } catch (IOException e) {
+            LOG.debug("Cannot read the routing table; the plan checks the default ranges on each host", e);
+            return ClusterConfig.form(List.of());
+        }
+    }
+
+    @Override
+    public String inspect(Optional<Digest> content) throws IOException {
+        Digest bundle = content.orElseThrow(
+                () -> new RefusedException(Refusal.KUBERNETES_BUNDLE_INVALID, "Specify a Kubernetes bundle"));
+        return "Kubernetes " + bundles.read(bundle).version();
+    }
+
+    @Override
+    public Preflight check(Placement planned) throws IOException {
+        PresenceReport own =
+                controlPlane.reports().presence().reports().get(planned.self().host());
+        return new HostChecks(planned, bundles)
+                .run(cluster(), Optional.ofNullable(own).flatMap(ClockDifference::of));
+    }
+
+    @Override
+    public List<String> retainedData(HostId node) {
+        return volumes.all().stream()
+                .filter(volume -> volume.host().equals(node))
+                .map(volume -> "Volume %s (%s)".formatted(volume.claim(), CommandOutput.size(volume.bytes())))
+                .toList();
+    }
+
+    @Override
+    public synchronized RoleState reconcile(Assignment assignment) throws IOException {
+        if (closed) {
+            return RoleState.starting("The Kubernetes driver is being updated");
+        }
+        Optional<Cluster> cluster = cluster().filter(now -> now.id().equals(assignment.cluster()));
+        NodeSpec spec = NodeSpec.of(assignment, cluster.map(Cluster::nodes).orElse(List.of()));
+        LocalNode local = open(assignment.cluster());
+        if (active == null) {
+            active = new ActiveNode(
+                    spec,
+                    local,
+                    network,
+                    controlPlane,
+                    wake -> new ClusterController(bundles, volumes, host, wake),
+                    imagesInUse);
+        }
+        active.update(spec);
+        Optional<String> problem;
+        boolean broken = false;
+        try {
+            problem = local.reconcile(spec, recovery(spec), registry.view().address());
+        } catch (IOException e) {
+            LOG.debug("The node is not running yet", e);
+            broken = !(e instanceof NotReadyException);
+            problem = Optional.of(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
+        }
+        Object version = List.of(assignment.content(), recovery(spec));
+        return health.update(
+                version,
+                problem,
+                broken || local.isCrashing(),
+                spec.isControlPlane() ? Map.of("api", spec.publicApi()) : Map.of());
+    }
+
+    /** Returns the node of the given cluster, after removing what is left of another cluster. */
+    private LocalNode open(String cluster) throws IOException {
+        Optional<String> stored = clusterFile.read(bytes -> new String(bytes, StandardCharsets.US_ASCII));
+        if (!stored.equals(Optional.of(cluster))) {
+            stop(true);
+            Files.createDirectories(
+                    bundles.paths().root(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            clusterFile.write(cluster.getBytes(StandardCharsets.US_ASCII));
+        }
+        return adopt();
+    }
+
+    private LocalNode adopt() throws IOException {
+        if (node == null) {
+            node = new LocalNode(bundles, network, controlPlane);
+        }
+        return node;
+    }
+
+    @Override
+    public synchronized void stop(boolean erase) throws IOException {
+        if (closed) {
+            throw new IOException("the Kubernetes driver is being updated");
+        }
+        deactivate();
+        health = new NodeHealth(System::nanoTime);
+        if (Files.exists(bundles.paths().node())) {
+            try {
+                adopt().stop(erase);
+            } finally {
+                if (erase && node != null) {
+                    node.detach();
+                    node = null;
+                }
+            }
+        }
+    }
+
+    private void deactivate() {
+        if (active != null) {
+            active.close();
+            active = null;
+        }
+    }
+
+    /** {@link #reconcile} reports every problem. */
+    @Override
+    public Optional<HealthCheck.Problem> health() {
+        return Optional.empty();
+    }
+
+    @Override
+    public LogPage logs(String component, int lines, String after) throws IOException {
+        LocalNode local = node;
+        return local == null ? LogPage.EMPTY : local.logs(component.isEmpty() ? "kubelet" : component, lines, after);
+    }
+
+    /** Drains the node, and removes it from etcd and from Kubernetes. Throws while it has to wait. */
+    @Override
+    public void expel(Assignment own, Peer leaving) throws IOException {
+        ActiveNode self = active();
+        if (leaving.host().equals(own.self().host())) {
+            throw new IOException("Waiting for another control-plane node to be running");
+        }
+        NodeSpec spec = self.spec();
+        NodeReports reports = controlPlane.reports();
+        JsonClient api = self.node().api();
+        String path = KubernetesObjects.NODES + "/" + leaving.name();
+        if (!self.network().lost().contains(leaving)) {
+            boolean joining = cluster().stream()
+                    .flatMap(now -> now.nodes().stream())
+                    .filter(other ->
+                            other.role() == leaving.role() && other.stage().compareTo(Cluster.Stage.JOINED) < 0)
+                    .anyMatch(other ->
+                            spec.node(other.host()).filter(reports::isReachable).isPresent());
+            if (joining && reports.of(leaving).runs("kubelet")) {
+                throw new IOException("Waiting for the nodes that are joining");
+            }
+            if (!api.get(path).isMissingNode()) {
+                drain(leaving);
+            }
+        }
+        self.node().etcd().remove(spec.etcdPeerUrl(leaving));
+        api.delete(path);
+    }
+
+    private void drain(Peer leaving) throws IOException {
+        try {
+            HostPrograms.kubectl(
+                    bundles.paths(),
+                    "drain",
+                    leaving.name(),
+                    "--ignore-daemonsets",
+                    "--delete-emptydir-data",
+                    "--force",
+                    "--timeout=20s",
+                    "--skip-wait-for-delete-timeout=120");
+        } catch (IOException e) {
+            LOG.info("Node {} is not drained yet: {}", leaving.name(), e.getMessage());
+            throw new IOException(
+                    "Waiting for the node's pods to stop. If this does not finish, check for a PodDisruptionBudget that allows no eviction",
+                    e);
+        }
+    }
+
+    /** Returns the group's cluster if it runs Kubernetes. */
+    Optional<Cluster> cluster() {
+        return group.slice(Cluster.SLICE, Cluster.class)
+                .get(Cluster.KEY)
+                .map(Entry::value)
+                .filter(now -> now.provider().driver().equals(NAME));
+    }
+
+    Optional<Recovery> recovery(NodeSpec spec) {
+        return group.slice(Recovery.SLICE, Recovery.class)
+                .get(Recovery.KEY)
+                .map(Entry::value)
+                .filter(one -> one.cluster().equals(spec.assignment().cluster()));
+    }
+
+    /** @throws RefusedException {@code NO_CLUSTER} or {@code STARTING} if this host is not running a node */
+    ActiveNode active() throws RefusedException {
+        ActiveNode now = active;
+        if (now != null) {
+            return now;
+        }
+        if (cluster().isEmpty()) {
+            throw new RefusedException(Refusal.NO_CLUSTER, "The group has no Kubernetes cluster");
+        }
+        throw cluster().flatMap(cluster -> cluster.node(group.view().self())).isPresent()
+                ? new RefusedException(Refusal.STARTING, "Kubernetes is not running on this node yet")
+                : new RefusedException(
+                        Refusal.USE_THE_LEADER, "This host is not in the cluster. Use a control-plane node");
+    }
+}

@@ -1,0 +1,113 @@
+package org.bowline.driver.kubernetes;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
+import org.bowline.driver.kubernetes.status.KubernetesStatus;
+import org.bowline.spi.rest.Exchange;
+import org.bowline.spi.rest.ItemList;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.rest.Route;
+import org.bowline.spi.rest.RoutePaths;
+import org.bowline.spi.rest.Routes;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Serves {@code /api/v1/kubernetes}. Nodes are added, removed and upgraded under {@code /api/v1/cluster}. */
+@Component
+@RoutePaths("/kubernetes")
+public final class KubernetesRoutes implements Routes {
+    private record KubeconfigRequest(String name) {}
+
+    private record RecoveryRequest(Optional<String> snapshot, Optional<String> confirm) {}
+
+    private final Kubernetes kubernetes;
+
+    @Activate
+    public KubernetesRoutes(@Reference Kubernetes kubernetes) {
+        this.kubernetes = kubernetes;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("GET", "/kubernetes", Role.VIEWER, exchange -> exchange.respond(kubernetes.status()))
+                        .describedAs("Shows the nodes, components, workloads and problems of the Kubernetes cluster.")
+                        .returns(KubernetesStatus.class),
+                Route.of(
+                                "GET",
+                                "/kubernetes/kubeconfigs",
+                                Role.DEPLOYER,
+                                exchange -> exchange.respond(new ItemList<>(kubernetes.kubeconfigs())))
+                        .describedAs("Lists the kubeconfigs that grant access.")
+                        .returnsList(Kubernetes.Kubeconfig.class),
+                Route.of(
+                                "POST",
+                                "/kubernetes/kubeconfigs",
+                                Role.DEPLOYER,
+                                exchange -> exchange.respond(
+                                        201,
+                                        kubernetes.issueKubeconfig(
+                                                exchange.body(KubeconfigRequest.class)
+                                                        .name(),
+                                                exchange.actor())))
+                        .describedAs("Creates a personal kubeconfig with the role cluster-admin.")
+                        .withBody(KubeconfigRequest.class)
+                        .returns(201, Kubernetes.NewKubeconfig.class),
+                Route.of(
+                                "DELETE",
+                                "/kubernetes/kubeconfigs/{id}",
+                                Role.DEPLOYER,
+                                exchange -> kubernetes.revokeKubeconfig(exchange.pathParameter("id"), exchange.actor()))
+                        .describedAs("Revokes a kubeconfig."),
+                Route.of(
+                                "GET",
+                                "/kubernetes/volumes",
+                                Role.VIEWER,
+                                exchange -> exchange.respond(new ItemList<>(kubernetes.volumes())))
+                        .describedAs("Lists the volumes on all linked hosts, including those of deleted clusters.")
+                        .returnsList(Kubernetes.VolumeRow.class),
+                Route.of(
+                                "DELETE",
+                                "/kubernetes/volumes/{name}",
+                                Role.DEPLOYER,
+                                exchange -> kubernetes.deleteVolume(
+                                        exchange.pathParameter("name"),
+                                        exchange.query("confirm").orElse(""),
+                                        exchange.actor()))
+                        .describedAs("Erases the data of a volume that is not in use.")
+                        .withQuery("confirm", "The volume's claim, as namespace/name."),
+                Route.of(
+                                "GET",
+                                "/kubernetes/snapshots",
+                                Role.VIEWER,
+                                exchange -> exchange.respond(new ItemList<>(kubernetes.snapshots())))
+                        .describedAs("Lists the etcd snapshots on this node.")
+                        .returnsList(EtcdSnapshot.class),
+                Route.of(
+                                "POST",
+                                "/kubernetes/snapshots",
+                                Role.DEPLOYER,
+                                exchange -> exchange.respond(201, kubernetes.takeSnapshot(exchange.actor())))
+                        .describedAs("Takes an etcd snapshot on this node.")
+                        .returns(201, EtcdSnapshot.class),
+                Route.of("POST", "/kubernetes/recover", Role.ADMIN, this::recover)
+                        .describedAs(
+                                "Rebuilds etcd from this node's data or from one of its snapshots. The request must confirm the cluster's name.")
+                        .withBody(RecoveryRequest.class)
+                        .withDryRun(Kubernetes.RecoveryPlan.class)
+                        .returns(202, Kubernetes.RecoveryPlan.class));
+    }
+
+    private void recover(Exchange exchange) throws IOException {
+        RecoveryRequest request = exchange.body(RecoveryRequest.class);
+        String snapshot = request.snapshot().orElse("");
+        if (exchange.dryRun()) {
+            exchange.respond(kubernetes.planRecovery(snapshot));
+        } else {
+            exchange.respond(202, kubernetes.recover(snapshot, request.confirm().orElse(""), exchange.actor()));
+        }
+    }
+}

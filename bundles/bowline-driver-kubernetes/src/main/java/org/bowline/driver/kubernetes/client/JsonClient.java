@@ -1,0 +1,198 @@
+package org.bowline.driver.kubernetes.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.bowline.base.json.Json;
+import org.bowline.base.release.Pem;
+import org.bowline.base.thread.ThreadPools;
+import org.bowline.driver.kubernetes.model.NodePaths;
+
+/**
+ * A small client for the JSON APIs of Kubernetes and etcd, which authenticates with one of this node's certificates.
+ * Thread-safe. Requests block for up to 15 s, and throw an {@link IOException} with the server's message if they fail.
+ */
+public final class JsonClient {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
+    private static final int PAGE_SIZE = 100; // objects; a page must fit easily in the agent's heap
+
+    private final String base;
+    private final HttpClient http;
+
+    /** Receives the items of a list. */
+    public interface ItemConsumer {
+        void accept(JsonNode item) throws IOException;
+    }
+
+    /**
+     * @param base the URL that paths are relative to
+     * @param ca the file name of the server's CA certificate
+     * @param certificate the file name of the client certificate
+     */
+    public JsonClient(String base, String ca, String certificate) throws IOException {
+        this.base = base;
+        http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(PROBE_TIMEOUT)
+                .sslContext(tls(ca, certificate))
+                .executor(ThreadPools.queued("bowline-kubernetes-http", 2))
+                .build();
+    }
+
+    private static SSLContext tls(String ca, String certificate) throws IOException {
+        try {
+            byte[] key = Pem.read(NodePaths.CONFIG.resolve("node.key"), "PRIVATE KEY");
+            KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend a second on deriving keys
+            store.load(null, null);
+            store.setCertificateEntry("ca", certificate(ca));
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(store);
+            PrivateKey privateKey = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
+            store.setKeyEntry("client", privateKey, new char[0], new Certificate[] {certificate(certificate)});
+            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+            keys.init(store, new char[0]);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot load the certificate " + certificate, e);
+        }
+    }
+
+    private static Certificate certificate(String name) throws IOException, GeneralSecurityException {
+        try (InputStream in = Files.newInputStream(NodePaths.CONFIG.resolve(name))) {
+            return CertificateFactory.getInstance("X.509").generateCertificate(in);
+        }
+    }
+
+    /**
+     * Calls a health endpoint, and waits up to 4 s.
+     *
+     * @param target a path or an absolute URL
+     * @return the problem, or empty if the endpoint responds with 200
+     */
+    public Optional<String> probe(String target) {
+        try {
+            HttpResponse<byte[]> response = send(request(target).timeout(PROBE_TIMEOUT));
+            return response.statusCode() == 200
+                    ? Optional.empty()
+                    : Optional.of(new String(response.body(), StandardCharsets.UTF_8)
+                            .lines()
+                            .filter(line -> line.startsWith("[-]"))
+                            .map(line -> "its check " + line.substring(3).split(" ")[0] + " fails")
+                            .findFirst()
+                            .orElse("it responds with status " + response.statusCode()));
+        } catch (IOException e) {
+            return Optional.of("it does not respond");
+        }
+    }
+
+    /** Returns an object, or a missing node if it does not exist. */
+    public JsonNode get(String path) throws IOException {
+        return parse(send(request(path)), 404);
+    }
+
+    /** Reads a Kubernetes list page by page. */
+    public void forEach(String path, ItemConsumer consumer) throws IOException {
+        String next = "";
+        do {
+            String query = "limit=" + PAGE_SIZE + "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8);
+            JsonNode page = parse(send(request(path + (path.contains("?") ? "&" : "?") + query)), 0);
+            for (JsonNode item : page.path("items")) {
+                consumer.accept(item);
+            }
+            next = page.at("/metadata/continue").asText();
+        } while (!next.isEmpty());
+    }
+
+    /** Posts a value as JSON. Returns a missing node if a Kubernetes object with that name already exists. */
+    public JsonNode post(String path, Object body) throws IOException {
+        return parse(
+                send(request(path).header("Content-Type", "application/json").POST(json(body))), 409);
+    }
+
+    /** Applies a strategic merge patch. Has no effect if the object does not exist. */
+    public void patch(String path, Object patch) throws IOException {
+        parse(
+                send(request(path)
+                        .header("Content-Type", "application/strategic-merge-patch+json")
+                        .method("PATCH", json(patch))),
+                404);
+    }
+
+    /** Deletes an object. Has no effect if it does not exist. */
+    public void delete(String path) throws IOException {
+        parse(send(request(path).DELETE()), 404);
+    }
+
+    /**
+     * Calls the listener, which must not block, whenever an object in a list changes. The future completes when the
+     * watch ends; cancel it to end the watch.
+     */
+    public CompletableFuture<?> watch(String path, Runnable changed) {
+        return http.sendAsync(
+                request(path + "?watch=true").build(),
+                BodyHandlers.ofByteArrayConsumer(bytes -> bytes.ifPresent(event -> changed.run())));
+    }
+
+    private HttpRequest.Builder request(String target) {
+        return HttpRequest.newBuilder(URI.create(target.startsWith("/") ? base + target : target))
+                .timeout(TIMEOUT);
+    }
+
+    private static HttpRequest.BodyPublisher json(Object body) {
+        return HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body));
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) throws IOException {
+        try {
+            return http.send(request.build(), BodyHandlers.ofByteArray());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for " + base);
+        } catch (ConnectException | HttpTimeoutException e) {
+            throw new IOException(base + " does not respond", e);
+        }
+    }
+
+    private static JsonNode parse(HttpResponse<byte[]> response, int toleratedStatus) throws IOException {
+        int status = response.statusCode();
+        if (status == toleratedStatus) {
+            return MissingNode.getInstance();
+        }
+        if (status / 100 == 2) {
+            return Json.MAPPER.readTree(response.body());
+        }
+        throw new IOException(Json.parse(new String(response.body(), StandardCharsets.UTF_8), JsonNode.class)
+                .map(error -> error.path("message").asText())
+                .filter(message -> !message.isEmpty())
+                .orElse(response.uri() + " responded with status " + status));
+    }
+}

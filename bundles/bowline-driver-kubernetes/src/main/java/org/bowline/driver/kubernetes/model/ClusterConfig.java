@@ -1,0 +1,111 @@
+package org.bowline.driver.kubernetes.model;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.ClusterParameter;
+
+/**
+ * The parameters of a cluster.
+ *
+ * @param pods the pod range, of which each node gets a /24
+ * @param controlPlaneWorkloads whether ordinary pods are scheduled on control-plane nodes
+ */
+public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet services, boolean controlPlaneWorkloads) {
+    private static final RefusalType INVALID = RefusalType.of(
+            "cluster-parameter-invalid", 400, "A cluster parameter is not valid", "Correct the value and try again.");
+
+    private static final String VIRTUAL_IP = "virtual-ip";
+    private static final String POD_RANGE = "pod-range";
+    private static final String SERVICE_RANGE = "service-range";
+    private static final String WORKLOADS = "control-plane-workloads";
+    private static final int NODE_PREFIX = 24;
+
+    /** Returns the form. The default ranges are the first candidates that do not overlap the given networks. */
+    public static List<ClusterParameter> form(Collection<Subnet> used) {
+        return List.of(
+                new ClusterParameter(
+                        VIRTUAL_IP,
+                        "Virtual IP",
+                        "An unused address in the hosts' subnet for the Kubernetes API, the Local UI and load balancers."
+                                + " It moves to another control-plane node if a host fails. Optional.",
+                        false,
+                        "",
+                        true),
+                new ClusterParameter(
+                        POD_RANGE,
+                        "Pod range",
+                        "The addresses of pods. The range must not be used anywhere else at the site.",
+                        false,
+                        firstFree(used, "10.244.0.0", "172.28.0.0", "100.96.0.0", "198.18.0.0"),
+                        false),
+                new ClusterParameter(
+                        SERVICE_RANGE,
+                        "Service range",
+                        "The addresses of Services. The range must not be used anywhere else at the site.",
+                        false,
+                        firstFree(used, "10.96.0.0", "172.29.0.0", "100.97.0.0", "198.19.0.0"),
+                        false),
+                new ClusterParameter(WORKLOADS, "Run workloads on control-plane nodes", "", true, "true", true));
+    }
+
+    private static String firstFree(Collection<Subnet> used, String... candidates) {
+        return Stream.of(candidates)
+                .map(address -> Subnet.of(address, 16))
+                .filter(range -> used.stream().noneMatch(range::overlaps))
+                .map(Subnet::toString)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** @throws RefusedException {@code cluster-parameter-invalid}, naming the parameter */
+    public static ClusterConfig parse(Map<String, String> values) throws RefusedException {
+        Optional<String> virtualIp = Optional.ofNullable(values.get(VIRTUAL_IP)).filter(ip -> !ip.isEmpty());
+        if (!virtualIp.map(Subnet::isAddress).orElse(true)) {
+            throw new RefusedException(INVALID, "The virtual IP must be an IPv4 address, not " + virtualIp.get());
+        }
+        Subnet pods = range(values, POD_RANGE, 8, 22);
+        Subnet services = range(values, SERVICE_RANGE, 12, 24);
+        if (pods.overlaps(services)) {
+            throw new RefusedException(INVALID, "The pod range " + pods + " overlaps the service range " + services);
+        }
+        return new ClusterConfig(virtualIp, pods, services, !"false".equals(values.get(WORKLOADS)));
+    }
+
+    private static Subnet range(Map<String, String> values, String name, int min, int max) throws RefusedException {
+        String value = values.getOrDefault(name, "");
+        return Subnet.parse(value)
+                .filter(range -> range.prefix() >= min && range.prefix() <= max)
+                .filter(range -> Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3")
+                        .noneMatch(
+                                reserved -> Subnet.parse(reserved).orElseThrow().overlaps(range)))
+                .orElseThrow(() -> new RefusedException(
+                        INVALID,
+                        "%s must be a unicast IPv4 network from /%d to /%d, such as 10.200.0.0/16, not '%s'"
+                                .formatted(name, min, max, value)));
+    }
+
+    /** Returns a node's part of the pod range. It is outside the range if the cluster has too many nodes. */
+    public Subnet podSubnet(Peer node) {
+        return new Subnet(pods.base() + ((long) node.number() << 32 - NODE_PREFIX), NODE_PREFIX);
+    }
+
+    /** Returns the address of a node's pod bridge. Unlike the host's address, it never changes. */
+    public String gateway(Peer node) {
+        return podSubnet(node).address(1);
+    }
+
+    /** Returns the cluster IP of the {@code kubernetes} Service. */
+    public String apiAddress() {
+        return services.address(1);
+    }
+
+    public String dnsAddress() {
+        return services.address(10);
+    }
+}

@@ -1,0 +1,28 @@
+package org.bowline.driver.kubernetes.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/** The state of an etcd member, as it reports it. */
+public enum EtcdState {
+    @JsonProperty("leader")
+    LEADER,
+    @JsonProperty("follower")
+    FOLLOWER,
+    /** The member is catching up, and does not vote yet. */
+    @JsonProperty("learner")
+    LEARNER,
+    /** The member is running, but knows no leader. */
+    @JsonProperty("no-quorum")
+    NO_QUORUM,
+    /** The member has raised an alarm, such as a full database, and refuses writes. */
+    @JsonProperty("alarm")
+    ALARM,
+    /** The member does not respond, or its host is unreachable. */
+    @JsonProperty("unknown")
+    UNKNOWN;
+
+    /** Returns whether the member is part of a quorum. */
+    public boolean hasQuorum() {
+        return this == LEADER || this == FOLLOWER || this == ALARM;
+    }
+}

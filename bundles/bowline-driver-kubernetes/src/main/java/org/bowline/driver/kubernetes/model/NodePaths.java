@@ -1,0 +1,49 @@
+package org.bowline.driver.kubernetes.model;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.bowline.base.file.AtomicFiles;
+
+/**
+ * The files of a node. Only {@link #root} survives a reboot. Configuration and certificates are generated again in
+ * {@link #RUN}, so they cannot be stale or damaged by a power cut.
+ *
+ * @param root the module's data directory
+ */
+public record NodePaths(Path root) {
+    public static final Path RUN = Path.of("/run/bowline-kubernetes");
+
+    /** Configuration files, certificates and keys. Only root can read them. */
+    public static final Path CONFIG = RUN.resolve("config");
+
+    /** The socket and state of containerd. The directory exists only while containers may be running. */
+    public static final Path RUNTIME = RUN.resolve("runtime");
+
+    /** The kubelet's default directory, which CSI drivers and monitoring agents expect. */
+    public static final Path KUBELET = Path.of("/var/lib/kubelet");
+
+    /** Returns the directory that exists while this host is a node. */
+    public Path node() {
+        return root.resolve("node");
+    }
+
+    /** Returns the symbolic link to the current programs. Containers outlive an upgrade, so they must use this path. */
+    public Path bin() {
+        return root.resolve("bin");
+    }
+
+    /** Atomically writes a file under {@link #CONFIG}, unless it already has that content. */
+    public static void writeConfig(String name, String text) throws IOException {
+        Path file = CONFIG.resolve(name);
+        if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+            Files.createDirectories(RUN);
+            Files.createDirectories(
+                    file.getParent(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package org.bowline.driver.kubernetes.model;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceReport;
+import org.bowline.base.json.Json;
+
+/** The state that nodes publish in presence. Reports of unreachable hosts are ignored. Thread-safe and non-blocking. */
+public record NodeReports(Presence presence) {
+    private static final String KEY = "kubernetes";
+    private static final String VIRTUAL_IP = "virtual-ip";
+
+    /**
+     * The state of one node.
+     *
+     * @param components the state of each daemon, by program name
+     * @param etcd the state of the node's etcd member
+     */
+    public record Report(Map<String, ComponentState> components, EtcdState etcd) {
+        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN);
+
+        public Report {
+            components = Map.copyOf(components);
+            Objects.requireNonNull(etcd);
+        }
+
+        public boolean runs(String component) {
+            return components.get(component) == ComponentState.RUNNING;
+        }
+    }
+
+    /** Publishes this node's state. {@link Report#NONE} withdraws it. */
+    public void publish(Report report) {
+        presence.publish(KEY, report.equals(Report.NONE) ? new byte[0] : Json.bytes(report));
+    }
+
+    /** Publishes the virtual IP that this node holds, or an empty string. */
+    public void publishVirtualIp(String address) {
+        presence.publish(VIRTUAL_IP, address.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    public Report of(Peer node) {
+        return reachable(node)
+                .flatMap(report -> report.text(KEY))
+                .flatMap(json -> Json.parse(json, Report.class))
+                .orElse(Report.NONE);
+    }
+
+    public boolean isReachable(Peer node) {
+        return reachable(node).isPresent();
+    }
+
+    /** Returns the control-plane nodes that report that they hold the virtual IP, in order of preference. */
+    public List<Peer> virtualIpHolders(NodeSpec spec) {
+        return spec.controlPlane().stream()
+                .filter(node -> spec.config().virtualIp().isPresent()
+                        && reachable(node)
+                                .flatMap(report -> report.text(VIRTUAL_IP))
+                                .equals(spec.config().virtualIp()))
+                .toList();
+    }
+
+    /** Returns the control-plane nodes on which a daemon is running, in order of preference. */
+    public List<Peer> running(NodeSpec spec, String component) {
+        return spec.controlPlane().stream()
+                .filter(node -> of(node).runs(component))
+                .toList();
+    }
+
+    private Optional<PresenceReport> reachable(Peer node) {
+        return Optional.ofNullable(presence.reports().get(node.host())).filter(PresenceReport::reachable);
+    }
+}

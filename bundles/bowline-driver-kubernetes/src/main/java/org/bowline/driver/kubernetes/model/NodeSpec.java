@@ -1,0 +1,85 @@
+package org.bowline.driver.kubernetes.model;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
+
+/**
+ * The desired state of this node.
+ *
+ * @param leaving the nodes that are being removed
+ * @param bootstraps whether this node may create the cluster's keys and an empty etcd
+ */
+public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> leaving, boolean bootstraps) {
+    /** The node label whose value is the host id. Volumes are bound to it, because a node name can be reused. */
+    public static final String HOST_LABEL = "bowline.io/host";
+
+    public static final int API_PORT = 6443;
+    public static final int KUBELET_PORT = 10250;
+
+    /** Combines an assignment with the stages of the cluster's nodes. */
+    public static NodeSpec of(Assignment assignment, List<Cluster.Node> nodes) throws RefusedException {
+        Set<HostId> leaving = nodes.stream()
+                .filter(node -> node.stage() == Cluster.Stage.LEAVING)
+                .map(Cluster.Node::host)
+                .collect(Collectors.toUnmodifiableSet());
+        // Once a node has joined, there is data, and a second bootstrap would replace it with an empty cluster.
+        boolean empty = !nodes.isEmpty() && nodes.stream().noneMatch(node -> node.stage() == Cluster.Stage.JOINED);
+        return new NodeSpec(
+                assignment, ClusterConfig.parse(assignment.parameters()), leaving, assignment.first() && empty);
+    }
+
+    public Peer self() {
+        return assignment.self();
+    }
+
+    public boolean isControlPlane() {
+        return self().role() == NodeRole.CONTROL_PLANE;
+    }
+
+    /** Returns all nodes, including this one and those that are joining or leaving. */
+    public List<Peer> nodes() {
+        return assignment.planned();
+    }
+
+    public Optional<Peer> node(HostId host) {
+        return nodes().stream().filter(node -> node.host().equals(host)).findFirst();
+    }
+
+    /** Returns the control-plane nodes in order of preference: by number, with those that are leaving last. */
+    public List<Peer> controlPlane() {
+        return nodes().stream()
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE && Subnet.isAddress(node.address()))
+                .sorted(Comparator.comparing(this::isLeaving).thenComparing(Peer::number))
+                .toList();
+    }
+
+    public boolean isLeaving(Peer node) {
+        return leaving.contains(node.host());
+    }
+
+    /** Returns the API endpoint of this node's daemons. On a worker, an nftables rule balances it. */
+    public String localApi() {
+        return isControlPlane() ? "https://127.0.0.1:" + API_PORT : "https://" + config.apiAddress();
+    }
+
+    /** Returns the API endpoint for users. Applies to control-plane nodes only. */
+    public String publicApi() {
+        return "https://" + config.virtualIp().orElse(self().address()) + ":" + API_PORT;
+    }
+
+    /**
+     * Returns a node's etcd peer URL. It uses the gateway, so that etcd keeps its quorum if all hosts are renumbered.
+     */
+    public String etcdPeerUrl(Peer node) {
+        return "https://" + config.gateway(node) + ":2380";
+    }
+}

@@ -1,0 +1,83 @@
+package org.bowline.driver.kubernetes.network;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.model.NodeReports;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
+import org.bowline.driver.kubernetes.model.Subnet;
+
+/**
+ * Keeps this node's network in line with the hosts that are alive. A host is <em>lost</em> if its agent is unreachable
+ * and its kernel does not respond either; a dead agent alone changes nothing. Thread-safe.
+ */
+public final class NodeNetwork {
+    private final NodeReports reports;
+    private final PodNetwork pods = new PodNetwork();
+    private final VirtualIp virtualIp;
+    private volatile List<Peer> lost = List.of();
+
+    public NodeNetwork(NodeReports reports) {
+        this.reports = reports;
+        this.virtualIp = new VirtualIp(reports);
+    }
+
+    /** Returns the lost nodes. A worker watches only the control-plane nodes. Does not block. */
+    public List<Peer> lost() {
+        return lost;
+    }
+
+    /** Probes the hosts whose agents are unreachable, which blocks for up to a second. */
+    public void detectLostHosts(NodeSpec spec) throws IOException {
+        List<Peer> suspects = (spec.isControlPlane() ? spec.nodes() : spec.controlPlane())
+                .stream()
+                        .filter(node -> !node.equals(spec.self())
+                                && Subnet.isAddress(node.address())
+                                && !reports.isReachable(node))
+                        .toList();
+        Set<String> silent =
+                HostProbe.silent(suspects.stream().map(Peer::address).toList());
+        lost = suspects.stream().filter(node -> silent.contains(node.address())).toList();
+    }
+
+    /**
+     * Updates the routes, the rules and the virtual IP. Blocks for up to a few seconds.
+     *
+     * @throws NotReadyException if no interface has the node's address
+     */
+    public synchronized Lan update(NodeSpec spec) throws IOException {
+        String address = spec.self().address();
+        Lan lan = Lan.of(address)
+                .orElseThrow(() -> new NotReadyException("No network interface has the node's address " + address));
+        List<Peer> alive = spec.controlPlane().stream()
+                .filter(node -> !lost.contains(node))
+                .toList();
+        List<Peer> servers = Stream.of(reports.running(spec, "kube-apiserver"), alive, spec.controlPlane())
+                .filter(nodes -> !nodes.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new NotReadyException("No control-plane node has an IPv4 address"));
+        pods.update(
+                spec,
+                lan,
+                servers.stream().map(Peer::address).toList(),
+                lost.stream().map(Peer::address).collect(Collectors.toSet()));
+        virtualIp.update(spec, lan);
+        return lan;
+    }
+
+    /** Removes everything that {@link #update} has added. */
+    public synchronized void remove() throws IOException {
+        lost = List.of();
+        virtualIp.release();
+        pods.remove();
+    }
+
+    /** Lets another node take the virtual IP. */
+    public synchronized void releaseVirtualIp() throws IOException {
+        virtualIp.release();
+    }
+}

@@ -1,0 +1,125 @@
+package org.bowline.driver.kubernetes.network;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.client.HostPrograms;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeReports;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the virtual IP on exactly one control-plane node. The election needs no quorum, so the Local UI stays reachable
+ * while Kubernetes is down. The holder keeps the address until it is lost or leaves, even if its agent is dead. If a
+ * partition leaves two holders, the preferred node keeps the address when they meet again. Not thread-safe.
+ */
+final class VirtualIp {
+    private static final Logger LOG = LoggerFactory.getLogger(VirtualIp.class);
+
+    /** Contains the address that this node has added, so that it can be removed after the parameter has changed. */
+    private static final Path ADDED = NodePaths.CONFIG.resolve("virtual-ip");
+
+    private static final int ANNOUNCEMENTS = 3; // one per round, because a broadcast may be lost
+
+    private final NodeReports reports;
+    private List<?> neighbours = List.of();
+    private int announcementsLeft;
+
+    VirtualIp(NodeReports reports) {
+        this.reports = reports;
+    }
+
+    void update(NodeSpec spec, Lan lan) throws IOException {
+        Optional<String> desired = spec.config()
+                .virtualIp()
+                .filter(ip -> spec.isControlPlane() && lan.subnet().contains(ip));
+        List<Peer> holders = reports.virtualIpHolders(spec);
+        List<Peer> rivals =
+                holders.stream().filter(node -> !node.equals(spec.self())).toList();
+        List<Peer> order = spec.controlPlane();
+        boolean outranked = rivals.stream().anyMatch(node -> order.indexOf(node) < order.indexOf(spec.self()));
+        if (!added().equals(desired) || outranked) {
+            release();
+        }
+        if (desired.isEmpty()) {
+            return;
+        }
+        String address = desired.get();
+        boolean held = Lan.of(address).isPresent();
+        if (!held
+                && rivals.isEmpty()
+                && isPreferred(spec)
+                && !HostProbe.silent(List.of(address)).isEmpty()) {
+            NodePaths.writeConfig(ADDED.getFileName().toString(), address);
+            HostPrograms.run("ip", "address", "add", address + "/32", "dev", lan.device());
+            LOG.info("This host now holds the virtual IP {}", address);
+            held = true;
+            announcementsLeft = ANNOUNCEMENTS;
+        }
+        reports.publishVirtualIp(held ? address : "");
+        List<?> now =
+                List.of(rivals, order.stream().filter(reports::isReachable).toList());
+        if (!now.equals(neighbours)) { // clients may have learned the address from another holder
+            announcementsLeft = ANNOUNCEMENTS;
+            neighbours = now;
+        }
+        if (held && announcementsLeft > 0) {
+            announcementsLeft--;
+            announce(lan.device());
+        }
+    }
+
+    /** Prefers a node that can forward Services, but accepts any reachable node. */
+    private boolean isPreferred(NodeSpec spec) {
+        return Stream.concat(
+                        reports.running(spec, "kube-proxy").stream(),
+                        spec.controlPlane().stream().filter(reports::isReachable))
+                .findFirst()
+                .equals(Optional.of(spec.self()));
+    }
+
+    /**
+     * Sends a gratuitous ARP request without needing arping. With {@code arp_notify}, the kernel sends one for each
+     * address whenever the interface's broadcast address is set, even to the value that it already has.
+     */
+    private static void announce(String device) throws IOException {
+        Path notify = Path.of("/proc/sys/net/ipv4/conf", device, "arp_notify");
+        String before = Files.readAllLines(notify).get(0);
+        Files.writeString(notify, "1");
+        try {
+            HostPrograms.run("ip", "link", "set", "dev", device, "broadcast", "ff:ff:ff:ff:ff:ff");
+        } finally {
+            Files.writeString(notify, before);
+        }
+    }
+
+    private static Optional<String> added() throws IOException {
+        return Files.exists(ADDED) ? Optional.of(Files.readString(ADDED)) : Optional.empty();
+    }
+
+    /** Removes the virtual IP from this host, if it has it. */
+    void release() throws IOException {
+        Optional<String> address = added();
+        Optional<Lan> lan = address.isEmpty() ? Optional.empty() : Lan.of(address.get());
+        if (lan.isPresent()) {
+            HostPrograms.run(
+                    "ip",
+                    "address",
+                    "delete",
+                    address.get() + "/32",
+                    "dev",
+                    lan.get().device());
+            LOG.info("This host has released the virtual IP {}", address.get());
+        }
+        if (address.isPresent()) {
+            Files.delete(ADDED);
+            reports.publishVirtualIp("");
+        }
+    }
+}

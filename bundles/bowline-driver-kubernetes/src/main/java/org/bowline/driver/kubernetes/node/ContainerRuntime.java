@@ -1,0 +1,146 @@
+package org.bowline.driver.kubernetes.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.bowline.base.file.MountPoints;
+import org.bowline.base.json.Json;
+import org.bowline.base.process.FileTree;
+import org.bowline.base.process.ProcessTable;
+import org.bowline.driver.kubernetes.client.HostPrograms;
+import org.bowline.driver.kubernetes.model.NodePaths;
+
+/** Stops this node's containers and removes their traces, without touching those of another containerd. */
+record ContainerRuntime(NodePaths paths) {
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(30); // the default of Kubernetes
+    private static final long POLL_INTERVAL = 100; // ms
+    private static final Path RUNC = NodePaths.RUNTIME.resolve("runc/k8s.io");
+    static final Path SOCKET = NodePaths.RUNTIME.resolve("containerd.sock");
+
+    static boolean hasSystemd() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
+    /**
+     * Discards containerd's data once after each boot; images are pulled again from this host's registry. A power cut
+     * can leave empty files in an image, which no pull repairs. And if the clock is now earlier, the sandboxes of the
+     * previous boot look newer than the running ones, so the kubelet would kill every container in a loop.
+     */
+    void prepare() throws IOException {
+        if (!Files.isDirectory(NodePaths.RUNTIME)) {
+            FileTree.delete(paths.node().resolve("containerd"));
+            Files.createDirectories(NodePaths.RUNTIME);
+        }
+    }
+
+    Optional<String> problem() {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(SOCKET))) {
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("its socket does not accept connections");
+        }
+    }
+
+    /** Sends SIGTERM to every container, and waits until all have exited or the grace period has passed. */
+    void terminate() throws IOException {
+        List<Long> pids = new ArrayList<>();
+        for (Path container : FileTree.children(RUNC)) {
+            try {
+                JsonNode state = Json.MAPPER.readTree(Files.readAllBytes(container.resolve("state.json")));
+                ProcessTable.row(state.path("init_process_pid").asLong())
+                        .filter(row -> row.started()
+                                == state.path("init_process_start").asLong())
+                        .ifPresent(row -> pids.add(row.pid()));
+            } catch (NoSuchFileException e) {
+                continue; // the container has just exited
+            }
+        }
+        pids.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy));
+        long end = System.nanoTime() + GRACE_PERIOD.toNanos();
+        while (System.nanoTime() - end < 0
+                && pids.stream().flatMap(pid -> ProcessTable.row(pid).stream()).anyMatch(ProcessTable.Row::alive)) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL));
+        }
+    }
+
+    /** Kills all containers and their shims. The kubelet and containerd must be stopped. Can be repeated. */
+    void kill() throws IOException {
+        for (Path container : FileTree.children(RUNC)) {
+            HostPrograms.run(paths.bin().resolve("runc"), "--root", RUNC, "delete", "--force", container.getFileName());
+        }
+        ProcessHandle.allProcesses()
+                .filter(process -> process.info()
+                        .commandLine()
+                        .filter(line -> line.contains("containerd-shim") && line.contains(" " + SOCKET))
+                        .isPresent())
+                .forEach(ProcessHandle::destroyForcibly);
+        for (Path task : FileTree.children(NodePaths.RUNTIME.resolve("state/io.containerd.runtime.v2.task/k8s.io"))) {
+            if (Files.exists(task.resolve("address"))) { // shim sockets are always in /run/containerd/s
+                Files.deleteIfExists(
+                        Path.of(Files.readString(task.resolve("address")).replace("unix://", "")));
+            }
+        }
+        for (Path result : FileTree.children(Path.of("/var/lib/cni/results"))) {
+            if (result.getFileName().toString().matches("bowline-\\p{XDigit}{64}-.*")) {
+                Files.deleteIfExists(result.resolveSibling(
+                        result.getFileName().toString().replaceFirst("bowline(-\\w+)-.*", "cni-loopback$1-lo")));
+                Files.delete(result);
+            }
+        }
+        unmount(paths.node());
+        unmount(NodePaths.RUNTIME);
+        FileTree.delete(NodePaths.RUNTIME);
+    }
+
+    /** Removes the kubelet's files and cgroups. Volumes are unmounted first, so their data is never deleted. */
+    void erase() throws IOException {
+        for (Path directory : List.of(NodePaths.KUBELET, Path.of("/var/log/pods"), Path.of("/var/log/containers"))) {
+            unmount(directory);
+            for (Path child : FileTree.children(directory)) {
+                FileTree.delete(child);
+            }
+            if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+                    && MountPoints.within(directory).isEmpty()) {
+                Files.delete(directory);
+            }
+        }
+        Path cgroups = Path.of("/sys/fs/cgroup");
+        if (hasSystemd() && Files.exists(cgroups.resolve("kubepods.slice"))) {
+            HostPrograms.run("systemctl", "stop", "kubepods.slice");
+        }
+        deleteCgroup(cgroups.resolve("kubepods"));
+        for (Path controller : FileTree.children(cgroups)) { // cgroup v1
+            deleteCgroup(controller.resolve("kubepods"));
+        }
+    }
+
+    private static void deleteCgroup(Path cgroup) throws IOException {
+        if (Files.isDirectory(cgroup)) {
+            for (Path child : FileTree.children(cgroup)) {
+                deleteCgroup(child);
+            }
+            Files.delete(cgroup);
+        }
+    }
+
+    private static void unmount(Path directory) throws IOException {
+        while (Files.isDirectory(directory)) {
+            Optional<String> mount = MountPoints.below(directory);
+            if (mount.isEmpty()) {
+                return;
+            }
+            HostPrograms.run("umount", "--lazy", mount.get());
+        }
+    }
+}

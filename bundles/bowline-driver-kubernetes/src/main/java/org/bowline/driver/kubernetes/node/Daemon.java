@@ -1,0 +1,152 @@
+package org.bowline.driver.kubernetes.node;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.cluster.RoleState;
+import org.bowline.base.hash.Sha256;
+import org.bowline.base.supervisor.PreparedCommand;
+import org.bowline.base.supervisor.ProcessSpec;
+import org.bowline.base.supervisor.ProcessSupervisor;
+import org.bowline.base.supervisor.SupervisionPolicy;
+import org.bowline.driver.kubernetes.client.HostPrograms;
+import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.Templates;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One supervised Kubernetes program. Confined to the reconcile thread, except for {@link #supervisor}. */
+final class Daemon {
+    private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
+    private static final SupervisionPolicy POLICY = new SupervisionPolicy(
+            Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofSeconds(15), Duration.ofMinutes(1), 4 << 20);
+
+    /** Containers outlive containerd, and the kubelet's mount helpers outlive the kubelet. */
+    private static final ProcessSpec.Stop STOP = new ProcessSpec.Stop("TERM", Duration.ofSeconds(20), true);
+
+    /** A daemon that was healthy, and whose dependencies still are, is restarted after failing its check this long. */
+    private static final Duration HUNG = Duration.ofMinutes(3);
+
+    /** Sets what a daemon must not inherit from the agent. */
+    private static final String WRAPPER = "umask 022; echo \"$0\" >/proc/self/oom_score_adj; exec \"$@\"";
+
+    private final String name;
+    private final Path folder;
+    private final ProcessSupervisor supervisor;
+    private ComponentState state = ComponentState.WAITING;
+    private String problem = "";
+    private long healthyAt; // System.nanoTime
+
+    /** A health check, which may block for a few seconds. */
+    interface Probe {
+        /** Returns the problem as a clause, or empty if the daemon is healthy. */
+        Optional<String> problem() throws IOException;
+    }
+
+    Daemon(NodePaths paths, String name) throws IOException {
+        this.name = name;
+        folder = paths.node().resolve("daemons").resolve(name);
+        supervisor = new ProcessSupervisor(folder, POLICY);
+    }
+
+    /**
+     * Starts the daemon, or restarts it if its program, arguments or configuration have changed.
+     *
+     * @param values the variables of the template {@code NAME.args}
+     * @param configuration the text of the files that the daemon reads only when it starts
+     * @return whether the daemon is healthy
+     */
+    boolean run(Bundles.Programs programs, Map<String, Object> values, String configuration, Probe probe)
+            throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                "/bin/sh",
+                "-c",
+                WRAPPER,
+                values.get("oomScore").toString(),
+                programs.directory().resolve(name).toString()));
+        Templates.render(name + ".args", values)
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .forEach(words::add);
+        Map<String, String> environment = Map.of(
+                "PATH",
+                values.get("bin") + ":" + HostPrograms.PATH,
+                "BOWLINE_CONFIGURATION",
+                Sha256.hex(configuration.getBytes(StandardCharsets.UTF_8)),
+                // An idle connection to a lost API server is reset only when something is sent on it.
+                "HTTP2_READ_IDLE_TIMEOUT_SECONDS",
+                "2");
+        PreparedCommand start = new PreparedCommand(words, environment, Duration.ZERO);
+        RoleState process = supervisor.run(new ProcessSpec(
+                name,
+                programs.content(),
+                folder,
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                start,
+                Optional.empty(),
+                STOP,
+                Map.of(),
+                ""));
+        if (process.state() != RoleState.State.RUNNING) {
+            state = process.state() == RoleState.State.FAILED ? ComponentState.FAILED : ComponentState.STARTING;
+            problem = process.reason();
+        } else if (!check(probe)
+                && state == ComponentState.UNHEALTHY
+                && !name.equals("etcd")
+                && System.nanoTime() - healthyAt > HUNG.toNanos()) {
+            LOG.warn("{}; restarting it", problem); // restarting etcd would not give it a quorum
+            stop();
+        }
+        return state == ComponentState.RUNNING;
+    }
+
+    /** Leaves the daemon as it is, because something that it needs is not ready. */
+    void hold(Probe probe) throws IOException {
+        if (supervisor.isRunning()) {
+            check(probe);
+            healthyAt = System.nanoTime();
+        } else {
+            state = ComponentState.WAITING;
+            problem = "";
+        }
+    }
+
+    private boolean check(Probe probe) throws IOException {
+        Optional<String> found = probe.problem();
+        if (found.isEmpty()) {
+            state = ComponentState.RUNNING;
+            healthyAt = System.nanoTime();
+        } else {
+            boolean wasHealthy = state == ComponentState.RUNNING || state == ComponentState.UNHEALTHY;
+            state = wasHealthy ? ComponentState.UNHEALTHY : ComponentState.STARTING;
+            problem = name + (wasHealthy ? " is unhealthy: " : " is starting: ") + found.get();
+        }
+        return found.isEmpty();
+    }
+
+    void stop() throws IOException {
+        supervisor.stop();
+        state = ComponentState.WAITING;
+    }
+
+    ComponentState state() {
+        return state;
+    }
+
+    /** Returns why the daemon is not running, as a sentence that names it. */
+    String problem() {
+        return problem;
+    }
+
+    ProcessSupervisor supervisor() {
+        return supervisor;
+    }
+}

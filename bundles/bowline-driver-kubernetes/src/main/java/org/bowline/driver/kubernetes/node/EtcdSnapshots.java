@@ -1,0 +1,101 @@
+package org.bowline.driver.kubernetes.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.process.FileTree;
+import org.bowline.driver.kubernetes.client.Etcd;
+import org.bowline.driver.kubernetes.client.HostPrograms;
+import org.bowline.driver.kubernetes.model.NodePaths;
+
+/** The etcd snapshots on this node. They are numbered, so their order does not depend on the clock. Thread-safe. */
+public final class EtcdSnapshots {
+    private static final Duration INTERVAL = Duration.ofHours(6);
+    private static final int RETAINED = 8; // for each reason
+    private static final Pattern NAME = Pattern.compile("(\\d{6})-([a-z-]+)");
+
+    private final NodePaths paths;
+
+    /**
+     * A snapshot file.
+     *
+     * @param name the number and the reason, such as {@code 000012-scheduled}
+     * @param takenAt according to this host's clock
+     */
+    public record EtcdSnapshot(String name, Instant takenAt, long bytes) {}
+
+    public EtcdSnapshots(NodePaths paths) {
+        this.paths = paths;
+    }
+
+    /** Returns the snapshots, newest first. */
+    public List<EtcdSnapshot> list() throws IOException {
+        List<EtcdSnapshot> found = new ArrayList<>();
+        for (Path file : FileTree.children(file(""))) {
+            if (NAME.matcher(file.getFileName().toString()).matches()) {
+                found.add(new EtcdSnapshot(
+                        file.getFileName().toString(),
+                        Files.getLastModifiedTime(file).toInstant().truncatedTo(ChronoUnit.SECONDS),
+                        Files.size(file)));
+            }
+        }
+        found.sort(Comparator.comparing(EtcdSnapshot::name).reversed());
+        return found;
+    }
+
+    /**
+     * Takes a snapshot, and deletes the oldest ones with the same reason. Blocks for up to a minute.
+     *
+     * @param reason lower-case words joined by hyphens
+     */
+    public synchronized EtcdSnapshot take(String reason) throws IOException {
+        List<EtcdSnapshot> before = list();
+        int number =
+                before.isEmpty() ? 1 : Integer.parseInt(before.get(0).name().split("-")[0]) + 1;
+        Files.createDirectories(file(""));
+        Path config = NodePaths.CONFIG;
+        HostPrograms.run(
+                paths.bin().resolve("etcdctl"),
+                "--endpoints",
+                Etcd.URL,
+                "--cacert",
+                config.resolve("etcd-ca.crt"),
+                "--cert",
+                config.resolve("etcd.crt"),
+                "--key",
+                config.resolve("node.key"),
+                "snapshot",
+                "save",
+                file("partial"));
+        AtomicFiles.move(file("partial"), file("%06d-%s".formatted(number, reason)));
+        for (EtcdSnapshot old : before.stream()
+                .filter(one -> one.name().endsWith(reason))
+                .skip(RETAINED - 1)
+                .toList()) {
+            Files.delete(file(old.name()));
+        }
+        return list().get(0);
+    }
+
+    /** Takes a snapshot if the newest one is older than six hours, or appears to be from the future. */
+    public void takeIfDue() throws IOException {
+        if (list().stream()
+                .limit(1)
+                .allMatch(last ->
+                        Duration.between(last.takenAt(), Instant.now()).abs().compareTo(INTERVAL) > 0)) {
+            take("scheduled");
+        }
+    }
+
+    Path file(String name) {
+        return paths.node().resolve("snapshots").resolve(name);
+    }
+}

@@ -1,0 +1,290 @@
+package org.bowline.driver.kubernetes.node;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.Placement;
+import org.bowline.api.cluster.Preflight;
+import org.bowline.api.content.Image;
+import org.bowline.api.peers.ClockDifference;
+import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.base.process.HostManagement;
+import org.bowline.base.process.LocalPorts;
+import org.bowline.base.process.ProcessTable;
+import org.bowline.driver.kubernetes.client.HostPrograms;
+import org.bowline.driver.kubernetes.model.ClusterConfig;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.Subnet;
+import org.bowline.driver.kubernetes.network.HostProbe;
+import org.bowline.driver.kubernetes.network.Lan;
+import org.bowline.spi.shell.CommandOutput;
+
+/** Checks whether this host can run a planned node. Changes nothing, and blocks for about a second. Single use. */
+public final class HostChecks {
+    private static final RefusalType NOT_ROOT =
+            type("kubernetes-needs-root", "Kubernetes needs an agent that runs as root", HostManagement.FIX);
+    private static final RefusalType ARCHITECTURE = type(
+            "kubernetes-architecture",
+            "The bundle is for another architecture",
+            "Build a bundle for this host with 'bowline pack kubernetes VERSION --arch ARCH'.");
+    private static final RefusalType ALREADY_RUNNING = type(
+            "kubernetes-already-present",
+            "The host already has Kubernetes",
+            "Uninstall it and empty /var/lib/kubelet, or choose another host.");
+    private static final RefusalType KERNEL = type(
+            "kubernetes-kernel",
+            "The kernel cannot run Kubernetes",
+            "Boot Linux 5.13 or later with the overlay and br_netfilter modules, and the cpu, memory and pids cgroups.");
+    private static final RefusalType PROGRAM = type(
+            "kubernetes-program-missing",
+            "A required program is missing",
+            "Install the packages iproute2, nftables and mount.");
+    private static final RefusalType RESOURCES = type(
+            "kubernetes-resources", "The host is too small", "Add memory or free disk space, or choose another host.");
+    private static final RefusalType CLOCK = type(
+            "kubernetes-clock",
+            "The host's clock is wrong",
+            "Set a time server, or run 'bowline manage-host' so that the host follows the leaders' time.");
+    private static final RefusalType SEGMENT = type(
+            "kubernetes-segment",
+            "The nodes are not in one IPv4 subnet",
+            "Connect all nodes to the same network, or choose other hosts.");
+    private static final RefusalType RANGE =
+            type("kubernetes-range", "An address range cannot be used", "Choose another pod-range or service-range.");
+    private static final RefusalType VIRTUAL_IP = type(
+            "kubernetes-virtual-ip",
+            "The virtual IP cannot be used",
+            "Choose an unused address in the hosts' subnet, outside the range of any DHCP server.");
+
+    private static final long GIB = 1L << 30;
+    private static final long MAX_CLOCK_OFFSET = 30; // seconds; tokens from more than 60 s in the future are rejected
+    private static final List<Integer> NODE_PORTS = List.of(10248, 10249, 10250, 10256);
+    private static final List<Integer> CONTROL_PLANE_PORTS = List.of(2379, 6443, 10257, 10259);
+
+    private final Placement planned;
+    private final Bundles bundles;
+    private final List<Reason> missing = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    public HostChecks(Placement planned, Bundles bundles) {
+        this.planned = planned;
+        this.bundles = bundles;
+    }
+
+    private static RefusalType type(String code, String title, String fix) {
+        return RefusalType.of(code, 409, title, fix);
+    }
+
+    /**
+     * @param current the cluster before the change, if there is one
+     * @param clock this host's offset from the leader's clock
+     */
+    public Preflight run(Optional<Cluster> current, Optional<ClockDifference> clock) throws IOException {
+        ClusterConfig config = ClusterConfig.parse(planned.parameters());
+        KubernetesManifest manifest = bundles.read(planned.content());
+        String platform = Image.hostPlatform();
+        require(
+                platform.equals("linux/" + manifest.architecture()),
+                ARCHITECTURE,
+                "The bundle is for %s, but the host is %s",
+                manifest.architecture(),
+                platform);
+        if (planned.replaces().isEmpty()) {
+            checkSystem();
+            checkResources(manifest);
+            checkNetwork(config);
+            clock.filter(offset -> Math.abs(offset.seconds()) > MAX_CLOCK_OFFSET)
+                    .ifPresent(offset -> require(false, CLOCK, "The clock is %s", offset.text()));
+        } else if (!planned.replaces().get().equals(planned.content())) {
+            checkResources(manifest);
+            boolean unfinished = current.filter(
+                            cluster -> !cluster.upgrade().steps().isEmpty())
+                    .isPresent();
+            UpgradeRules.problem(bundles.read(planned.replaces().get()), manifest, planned.workersFirst(), unfinished)
+                    .ifPresent(problem -> missing.add(new Reason(Refusal.UPGRADE_REFUSED, problem)));
+        }
+        if (config.virtualIp().isPresent()
+                && (current.isEmpty()
+                        || !ClusterConfig.parse(current.get().parameters())
+                                .virtualIp()
+                                .equals(config.virtualIp()))) {
+            checkVirtualIp(config.virtualIp().get());
+        }
+        if (!config.controlPlaneWorkloads()
+                && planned.nodes().stream().noneMatch(node -> node.role() == NodeRole.WORKER)) {
+            warnings.add(
+                    "The cluster has no worker, and its control-plane nodes do not run workloads, so no application can start");
+        }
+        return new Preflight("", missing, warnings);
+    }
+
+    private void checkSystem() throws IOException {
+        String user = System.getProperty("user.name");
+        require(isRoot(), NOT_ROOT, "The agent runs as %s", user);
+        for (String program : List.of("ip", "nft", "mount", "umount")) {
+            require(HostPrograms.find(program).isPresent(), PROGRAM, "The program %s is not installed", program);
+        }
+        String release = System.getProperty("os.version");
+        String[] version = release.split("\\D+");
+        require(
+                Integer.parseInt(version[0]) * 1000 + Integer.parseInt(version[1]) >= 5013,
+                KERNEL,
+                "The kernel is Linux %s",
+                release);
+        String modules = read("/lib/modules/" + release + "/modules.dep");
+        require(
+                modules.contains("/overlay.ko") || read("/proc/filesystems").contains("overlay"),
+                KERNEL,
+                "The kernel lacks overlayfs");
+        require(
+                modules.contains("/br_netfilter.ko") || Files.exists(Path.of("/proc/sys/net/bridge")),
+                KERNEL,
+                "The kernel lacks br_netfilter");
+        List<String> controllers =
+                List.of(read("/sys/fs/cgroup/cgroup.controllers").split("\\s"));
+        for (String controller : List.of("cpu", "memory", "pids")) {
+            require(
+                    controllers.contains(controller) || Files.exists(Path.of("/sys/fs/cgroup", controller, "tasks")),
+                    KERNEL,
+                    "The %s cgroup is not enabled",
+                    controller);
+        }
+        Set<String> running = ProcessTable.all().stream()
+                .filter(ProcessTable.Row::alive)
+                .map(row -> read("/proc/" + row.pid() + "/comm").strip())
+                .collect(Collectors.toSet());
+        if (running.contains("firewalld") || read("/etc/ufw/ufw.conf").contains("ENABLED=yes")) {
+            warnings.add(
+                    "A firewall is active. It must allow the ports 2380, 6443 and 10250, and all traffic from and to pods");
+        }
+        if (Files.exists(bundles.paths().node())) {
+            return; // what is left of an earlier Bowline cluster is removed when the node starts
+        }
+        Stream.of("kubelet", "kube-apiserver", "k3s-server", "k3s-agent", "k0s", "rke2", "kubelite")
+                .filter(running::contains)
+                .findFirst()
+                .or(() -> Optional.of(NodePaths.KUBELET + "/pods").filter(pods -> Files.exists(Path.of(pods))))
+                .ifPresent(
+                        found -> require(false, ALREADY_RUNNING, "The host has %s from another installation", found));
+        boolean controlPlane = planned.self().role() == NodeRole.CONTROL_PLANE;
+        for (int port : Stream.concat(
+                        NODE_PORTS.stream(), CONTROL_PLANE_PORTS.stream().filter(port -> controlPlane))
+                .toList()) {
+            LocalPorts.problem(new InetSocketAddress(port), false)
+                    .ifPresent(problem ->
+                            require(false, Refusal.PORT_TAKEN, "Port %d cannot be opened: %s", port, problem));
+        }
+    }
+
+    private void checkResources(KubernetesManifest manifest) throws IOException {
+        // The kernel reserves some memory, so a machine with 2 GiB reports about 1.9.
+        long memory = planned.self().role() == NodeRole.CONTROL_PLANE ? 2 * GIB : GIB;
+        long total = Long.parseLong(read("/proc/meminfo").split("\\s+")[1]) << 10;
+        require(
+                total > memory * 0.85,
+                RESOURCES,
+                "The host has %s of memory, but needs %s",
+                CommandOutput.size(total),
+                CommandOutput.size(memory));
+        FileStore disk = Files.getFileStore(bundles.paths().root().getParent());
+        long space = 2 * GIB
+                + manifest.programs().values().stream()
+                        .mapToLong(KubernetesManifest.Program::size)
+                        .sum();
+        require(
+                disk.getUsableSpace() > space,
+                RESOURCES,
+                "The host has %s of free disk space, but needs %s",
+                CommandOutput.size(disk.getUsableSpace()),
+                CommandOutput.size(space));
+    }
+
+    private void checkNetwork(ClusterConfig config) throws IOException {
+        String address = planned.self().address();
+        Optional<Lan> lan = Lan.of(address).filter(found -> !address.startsWith("127."));
+        require(lan.isPresent(), SEGMENT, "%s is not an IPv4 address of one of the host's network interfaces", address);
+        planned.nodes().stream()
+                .filter(node -> lan.isPresent() && !lan.get().subnet().contains(node.address()))
+                .findFirst()
+                .ifPresent(node -> require(
+                        false,
+                        SEGMENT,
+                        "%s (%s) is outside the host's subnet %s",
+                        node.name(),
+                        node.address(),
+                        lan.get().subnet()));
+        require(
+                config.pods().overlaps(config.podSubnet(planned.self())),
+                RANGE,
+                "The pod range %s is too small for another node",
+                config.pods());
+        List<Lan.Route> routes = Files.exists(bundles.paths().node()) ? List.of() : Lan.routes();
+        for (Subnet range : List.of(config.pods(), config.services())) {
+            Stream.concat(lan.map(Lan::subnet).stream(), routes.stream().map(Lan.Route::target))
+                    .filter(range::overlaps)
+                    .findFirst()
+                    .ifPresent(used -> require(
+                            false, RANGE, "%s overlaps the network %s, which the host already uses", range, used));
+        }
+    }
+
+    private void checkVirtualIp(String ip) throws IOException {
+        Optional<Subnet> subnet = Lan.of(planned.self().address()).map(Lan::subnet);
+        if (subnet.isEmpty() || !isRoot() || HostPrograms.find("ip").isEmpty()) {
+            return; // already reported
+        }
+        if (!subnet.get().contains(ip)
+                || List.of(
+                                subnet.get().address(0),
+                                subnet.get().address(subnet.get().size() - 1))
+                        .contains(ip)) {
+            require(false, VIRTUAL_IP, "%s is not a host address in the subnet %s", ip, subnet.get());
+            return;
+        }
+        // A firewall may drop the probe, but the machine still answers the ARP request that precedes it.
+        HostPrograms.run("ip", "neighbour", "flush", "to", ip);
+        boolean silent = !HostProbe.silent(List.of(ip)).isEmpty();
+        require(
+                silent
+                        && read("/proc/net/arp")
+                                .lines()
+                                .noneMatch(line -> line.matches(Pattern.quote(ip) + " +\\S+ +0x2 .*")),
+                VIRTUAL_IP,
+                "%s is already in use",
+                ip);
+    }
+
+    private static boolean isRoot() {
+        return System.getProperty("user.name").equals("root");
+    }
+
+    private void require(boolean condition, RefusalType type, String detail, Object... values) {
+        if (!condition) {
+            missing.add(new Reason(type, detail.formatted(values)));
+        }
+    }
+
+    /** Returns an empty string for a missing file, which is how the kernel shows a missing feature or process. */
+    private static String read(String file) {
+        try {
+            return String.join("\n", Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,360 @@
+package org.bowline.driver.kubernetes.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.content.Digest;
+import org.bowline.base.process.FileTree;
+import org.bowline.base.supervisor.ProcessSupervisor;
+import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.client.Etcd;
+import org.bowline.driver.kubernetes.client.JsonClient;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeReports;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
+import org.bowline.driver.kubernetes.model.Templates;
+import org.bowline.driver.kubernetes.network.Lan;
+import org.bowline.driver.kubernetes.network.NodeNetwork;
+import org.bowline.driver.kubernetes.network.PodNetwork;
+import org.bowline.driver.kubernetes.pki.ClusterKeys;
+import org.bowline.driver.kubernetes.pki.NodeCredentials;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This host as a Kubernetes node. Daemons start in dependency order, and each is restarted with a new version only
+ * while the ones before it are healthy:
+ *
+ * <pre>
+ * etcd -> kube-apiserver -> kube-controller-manager, kube-scheduler
+ *                        -> kube-proxy
+ *             containerd -> kubelet
+ * </pre>
+ *
+ * <p>{@link #reconcile}, {@link #stop} and {@link #detach} must not be called concurrently. The other methods are
+ * thread-safe.
+ */
+public final class LocalNode {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
+
+    /** The daemons in dependency order, so the first one with a problem is the root cause. */
+    private static final List<String> DAEMONS = List.of(
+            "etcd",
+            "kube-apiserver",
+            "kube-controller-manager",
+            "kube-scheduler",
+            "containerd",
+            "kubelet",
+            "kube-proxy");
+
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(40); // the kubelet's default
+    private static final long CLOCK_JUMP = 60; // seconds; the API server rejects tokens from further in the future
+    private static final int DNS_TIMEOUT = 2000; // ms
+
+    private final NodePaths paths;
+    private final Bundles bundles;
+    private final NodeNetwork network;
+    private final NodeReports reports;
+    private final NodeCredentials credentials;
+    private final EtcdMember member;
+    private final EtcdSnapshots snapshots;
+    private final ContainerRuntime runtime;
+    private final Map<String, Daemon> daemons = new LinkedHashMap<>();
+    private volatile @Nullable JsonClient api;
+    private volatile @Nullable Etcd etcd;
+    private EtcdState etcdState = EtcdState.UNKNOWN;
+    private Bundles.@Nullable Programs programs;
+
+    /** Adopts the daemons that a previous agent left running. */
+    public LocalNode(Bundles bundles, NodeNetwork network, ControlPlaneClient controlPlane) throws IOException {
+        this.bundles = bundles;
+        this.network = network;
+        paths = bundles.paths();
+        reports = controlPlane.reports();
+        credentials = new NodeCredentials(paths, controlPlane);
+        member = new EtcdMember(paths, controlPlane);
+        snapshots = new EtcdSnapshots(paths);
+        runtime = new ContainerRuntime(paths);
+        for (String name : DAEMONS) {
+            daemons.put(name, new Daemon(paths, name));
+        }
+    }
+
+    /** Returns the names of the daemons that a role runs, in dependency order. */
+    public static List<String> daemons(NodeRole role) {
+        return DAEMONS.subList(role == NodeRole.WORKER ? DAEMONS.indexOf("containerd") : 0, DAEMONS.size());
+    }
+
+    /**
+     * Takes one step towards the desired state. Blocks while programs are unpacked or daemons are stopped.
+     *
+     * @return the root cause if the node is not fully working yet
+     * @throws NotReadyException if the node has to wait for another node
+     */
+    public Optional<String> reconcile(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
+        try {
+            Lan lan = network.update(spec);
+            restartAfterClockJump();
+            if (spec.bootstraps()) {
+                credentials.update(spec); // the other nodes are waiting for the keys
+            }
+            Bundles.Programs current = install(spec);
+            runtime.prepare();
+            Map<String, Object> values = NodeConfiguration.write(spec, paths, lan, current.manifest(), registry);
+            boolean containerd = daemon("containerd")
+                    .run(current, values, Templates.render("containerd.toml", values), runtime::problem);
+            credentials.update(spec);
+            JsonClient client = connect(spec);
+            if (spec.isControlPlane() && recovery.filter(member::needs).isPresent()) {
+                stopDaemons(DAEMONS);
+                member.recover(spec, recovery.get(), current, snapshots);
+            }
+            Optional<String> noApi = spec.isControlPlane()
+                    ? runControlPlane(spec, current, values)
+                    : client.probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
+            if (Files.exists(PodNetwork.RULES_FLUSHED)) {
+                daemon("kube-proxy").stop();
+                Files.delete(PodNetwork.RULES_FLUSHED);
+            }
+            // After a recovery, the kubelet and kube-proxy must discard what they have cached.
+            String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
+            run(
+                    "kubelet",
+                    containerd && noApi.isEmpty(),
+                    values,
+                    epoch + Templates.render("kubelet.yaml", values),
+                    "http://127.0.0.1:10248/healthz");
+            run("kube-proxy", noApi.isEmpty(), values, epoch, "http://127.0.0.1:10256/livez");
+            Optional<String> problem = noApi.or(() -> firstProblem(DAEMONS));
+            problem = problem.isPresent()
+                    ? problem
+                    : checkNode(spec, current.manifest().version());
+            if (problem.isEmpty()) {
+                bundles.keepOnly(current);
+            }
+            return problem;
+        } finally {
+            Map<String, ComponentState> states = new TreeMap<>();
+            daemons(spec.self().role())
+                    .forEach(name -> states.put(name, daemon(name).state()));
+            reports.publish(new NodeReports.Report(states, etcdState));
+        }
+    }
+
+    /** Unpacks the desired version. Before an upgrade replaces a working etcd, takes a snapshot. */
+    private Bundles.Programs install(NodeSpec spec) throws IOException {
+        Digest content = spec.assignment().content().orElseThrow();
+        Bundles.Programs current = programs;
+        if (current == null || !current.content().equals(content)) {
+            current = bundles.unpack(content, spec.self().role());
+            ProcessSupervisor old = daemon("etcd").supervisor();
+            if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
+                connect(spec);
+                if (etcd().state().hasQuorum()) {
+                    snapshots.take("before-upgrade");
+                }
+            }
+            bundles.activate(current);
+            programs = current;
+        }
+        return current;
+    }
+
+    private JsonClient connect(NodeSpec spec) throws IOException {
+        if (api == null) {
+            if (spec.isControlPlane()) {
+                etcd = new Etcd(new JsonClient(Etcd.URL, "etcd-ca.crt", "etcd.crt"));
+                Files.deleteIfExists(paths.root().resolve("admin.conf"));
+                Files.createSymbolicLink(paths.root().resolve("admin.conf"), NodePaths.CONFIG.resolve("admin.conf"));
+            }
+            api = new JsonClient(spec.localApi(), "ca.crt", spec.isControlPlane() ? "admin.crt" : "kubelet.crt");
+        }
+        return api();
+    }
+
+    private Optional<String> runControlPlane(NodeSpec spec, Bundles.Programs current, Map<String, Object> values)
+            throws IOException {
+        etcdState = EtcdState.UNKNOWN;
+        member.configure(spec, daemon("etcd"));
+        boolean stored = daemon("etcd").run(current, values, "", () -> {
+            etcdState = etcd().state();
+            return member.advance(spec, etcdState);
+        });
+        boolean served = run("kube-apiserver", stored, values, "", "/readyz");
+        run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
+        run("kube-scheduler", served, values, "", "https://127.0.0.1:10259/healthz");
+        return firstProblem(List.of("etcd", "kube-apiserver"));
+    }
+
+    private boolean run(String name, boolean allowed, Map<String, Object> values, String configuration, String health)
+            throws IOException {
+        Daemon.Probe probe = () -> api().probe(health);
+        if (allowed) {
+            return daemon(name).run(Objects.requireNonNull(programs), values, configuration, probe);
+        }
+        daemon(name).hold(probe);
+        return false;
+    }
+
+    private Optional<String> firstProblem(List<String> names) {
+        return names.stream()
+                .map(this::daemon)
+                .filter(daemon -> daemon.state() != ComponentState.RUNNING && daemon.state() != ComponentState.WAITING)
+                .map(Daemon::problem)
+                .findFirst();
+    }
+
+    /**
+     * The Ready condition is stale after a power cut, so this also checks the lease, and calls a pod through a Service.
+     */
+    private Optional<String> checkNode(NodeSpec spec, String version) throws IOException {
+        JsonNode node;
+        JsonNode lease;
+        try {
+            node = api().get("/api/v1/nodes/" + spec.self().name());
+            lease = api().get(KubernetesObjects.NODE_LEASES + "/" + spec.self().name());
+        } catch (IOException e) {
+            return Optional.of("The node cannot be read from the API server: " + e.getMessage());
+        }
+        if (!node.at("/status/nodeInfo/kubeletVersion").asText().startsWith("v" + version)
+                || !KubernetesObjects.isRenewed(lease, LEASE_DURATION)) {
+            return Optional.of("The kubelet has not reported to the API server yet");
+        }
+        JsonNode ready = KubernetesObjects.condition(node, "Ready");
+        if (!ready.path("status").asText().equals("True")) {
+            return Optional.of("The node is not Ready: " + ready.path("message").asText());
+        }
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(spec.config().dnsAddress(), 53), DNS_TIMEOUT);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("Cluster DNS does not respond on this node yet");
+        }
+    }
+
+    /**
+     * The daemons cache service account tokens, which are invalid after the clock has jumped. After a jump back, the
+     * containers are restarted too; see {@link ContainerRuntime#prepare}.
+     */
+    private void restartAfterClockJump() throws IOException {
+        long uptime = (long) Double.parseDouble(
+                Files.readAllLines(Path.of("/proc/uptime")).get(0).split(" ")[0]);
+        long bootTime = Instant.now().getEpochSecond() - uptime;
+        Path file = NodePaths.CONFIG.resolve("boot-time");
+        long jump = Files.exists(file) ? bootTime - Long.parseLong(Files.readString(file)) : 0;
+        if (Math.abs(jump) > CLOCK_JUMP) {
+            LOG.warn("The clock has jumped by {} s; restarting Kubernetes on this node", jump);
+            if (jump < 0) {
+                stopContainers();
+            }
+            stopDaemons(DAEMONS.subList(1, DAEMONS.size()));
+        }
+        if (!Files.exists(file) || Math.abs(jump) > CLOCK_JUMP) {
+            NodePaths.writeConfig("boot-time", Long.toString(bootTime));
+        }
+    }
+
+    /**
+     * Stops the containers gracefully, and then the daemons. With {@code erase}, removes everything but the volumes.
+     */
+    public void stop(boolean erase) throws IOException {
+        reports.publish(NodeReports.Report.NONE);
+        network.releaseVirtualIp();
+        stopContainers();
+        stopDaemons(DAEMONS);
+        if (erase) {
+            runtime.erase();
+            network.remove();
+            FileTree.delete(NodePaths.RUN);
+            Files.deleteIfExists(paths.root().resolve("admin.conf"));
+            Files.deleteIfExists(paths.bin());
+            FileTree.delete(paths.node());
+        }
+    }
+
+    private void stopContainers() throws IOException {
+        daemon("kubelet").stop();
+        runtime.terminate();
+        daemon("containerd").stop();
+        runtime.kill();
+    }
+
+    private void stopDaemons(List<String> names) throws IOException {
+        for (int i = names.size() - 1; i >= 0; i--) {
+            daemon(names.get(i)).stop();
+        }
+    }
+
+    /** Stops supervising, but leaves everything running. */
+    public void detach() throws IOException {
+        for (Daemon daemon : daemons.values()) {
+            daemon.supervisor().detach();
+        }
+    }
+
+    /** Returns whether a daemon has exited and is being restarted. */
+    public boolean isCrashing() {
+        return daemons.values().stream().anyMatch(daemon -> daemon.state() == ComponentState.FAILED);
+    }
+
+    /** Returns a page of a daemon's log; see {@link org.bowline.api.cluster.RoleDriver#logs}. */
+    public LogPage logs(String name, int lines, String after) throws IOException {
+        if (!DAEMONS.contains(name)) {
+            throw new RefusedException(
+                    Refusal.REQUEST_INVALID, "The component must be one of " + String.join(", ", DAEMONS));
+        }
+        return daemon(name).supervisor().logs(lines, after, "");
+    }
+
+    /** Returns a client for the API server. On a control-plane node, it has all permissions. */
+    public JsonClient api() throws NotReadyException {
+        return Optional.ofNullable(api)
+                .orElseThrow(() -> new NotReadyException("Kubernetes has not started on this node"));
+    }
+
+    public Etcd etcd() throws NotReadyException {
+        return Optional.ofNullable(etcd).orElseThrow(() -> new NotReadyException("etcd has not started"));
+    }
+
+    public ClusterKeys keys() throws IOException {
+        return credentials.keys().orElseThrow(() -> new NotReadyException("The cluster's keys are not available yet"));
+    }
+
+    public EtcdSnapshots snapshots() {
+        return snapshots;
+    }
+
+    public boolean hasEtcdData() {
+        return member.hasData();
+    }
+
+    /** Returns whether this node's etcd has completed the recovery. */
+    public boolean hasRecovered(Optional<Recovery> recovery) {
+        return member.isCurrent(recovery);
+    }
+
+    private Daemon daemon(String name) {
+        return Objects.requireNonNull(daemons.get(name));
+    }
+}

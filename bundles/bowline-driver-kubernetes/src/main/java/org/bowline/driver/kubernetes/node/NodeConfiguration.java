@@ -1,0 +1,84 @@
+package org.bowline.driver.kubernetes.node;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.driver.kubernetes.client.HostPrograms;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.Templates;
+import org.bowline.driver.kubernetes.network.Lan;
+import org.bowline.driver.kubernetes.network.PodNetwork;
+
+/** Computes the variables of the daemons' templates, and writes the files that every node needs. */
+final class NodeConfiguration {
+    private static final int CAP_SYS_RESOURCE = 24; // see capabilities(7)
+    private static final int OOM_SCORE = -999; // the kubelet's default; pods are killed before daemons
+
+    private NodeConfiguration() {}
+
+    /** @param registry the address of this host's registry */
+    static Map<String, Object> write(
+            NodeSpec spec, NodePaths paths, Lan lan, KubernetesManifest manifest, String registry) throws IOException {
+        boolean mayLowerOomScore = Files.readAllLines(Path.of("/proc/self/status")).stream()
+                .anyMatch(line -> line.startsWith("CapEff:")
+                        && new BigInteger(line.substring(7).strip(), 16).testBit(CAP_SYS_RESOURCE));
+        String resolvers = resolvers();
+        Map<String, Object> values = new HashMap<>();
+        values.putAll(Map.of(
+                "node", paths.node(), "bin", paths.bin(), "config", NodePaths.CONFIG, "runtime", NodePaths.RUNTIME));
+        values.putAll(Map.of(
+                "name",
+                spec.self().name(),
+                "address",
+                spec.self().address(),
+                "host",
+                spec.self().host(),
+                "hostLabel",
+                NodeSpec.HOST_LABEL));
+        values.putAll(Map.of(
+                "podRange",
+                spec.config().pods(),
+                "serviceRange",
+                spec.config().services(),
+                "dnsAddress",
+                spec.config().dnsAddress()));
+        values.putAll(Map.of(
+                "podSubnet", spec.config().podSubnet(spec.self()), "bridge", PodNetwork.BRIDGE, "mtu", lan.mtu()));
+        values.putAll(Map.of("pauseImage", manifest.pauseImage(), "registry", registry));
+        values.put("systemd", ContainerRuntime.hasSystemd());
+        values.put("cgroupDriver", ContainerRuntime.hasSystemd() ? "systemd" : "cgroupfs");
+        values.put("restrictOomScore", !mayLowerOomScore);
+        values.put(
+                "oomScore",
+                mayLowerOomScore
+                        ? OOM_SCORE
+                        : Files.readAllLines(Path.of("/proc/self/oom_score_adj"))
+                                .get(0));
+        values.put("disableAppArmor", HostPrograms.find("apparmor_parser").isEmpty());
+        values.put("resolvConf", resolvers.isEmpty() ? "" : NodePaths.CONFIG.resolve("resolv.conf"));
+        NodePaths.writeConfig("resolv.conf", resolvers);
+        NodePaths.writeConfig("containerd.toml", Templates.render("containerd.toml", values));
+        NodePaths.writeConfig("kubelet.yaml", Templates.render("kubelet.yaml", values));
+        NodePaths.writeConfig("registries/_default/hosts.toml", Templates.render("hosts.toml", values));
+        NodePaths.writeConfig("cni/10-bowline.conflist", Templates.render("cni.json", values));
+        return values;
+    }
+
+    /** Returns the host's name servers that a pod can reach, in the format of resolv.conf. */
+    private static String resolvers() throws IOException {
+        Path resolved = Path.of("/run/systemd/resolve/resolv.conf");
+        Path file = Files.exists(resolved) ? resolved : Path.of("/etc/resolv.conf");
+        return !Files.exists(file)
+                ? ""
+                : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                        .filter(line -> line.matches("nameserver\\s+(?!127\\.)[\\d.]+\\s*"))
+                        .collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,42 @@
+package org.bowline.driver.kubernetes.node;
+
+import java.util.Optional;
+import org.bowline.base.kubernetes.KubernetesManifest;
+
+/** The <a href="https://kubernetes.io/releases/version-skew-policy/">version skew policy</a>, and etcd's equivalent. */
+final class UpgradeRules {
+    private UpgradeRules() {}
+
+    /**
+     * Returns why a node cannot switch between two bundles, or empty if it can.
+     *
+     * @param unfinished whether an upgrade is still in progress, in which case it can be rolled back
+     */
+    static Optional<String> problem(
+            KubernetesManifest from, KubernetesManifest to, boolean workersFirst, boolean unfinished) {
+        int step = minor(to.version()) - minor(from.version());
+        if (step > 0 && workersFirst) {
+            return Optional.of(
+                    "A kubelet must not be newer than the control plane, so the workers cannot be upgraded first");
+        }
+        return problem("Kubernetes", from.version(), to.version(), unfinished)
+                .or(() -> problem("etcd", from.etcdVersion(), to.etcdVersion(), unfinished));
+    }
+
+    private static Optional<String> problem(String program, String from, String to, boolean unfinished) {
+        int step = minor(to) - minor(from);
+        if (step > 1) {
+            return Optional.of("%s cannot skip a minor version between %s and %s. Upgrade to %s.%d first"
+                    .formatted(program, from, to, from.split("\\.")[0], minor(from) % 1000 + 1));
+        }
+        return step < (unfinished ? -1 : 0)
+                ? Optional.of("%s does not support a downgrade from %s to %s".formatted(program, from, to))
+                : Optional.empty();
+    }
+
+    /** Returns a number that increases by one with each minor version, such as 1034 for 1.34.3. */
+    private static int minor(String version) {
+        String[] parts = version.split("\\.");
+        return Integer.parseInt(parts[0]) * 1000 + Integer.parseInt(parts[1]);
+    }
+}

@@ -1,0 +1,69 @@
+package org.bowline.driver.kubernetes.status;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.HealthCheck;
+import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.EtcdState;
+
+/**
+ * The state of the cluster at the time of the request. Nothing in it is cached.
+ *
+ * @param problems what is wrong, with the root cause first; empty if the cluster is healthy
+ * @param api the URL of the Kubernetes API; empty if no control-plane node could be asked
+ * @param virtualIp empty if the cluster has none
+ * @param virtualIpHolder the name of the host that holds the virtual IP; empty if no reachable host does
+ * @param workloads all Deployments, StatefulSets and DaemonSets; empty if the API is unavailable
+ * @param quorumLost whether etcd has lost its quorum because hosts are unreachable, so that a recovery may be needed
+ */
+public record KubernetesStatus(
+        Health health,
+        List<HealthCheck.Problem> problems,
+        String api,
+        String virtualIp,
+        String virtualIpHolder,
+        List<Node> nodes,
+        List<Workload> workloads,
+        boolean quorumLost) {
+
+    /** The overall state. */
+    public enum Health {
+        @JsonProperty("healthy")
+        HEALTHY,
+        /** The API works, but there are problems. */
+        @JsonProperty("degraded")
+        DEGRADED,
+        /** The API is unavailable. Pods that are already running may still be serving. */
+        @JsonProperty("down")
+        DOWN
+    }
+
+    /**
+     * A node.
+     *
+     * @param hostName the current name of the host
+     * @param name the name of the node in Kubernetes
+     * @param condition {@code Ready}, {@code NotReady}, or {@code Unknown} if the information is missing or stale
+     * @param version the version that the kubelet last reported; empty if it is unknown
+     * @param etcd the state of the node's etcd member; always unknown for a worker
+     */
+    public record Node(
+            HostId host,
+            String hostName,
+            String name,
+            NodeRole role,
+            String condition,
+            boolean cordoned,
+            String version,
+            String podSubnet,
+            EtcdState etcd,
+            List<Component> components) {}
+
+    /** @param name the program name, which is also the name of its log */
+    public record Component(String name, ComponentState state) {}
+
+    /** @param name {@code namespace/name} */
+    public record Workload(String kind, String name, int ready, int desired) {}
+}

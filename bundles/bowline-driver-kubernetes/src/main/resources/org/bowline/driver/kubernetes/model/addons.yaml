@@ -1,0 +1,86 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: coredns, namespace: kube-system}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: "system:coredns"}
+rules:
+  - {apiGroups: [""], resources: [endpoints, services, pods, namespaces], verbs: [list, watch]}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: "system:coredns"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:coredns"}
+subjects: [{kind: ServiceAccount, name: coredns, namespace: kube-system}]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: coredns, namespace: kube-system}
+data:
+  Corefile: |
+    .:5353 {
+      errors
+      ready
+      health {
+        lameduck 3s
+      }
+      kubernetes cluster.local in-addr.arpa {
+        pods insecure
+        fallthrough in-addr.arpa
+      }
+      forward . /etc/resolv.conf
+      loadbalance
+    }
+---
+# Each node answers its own pods' queries, so DNS is not affected by the loss of another host.
+apiVersion: v1
+kind: Service
+metadata:
+  name: kube-dns
+  namespace: kube-system
+  labels: {k8s-app: kube-dns}
+spec:
+  clusterIP: ${dnsAddress}
+  internalTrafficPolicy: Local
+  selector: {k8s-app: kube-dns}
+  ports:
+    - {name: dns, port: 53, targetPort: 5353, protocol: UDP}
+    - {name: dns-tcp, port: 53, targetPort: 5353, protocol: TCP}
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: coredns, namespace: kube-system}
+spec:
+  selector:
+    matchLabels: {k8s-app: kube-dns}
+  updateStrategy:
+    rollingUpdate: {maxSurge: 25%, maxUnavailable: 0}
+  template:
+    metadata:
+      labels: {k8s-app: kube-dns}
+    spec:
+      serviceAccountName: coredns
+      priorityClassName: system-node-critical
+      dnsPolicy: Default
+      tolerations: [{operator: Exists}]
+      terminationGracePeriodSeconds: 5
+      containers:
+        - name: coredns
+          image: ${dnsImage}
+          args: [-conf, /etc/coredns/Corefile]
+          resources:
+            requests: {cpu: 50m, memory: 40Mi}
+          readinessProbe:
+            httpGet: {path: /ready, port: 8181}
+            periodSeconds: 2
+            timeoutSeconds: 5
+          securityContext:
+            runAsUser: 65532
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            # The official binary has this file capability, and cannot be executed without it.
+            capabilities: {drop: [ALL], add: [NET_BIND_SERVICE]}
+          volumeMounts: [{name: config, mountPath: /etc/coredns}]
+      volumes: [{name: config, configMap: {name: coredns}}]
