@@ -1,0 +1,395 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bowline.itests.Agent;
+import org.bowline.itests.ClusterCalls;
+import org.bowline.itests.Rest;
+import org.bowline.itests.TestAgents;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** Follows one Kubernetes cluster from its plan to its deletion. */
+class KubernetesIT extends KubernetesScenario {
+    private static final int NODES = 4;
+    private static final String CLAIM = "default/data-db-0";
+    private static final String NEW_NAME = "gate-7";
+
+    private Agent worker;
+    private String workerId;
+    private String oldBundle;
+    private String newBundle;
+    private String volume;
+    private Path kubeletConfig;
+
+    @BeforeAll
+    void start() throws IOException {
+        site = TestAgents.kubernetesSite(NODES);
+        worker = edge(4);
+        workerId = id(worker);
+    }
+
+    @Test
+    @Order(1)
+    void bundlesAreSyncedUnlessTheyAreTruncated() throws IOException {
+        try (InputStream in = Files.newInputStream(Inputs.bundle(Inputs.VERSION))) {
+            Rest.Response cut =
+                    rest().send("PUT", "/uploads/cut.tar", BodyPublishers.ofByteArray(in.readNBytes(1 << 20)));
+            assertThat(cut.refusal()).as("%s", cut.body()).isIn("kubernetes-bundle-invalid", "image-invalid");
+        }
+        assertThat(rest().get("/content").findValuesAsText("name")).doesNotContain("cut.tar");
+
+        oldBundle = site.upload(Inputs.bundle(Inputs.PREVIOUS_VERSION));
+        newBundle = site.upload(Inputs.bundle(Inputs.VERSION));
+        site.upload(Inputs.busybox());
+    }
+
+    @Test
+    @Order(2)
+    void badInputIsRefusedAndChangesNothing() throws IOException {
+        Map<String, Object> valid = site.planCluster(oldBundle);
+
+        assertRefused(valid, "virtual-ip", site.lab().address(1), "kubernetes-virtual-ip");
+        assertRefused(valid, "virtual-ip", site.lab().addressElsewhere(100), "kubernetes-virtual-ip");
+        assertRefused(valid, "pod-range", "10.79.0.0/16", "kubernetes-range");
+        assertRefused(valid, "pod-range", "everything", "cluster-parameter-invalid");
+        assertRefused(valid, "control-plane-workloads", "maybe", "parameter-invalid");
+        site.on(worker, "mkdir -p /var/lib/kubelet/pods");
+        assertThat(dryRun("POST", "/cluster", valid)).contains("kubernetes-already-present");
+        assertThat(rest().send("POST", "/cluster", Rest.json(valid)).refusal()).isEqualTo("kubernetes-already-present");
+        site.on(worker, "rmdir /var/lib/kubelet/pods /var/lib/kubelet");
+
+        assertThat(ClusterCalls.current(edge(1)).isNull()).isTrue();
+        for (Agent agent : site.agents()) {
+            assertClean(agent);
+        }
+    }
+
+    private void assertRefused(Map<String, Object> valid, String name, String value, String code) throws IOException {
+        Map<String, Object> request = new HashMap<>(valid);
+        request.put("parameters", Map.of(name, value));
+        assertThat(dryRun("POST", "/cluster", request)).as("%s=%s", name, value).contains(code);
+    }
+
+    @Test
+    @Order(3)
+    void theClusterIsCreatedAndHelmInstallsAChart() throws IOException {
+        site.createCluster(site.planCluster(oldBundle));
+        awaitVersion(Inputs.PREVIOUS_VERSION);
+        awaitHealthy(NODES);
+
+        site.installHello(NODES);
+
+        assertThat(get("service hello").at("/status/loadBalancer/ingress/0/ip").asText())
+                .isEqualTo(site.virtualIp());
+        assertThat(RequestLoad.get(site.virtualIp(), 80)).startsWith("hello-");
+    }
+
+    @Test
+    @Order(4)
+    void workloadsRunAndReachEachOther() throws IOException {
+        apply("workloads.yaml", Map.of());
+        kubectl("rollout status statefulset/db --timeout=300s");
+        kubectl("wait job/fetch --for=condition=Complete --timeout=300s");
+
+        assertThat(kubectl("logs job/fetch")).contains("hello-");
+        JsonNode db = get("pod db-0");
+        assertThat(db.at("/spec/nodeName").asText()).isEqualTo(worker.name());
+        eventually(() -> assertThat(inDatabase("nslookup -type=a db-0.db.default.svc.cluster.local"))
+                .contains(db.at("/status/podIP").asText()));
+        for (String podIp : get("pods -l app=hello").findValuesAsText("podIP")) {
+            assertThat(inDatabase("timeout 20 wget -qO- http://" + podIp + ":8080"))
+                    .startsWith("hello-");
+        }
+        for (Agent agent : site.agents()) {
+            eventually(() -> assertThat(RequestLoad.get(site.host(agent).address(), 30080))
+                    .startsWith("hello-"));
+        }
+        inDatabase("echo precious >/data/row && dd if=/dev/zero of=/data/table bs=1024 count=3072 && sync");
+        volume = get("pvc data-db-0").at("/spec/volumeName").asText();
+        assertDataIsOnTheWorker();
+    }
+
+    private String inDatabase(String command) throws IOException {
+        return site.kubectl("exec", "db-0", "--", "sh", "-c", command);
+    }
+
+    private void assertDataIsOnTheWorker() throws IOException {
+        assertThat(site.on(worker, "cat /var/lib/bowline-volumes/" + volume + "/data/row"))
+                .isEqualTo("precious\n");
+    }
+
+    @Test
+    @Order(5)
+    void portForwardingAndAdmissionWebhooksWork() throws Exception {
+        Process forward = new ProcessBuilder(site.laptopCommand("kubectl", "port-forward", "service/internal", ":80"))
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String line = forward.inputReader().readLine();
+            assertThat(line).startsWith("Forwarding from 127.0.0.1:");
+            int port = Integer.parseInt(line.split("[: ]")[3]);
+            eventually(() -> assertThat(RequestLoad.get("127.0.0.1", port)).startsWith("hello-"));
+        } finally {
+            forward.destroy();
+        }
+        try (DenyingWebhook webhook = new DenyingWebhook(site.lab())) {
+            apply("webhook.yaml", webhook.variables());
+            awaitFailure("create configmap forbidden --dry-run=server", DenyingWebhook.MESSAGE);
+            kubectl("delete validatingwebhookconfiguration deny");
+        }
+    }
+
+    private void awaitFailure(String arguments, String error) {
+        eventually(() ->
+                assertThatIOException().isThrownBy(() -> kubectl(arguments)).withMessageContaining(error));
+    }
+
+    @Test
+    @Order(6)
+    void secretsAreEncryptedInEtcd() throws IOException {
+        kubectl("create secret generic password --from-literal=value=text-of-the-secret");
+        kubectl("create configmap control --from-literal=value=text-of-the-config-map");
+
+        for (Agent agent : controlPlane()) {
+            String etcd = agent.base() + "/data/kubernetes/node/etcd";
+            eventually(() -> assertThat(filesContaining(agent, "text-of-the-config-map", etcd))
+                    .isNotEmpty());
+            assertThat(filesContaining(agent, "text-of-the-secret", etcd)).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(7)
+    void theWorkerHasNoCaKeyOrAdminCredential() throws IOException {
+        for (String key : List.of("ca.key", "service-account.key", "node.key")) {
+            String text = site.on(edge(1), "sed -n 2p " + CONFIG + key).strip();
+            assertThat(filesContaining(edge(1), text, "/run")).contains(CONFIG + key);
+            assertThat(filesContaining(worker, text, "/run /var/lib /var/log " + worker.base()))
+                    .as(key)
+                    .isEmpty();
+        }
+        List<String> kubeconfigs = filesContaining(worker, "client-key-data: ", CONFIG + " /var/lib");
+        assertThat(kubeconfigs).containsExactlyInAnyOrder(CONFIG + "kubelet.conf", CONFIG + "kube-proxy.conf");
+        for (String file : kubeconfigs) {
+            Path copy = save("copy.conf", site.on(worker, "cat " + file));
+            awaitFailure(read(copy, edge(1), "secrets"), "Forbidden");
+        }
+        assertThat(worker.base().resolve("data/kubernetes/admin.conf")).doesNotExist();
+        assertThat(worker.base().resolve("data/kubernetes/node/keys.json")).doesNotExist();
+    }
+
+    /** Returns the arguments of kubectl that list a resource with other credentials. */
+    private String read(Path kubeconfig, Agent server, String resource) {
+        return "--kubeconfig=%s --server=https://%s:6443 get --raw /api/v1/%s"
+                .formatted(kubeconfig, site.host(server).address(), resource);
+    }
+
+    @Test
+    @Order(8)
+    void administratorsHaveAccessUntilItIsRevoked() throws IOException {
+        Agent holder = virtualIpHolder();
+        assertThat(site.on(
+                                holder,
+                                "HOME=/run %s/bin/bowline --base %s kubectl get nodes -o name"
+                                        .formatted(holder.home(), holder.base()))
+                        .lines())
+                .hasSize(NODES);
+        Rest atVirtualIp =
+                new Rest("https://" + site.virtualIp() + ":" + holder.files().ui(), holder.token());
+        assertThat(atVirtualIp.get("/kubernetes").path("virtualIpHolder").asText())
+                .isEqualTo(holder.name());
+
+        JsonNode issued = rest().post("/kubernetes/kubeconfigs", Map.of("name", "lost laptop"));
+        String listSecrets = read(save("lost.conf", issued.path("kubeconfig").asText()), edge(2), "secrets");
+        eventually(() -> assertThat(kubectl(listSecrets)).contains("SecretList"));
+        rest().delete("/kubernetes/kubeconfigs/" + issued.path("id").asText());
+
+        awaitFailure(listSecrets, "Forbidden");
+        assertThat(kubectl("get secrets")).contains("password");
+    }
+
+    @Test
+    @Order(9)
+    void renamingAHostDoesNotAffectItsNode() throws IOException {
+        List<String> before = processes();
+
+        Object values = Map.of("values", Map.of("name", NEW_NAME));
+        assertThat(worker.rest().change("/config/bowline.host", "*", values).status())
+                .isEqualTo(200);
+
+        eventually(() -> assertThat(rest().get("/kubernetes").findValuesAsText("hostName"))
+                .contains(NEW_NAME));
+        awaitHealthy(NODES);
+        assertThat(kubectl("get nodes -o name").lines()).hasSize(NODES).contains("node/" + worker.name());
+        assertThat(processes()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(10)
+    void aFlushedFirewallIsRepaired() throws IOException {
+        for (Agent agent : site.agents()) {
+            site.on(agent, "nft flush ruleset");
+        }
+
+        for (Agent agent : site.agents()) {
+            eventually(() -> {
+                assertThat(site.on(agent, "nft list tables").lines())
+                        .contains("table ip bowline", "table ip kube-proxy");
+                assertThat(RequestLoad.get(site.host(agent).address(), 30080)).startsWith("hello-");
+            });
+        }
+        awaitHealthy(NODES);
+        awaitServing(site.virtualIp());
+    }
+
+    @Test
+    @Order(11)
+    void killingEveryAgentDoesNotAffectKubernetes() throws Exception {
+        List<String> before = processes();
+
+        withoutFailedRequests(() -> {
+            for (Agent agent : site.agents()) {
+                site.killAgent(agent);
+            }
+            assertThat(processes()).isEqualTo(before);
+            site.startAgent(allAgents());
+            awaitHealthy(NODES);
+        });
+
+        assertThat(processes()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(12)
+    void anUpgradeLosesNoRequestAndCannotBeReversed() throws Exception {
+        withoutFailedRequests(() -> {
+            submit("POST", "/cluster/upgrade", upgradeTo(newBundle));
+            awaitVersion(Inputs.VERSION);
+            awaitHealthy(NODES);
+        });
+
+        for (Agent agent : controlPlane()) {
+            assertThat(kubectl("--server=https://" + site.host(agent).address() + ":6443 get --raw /version"))
+                    .contains("v" + Inputs.VERSION);
+            assertThat(agent.rest().get("/kubernetes/snapshots").findValuesAsText("name"))
+                    .anyMatch(name -> name.endsWith("-before-upgrade"));
+        }
+        assertThat(dryRun("POST", "/cluster/upgrade", upgradeTo(oldBundle))).contains("upgrade-refused");
+        assertThat(dryRun("POST", "/cluster/rollback", Map.of())).contains("upgrade-refused");
+    }
+
+    @Test
+    @Order(13)
+    void theApplicationSurvivesTheLossOfTheVirtualIpHolder() throws IOException {
+        Agent holder = virtualIpHolder();
+        assertThat(nodesServingHello()).contains(holder.name());
+
+        site.powerOff(holder);
+
+        awaitServing(site.virtualIp());
+        assertThat(virtualIpHolder()).isNotSameAs(holder);
+        eventually(() -> assertThat(nodesServingHello()).hasSize(NODES).doesNotContain(holder.name()));
+        site.powerOn(holder);
+        awaitHealthy(NODES);
+        eventually(this::virtualIpHolder);
+    }
+
+    /** Returns the node of each ready pod. */
+    private List<String> nodesServingHello() throws IOException {
+        return get("pods -l app=hello")
+                .path("items")
+                .valueStream()
+                .filter(pod -> pod.at("/status/containerStatuses/0/ready").asBoolean())
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .map(pod -> pod.at("/spec/nodeName").asText())
+                .toList();
+    }
+
+    @Test
+    @Order(14)
+    void theStatusNamesALostWorkerAndItsWorkload() throws IOException {
+        eventually(() -> assertThat(listedVolume().path("bytes").asLong()).isGreaterThan(3 << 20));
+        kubeletConfig = save("kubelet.conf", site.on(worker, "cat " + CONFIG + "kubelet.conf"));
+
+        site.powerOff(worker);
+
+        eventually(() -> {
+            JsonNode status = rest().get("/kubernetes");
+            assertThat(status.path("health").asText()).isEqualTo("degraded");
+            assertThat(status.at("/problems/0").toString()).contains(NEW_NAME, CLAIM);
+            assertThat(status.path("workloads"))
+                    .filteredOn(workload -> workload.path("name").asText().equals("default/db"))
+                    .extracting(workload -> workload.path("ready").asInt())
+                    .containsExactly(0);
+        });
+    }
+
+    private JsonNode listedVolume() throws IOException {
+        JsonNode items = rest().get("/kubernetes/volumes").path("items");
+        assertThat(items.findValuesAsText("name")).containsExactly(volume);
+        return items.get(0);
+    }
+
+    @Test
+    @Order(15)
+    void aRemovedWorkerLosesItsAccessButKeepsItsData() throws IOException {
+        String node = "/cluster/nodes/" + workerId;
+        assertThat(rest().delete(node + "?dryRun=true").toString()).contains(CLAIM, "3.1 MiB");
+        assertThat(kubectl(read(kubeletConfig, edge(1), "services"))).contains("ServiceList");
+
+        submit("DELETE", node, Map.of());
+
+        eventually(() -> assertThat(kubectl("get nodes -o name").lines()).hasSize(NODES - 1));
+        for (Agent server : controlPlane()) {
+            awaitFailure(read(kubeletConfig, server, "services"), "Error from server");
+            assertThat(kubectl(read(site.kubeconfig(), server, "services"))).contains("ServiceList");
+        }
+        site.powerOn(worker);
+        eventually(() -> assertClean(worker));
+        assertDataIsOnTheWorker();
+        eventually(() -> assertThat(get("pod db-0").at("/status/conditions").findValuesAsText("reason"))
+                .contains("Unschedulable"));
+        assertThat(get("pvc data-db-0").at("/spec/volumeName").asText()).isEqualTo(volume);
+        assertThat(listedVolume().path("state").asText()).isEqualTo("detached");
+    }
+
+    @Test
+    @Order(16)
+    void deletingTheClusterLeavesOnlyTheVolume() throws IOException {
+        submit("DELETE", "/cluster", Map.of());
+
+        ClusterCalls.awaitDeleted(edge(1));
+        for (Agent agent : site.agents()) {
+            eventually(() -> assertClean(agent));
+        }
+        assertThat(listedVolume().path("claim").asText()).isEqualTo(CLAIM);
+        assertDataIsOnTheWorker();
+    }
+
+    @Test
+    @Order(17)
+    void aVolumeIsErasedOnlyWithTheRightConfirmation() throws IOException {
+        String path = "/kubernetes/volumes/" + volume + "?confirm=";
+        assertThat(rest().send("DELETE", path + "yes", BodyPublishers.noBody()).refusal())
+                .isEqualTo("not-confirmed");
+        assertDataIsOnTheWorker();
+
+        rest().delete(path + CLAIM);
+
+        assertThat(site.on(worker, "ls /var/lib/bowline-volumes")).isEmpty();
+        eventually(() ->
+                assertThat(rest().get("/kubernetes/volumes").path("items")).isEmpty());
+    }
+}
