@@ -181,6 +181,10 @@ class RemoteShellSlowIT {
         laptop.json(5, "alpha", "cluster:upgrade web.tar -y");
         laptop.json(5, "alpha", "cluster:rollback -y");
         laptop.json(2, "alpha", "cluster:configure colour=red -y");
+        assertThat(sameAsRest("kubernetes:volumes", "/kubernetes/volumes").has("items"))
+                .isTrue();
+        laptop.on(4, "alpha", "kubernetes:volume-delete", "missing", "--confirm", "shop/data");
+        assertThat(laptop.on(5, "alpha", "kubernetes:status").errors()).contains("no Kubernetes cluster");
         laptop.json(0, "alpha", "cluster:delete --wait 300 -y");
     }
 
@@ -259,6 +263,8 @@ class RemoteShellSlowIT {
         List<String> printing = Stream.of(Shell.run(alpha, script).output().split("DESCRIPTION"))
                 .filter(Pattern.compile("--output\\s[^-]*json").asPredicate())
                 .map(help -> help.strip().split("\\s")[0])
+                // The other kubernetes:* commands print nothing without a Kubernetes cluster.
+                .filter(command -> !command.startsWith("kubernetes:") || command.equals("kubernetes:volumes"))
                 .toList();
 
         assertThat(laptop.validated()).as("commands of the tour").containsExactlyInAnyOrderElementsOf(printing);

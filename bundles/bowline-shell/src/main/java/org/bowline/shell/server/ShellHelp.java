@@ -27,6 +27,7 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
             Map.entry("link", "Linking hosts"),
             Map.entry("content", "Content"),
             Map.entry("cluster", "Cluster"),
+            Map.entry("kubernetes", "Kubernetes"),
             Map.entry("site", "Settings"),
             Map.entry("user", "Users and API tokens"),
             Map.entry("update", "Updates"),

@@ -1,0 +1,345 @@
+package org.bowline.driver.kubernetes.shell;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.api.console.CommandLine;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.driver.kubernetes.Kubernetes;
+import org.bowline.driver.kubernetes.Kubernetes.Kubeconfig;
+import org.bowline.driver.kubernetes.Kubernetes.VolumeRow;
+import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
+import org.bowline.driver.kubernetes.status.KubernetesStatus;
+import org.bowline.driver.kubernetes.status.KubernetesStatus.Node;
+import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.UsageException;
+import org.bowline.spi.shell.WordCompleter;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that are specific to Kubernetes. Nodes are managed with the {@code cluster:*} commands. */
+public final class KubernetesCommands {
+    private static final String YES = "Has no effect, because this command can destroy data. Use --confirm.";
+
+    private KubernetesCommands() {}
+
+    /** Returns the value of {@code --confirm}, or else what the user types. The service compares it. */
+    private static String confirmation(CommandOutput out, @Nullable String given, String expected)
+            throws IOException, UsageException {
+        if (given != null) {
+            return given;
+        }
+        if (!out.isInteractive()) {
+            throw new UsageException(
+                    "Cannot ask for confirmation without a terminal, and -y is not enough. Add --confirm " + expected);
+        }
+        return out.prompt("Type \"" + expected + "\" to confirm: ");
+    }
+
+    /** {@code kubernetes:status} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(
+            scope = "kubernetes",
+            name = "status",
+            description =
+                    "Shows the problems, nodes and workloads of Kubernetes. Exits with code 9 unless it is healthy.")
+    public static final class ShowStatus extends ListingCommand {
+        private static final Table<Node> NODES = new Table<Node>()
+                .column("host", Node::hostName)
+                .wide("node", Node::name)
+                .column("role", Node::role)
+                .column(
+                        "condition",
+                        node -> ColouredText.state(
+                                node.condition() + (node.cordoned() ? ",SchedulingDisabled" : ""),
+                                node.condition().equals("Ready"),
+                                false))
+                .column("version", Node::version)
+                .column("etcd", node -> node.role() == NodeRole.WORKER ? "" : node.etcd())
+                .wide("pods", Node::podSubnet)
+                .column("components", ShowStatus::components);
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            KubernetesStatus status = service(Kubernetes.class).status();
+            if (isHumanReadable()) {
+                printSummary(out, status);
+            }
+            print(out, status, NODES, status.nodes(), "The cluster has no nodes.");
+            if (isHumanReadable()) {
+                printWorkloads(out, status);
+            }
+            return status.health() == KubernetesStatus.Health.HEALTHY ? OK : PARTIAL_FAILURE;
+        }
+
+        private static void printSummary(CommandOutput out, KubernetesStatus status) {
+            out.line("Kubernetes is %s.", CommandOutput.text(status.health()));
+            status.problems()
+                    .forEach(problem -> out.line("- "
+                            + CommandOutput.sentence(problem.reason(), problem.fix())
+                                    .strip()));
+            out.line("");
+            if (!status.api().isEmpty()) {
+                out.line("API: %s", status.api());
+            }
+            if (!status.virtualIp().isEmpty()) {
+                out.line(
+                        "Virtual IP: %s, held by %s",
+                        status.virtualIp(),
+                        status.virtualIpHolder().isEmpty() ? "no reachable host" : status.virtualIpHolder());
+            }
+        }
+
+        private static void printWorkloads(CommandOutput out, KubernetesStatus status) {
+            out.line("");
+            if (status.health() == KubernetesStatus.Health.DOWN) {
+                out.line("Workloads: unknown");
+                return;
+            }
+            List<KubernetesStatus.Workload> unready = status.workloads().stream()
+                    .filter(one -> one.ready() < one.desired())
+                    .toList();
+            int all = status.workloads().size();
+            out.line("Workloads: %d of %d are ready", all - unready.size(), all);
+            unready.forEach(one -> out.line("- %s %s: %d/%d", one.kind(), one.name(), one.ready(), one.desired()));
+        }
+
+        /** Names only the components that are not running, to keep the row short. */
+        private static String components(Node node) {
+            if (node.components().stream().allMatch(one -> one.state() == ComponentState.UNKNOWN)) {
+                return "unknown";
+            }
+            String others = node.components().stream()
+                    .filter(one -> one.state() != ComponentState.RUNNING)
+                    .map(one -> one.name() + " " + CommandOutput.text(one.state()))
+                    .collect(Collectors.joining(", "));
+            return others.isEmpty() ? "all running" : others;
+        }
+    }
+
+    /** {@code kubernetes:kubeconfig-create} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(
+            scope = "kubernetes",
+            name = "kubeconfig-create",
+            description = "Prints a new kubeconfig with the role cluster-admin. It cannot be printed again.")
+    public static final class CreateKubeconfig extends BowlineCommand {
+        @Argument(name = "name", multiValued = true, description = "Where the file will be used, such as laptop.")
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Kubernetes.NewKubeconfig created =
+                    service(Kubernetes.class).issueKubeconfig(required(words, "name"), out.actor());
+            created.kubeconfig().lines().forEach(out::line);
+            out.progress("To revoke this kubeconfig, run kubernetes:kubeconfig-revoke %s", created.id());
+            return OK;
+        }
+    }
+
+    /** {@code kubernetes:kubeconfigs} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "kubernetes", name = "kubeconfigs", description = "Lists the kubeconfigs that grant access.")
+    public static final class ListKubeconfigs extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<Kubeconfig> table = new Table<Kubeconfig>()
+                    .column("id", Kubeconfig::id)
+                    .column("name", Kubeconfig::name)
+                    .column("owner", Kubeconfig::owner)
+                    .column("created", Kubeconfig::createdAt);
+            print(
+                    out,
+                    table,
+                    service(Kubernetes.class).kubeconfigs(),
+                    "There are no kubeconfigs. Create one with kubernetes:kubeconfig-create.");
+            return OK;
+        }
+    }
+
+    /** {@code kubernetes:kubeconfig-revoke} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "kubernetes", name = "kubeconfig-revoke", description = "Revokes a kubeconfig.")
+    public static final class RevokeKubeconfig extends BowlineCommand {
+        @Argument(name = "kubeconfig", multiValued = true, description = "The kubeconfig's id or name.")
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String word = required(words, "kubeconfig");
+            Kubernetes kubernetes = service(Kubernetes.class);
+            List<Kubeconfig> found = kubernetes.kubeconfigs().stream()
+                    .filter(one -> one.id().equals(word) || one.name().equals(word))
+                    .toList();
+            if (found.size() > 1 && found.stream().noneMatch(one -> one.id().equals(word))) {
+                throw new UsageException(
+                        found.size() + " kubeconfigs are named " + word + ". Use the id from kubernetes:kubeconfigs.");
+            }
+            String id = found.size() == 1 ? found.get(0).id() : word;
+            kubernetes.revokeKubeconfig(id, out.actor());
+            out.line("Kubeconfig %s has been revoked.", id);
+            return OK;
+        }
+    }
+
+    /** {@code kubernetes:volumes} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(
+            scope = "kubernetes",
+            name = "volumes",
+            description = "Lists the volumes on all linked hosts, including those of deleted clusters.")
+    public static final class ListVolumes extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<VolumeRow> table = new Table<VolumeRow>()
+                    .column("name", VolumeRow::name)
+                    .column("claim", VolumeRow::claim)
+                    .column("host", VolumeRow::hostName)
+                    .column("size", row -> CommandOutput.size(row.bytes()))
+                    .column("state", VolumeRow::state);
+            print(out, table, service(Kubernetes.class).volumes(), "There are no volumes.");
+            return OK;
+        }
+    }
+
+    /** {@code kubernetes:volume-delete} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(
+            scope = "kubernetes",
+            name = "volume-delete",
+            description = "Erases the data of a volume that is not in use.")
+    public static final class DeleteVolume extends BowlineCommand {
+        @Option(name = "--confirm", description = "The volume's claim, as namespace/name. Skips the prompt.")
+        @Nullable
+        String confirm;
+
+        @Option(name = "-y", aliases = "--yes", description = YES)
+        boolean yes;
+
+        @Argument(name = "name", multiValued = true, description = "The volume's name, from kubernetes:volumes.")
+        @Completion(VolumeName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String name = required(words, "volume");
+            Kubernetes kubernetes = service(Kubernetes.class);
+            VolumeRow volume = kubernetes.volumes().stream()
+                    .filter(one -> one.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new RefusedException(Refusal.NOT_FOUND, "No linked host has the volume " + name));
+            out.progress(
+                    "The volume is %s. It contains %s of data of %s on %s, which cannot be restored once it is erased.",
+                    volume.state(), CommandOutput.size(volume.bytes()), volume.claim(), volume.hostName());
+            kubernetes.deleteVolume(name, confirmation(out, confirm, volume.claim()), out.actor());
+            out.line("Volume %s has been erased.", name);
+            return OK;
+        }
+    }
+
+    /** Completes the names of volumes, without asking the API server. */
+    @Service
+    public static final class VolumeName extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return query(Volumes.class, Volumes::all).map(Volumes.HostVolume::name);
+        }
+    }
+
+    /** {@code kubernetes:snapshots} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(scope = "kubernetes", name = "snapshots", description = "Lists the etcd snapshots on this node.")
+    public static final class ListSnapshots extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<EtcdSnapshot> table = new Table<EtcdSnapshot>()
+                    .column("name", EtcdSnapshot::name)
+                    .column("taken", EtcdSnapshot::takenAt)
+                    .column("size", snapshot -> CommandOutput.size(snapshot.bytes()));
+            print(
+                    out,
+                    table,
+                    service(Kubernetes.class).snapshots(),
+                    "This node has no snapshots. Take one with kubernetes:snapshot-create.");
+            return OK;
+        }
+    }
+
+    /** {@code kubernetes:snapshot-create} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "kubernetes", name = "snapshot-create", description = "Takes an etcd snapshot on this node.")
+    public static final class CreateSnapshot extends DetailCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            EtcdSnapshot taken = service(Kubernetes.class).takeSnapshot(out.actor());
+            print(
+                    out,
+                    taken,
+                    () -> out.line("Took the snapshot %s, %s.", taken.name(), CommandOutput.size(taken.bytes())));
+            return OK;
+        }
+    }
+
+    /** {@code kubernetes:recover} */
+    @Service
+    @RequiresRole(Role.ADMIN)
+    @Command(
+            scope = "kubernetes",
+            name = "recover",
+            description = "Rebuilds etcd from this node's data after quorum is lost, or from one of its snapshots.")
+    public static final class Recover extends DetailCommand {
+        @Option(
+                name = "--snapshot",
+                description = "The snapshot to restore. By default, this node's current data is kept.",
+                valueToShowInHelp = "")
+        String snapshot = "";
+
+        @Option(name = "--dry-run", description = "Shows the plan without changing anything.")
+        boolean dry;
+
+        @Option(name = "--confirm", description = "The cluster's name. Skips the prompt.")
+        @Nullable
+        String confirm;
+
+        @Option(name = "-y", aliases = "--yes", description = YES)
+        boolean yes;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Kubernetes kubernetes = service(Kubernetes.class);
+            Kubernetes.RecoveryPlan plan = kubernetes.planRecovery(snapshot);
+            print(out, plan, () -> plan.steps().forEach(step -> out.line("- %s.", step)));
+            RefusedException.throwIf(plan.refused());
+            if (!dry) {
+                kubernetes.recover(snapshot, confirmation(out, confirm, plan.cluster()), out.actor());
+                out.progress("The recovery has started. Follow it with kubernetes:status.");
+            }
+            return OK;
+        }
+    }
+}

@@ -1,0 +1,7 @@
+/** The {@code kubernetes:*} commands. */
+@Header(name = "Karaf-Commands", value = "${@package}")
+@NullMarked
+package org.bowline.driver.kubernetes.shell;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Header;
