@@ -67,10 +67,13 @@ public final class TestAgents {
     }
 
     /** Starts linked agents on hosts that can run Kubernetes. The first one is the leader. Requires root. */
-    public static KubernetesSite kubernetesSite(int hosts) throws IOException {
+    public static KubernetesSite kubernetesSite(int hosts, Site.Setup... setups) throws IOException {
         KubernetesSite site = new KubernetesSite(home());
         try {
             site.beforeFirstStart(WarmStart::prepare);
+            for (Site.Setup setup : setups) {
+                site.beforeFirstStart(setup);
+            }
             site.startLinked(hosts, "");
             return site;
         } catch (IOException e) {

@@ -31,6 +31,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 abstract class KubernetesScenario {
     static final String CONFIG = "/run/bowline-kubernetes/config/";
 
+    /** Seven on each of the three control-plane nodes, and three on the worker. */
+    static final int DAEMONS = 24;
+
     /** Subclasses start the site before their first test. */
     @AutoClose
     KubernetesSite site;
@@ -175,9 +178,7 @@ abstract class KubernetesScenario {
     List<String> processes() throws IOException {
         List<String> found = new ArrayList<>();
         Daemons.on(site.agents()).forEach(one -> found.add(one.host() + " " + one.name() + " " + one.pid()));
-        assertThat(found)
-                .as("seven daemons on each control-plane node, and three on the worker")
-                .hasSize(24);
+        assertThat(found).hasSize(DAEMONS);
         for (JsonNode pod : get("pods --all-namespaces").path("items")) {
             JsonNode containers = pod.at("/status/containerStatuses");
             found.add(pod.at("/metadata/name").asText() + " " + containers.findValuesAsText("containerID")

@@ -1,0 +1,212 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.bowline.itests.Agent;
+import org.bowline.itests.Rest;
+import org.bowline.itests.Site;
+import org.bowline.itests.TestAgents;
+import org.bowline.itests.release.Releases;
+import org.bowline.itests.release.Rollouts;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes and damages one Kubernetes cluster, which must keep its objects and serve its application again. */
+class KubernetesRecoveryLongIT extends KubernetesScenario {
+    private static final int NODES = 4;
+    private static final String RECOVER = "/kubernetes/recover";
+
+    private Releases releases;
+    private String virtualIp;
+
+    @BeforeAll
+    void start(@TempDir Path files) throws IOException {
+        releases = new Releases(TestAgents.home(), files);
+        site = TestAgents.kubernetesSite(NODES + 1, agent -> releases.trust(agent.base()));
+        virtualIp = site.virtualIp();
+    }
+
+    @Test
+    @Order(1)
+    void theClusterServesAnApplication() throws IOException {
+        String bundle = site.upload(Inputs.bundle(Inputs.VERSION));
+        site.upload(Inputs.busybox());
+        site.createCluster(site.planCluster(bundle, controlPlane(), List.of(edge(4)), Map.of("virtual-ip", virtualIp)));
+        site.installHello(NODES);
+        kubectl("create configmap original");
+        awaitWorking();
+    }
+
+    /** Waits until the cluster is healthy and serving, and every API server has the original objects. */
+    private void awaitWorking() throws IOException {
+        awaitHealthy(NODES);
+        awaitServing(virtualIp);
+        for (Agent server : controlPlane()) {
+            eventually(() -> assertThat(configMaps(server)).contains("original"));
+        }
+    }
+
+    private List<String> configMaps(Agent server) throws IOException {
+        return get("configmaps --server=https://" + site.host(server).address() + ":6443")
+                .path("items")
+                .valueStream()
+                .map(item -> item.at("/metadata/name").asText())
+                .toList();
+    }
+
+    @Test
+    @Order(2)
+    void updatingTheDriverRestartsNothing() throws Exception {
+        Path release = releases.next("bowline-driver-kubernetes", "0.1.1", 2);
+        List<String> before = processes();
+
+        withoutFailedRequests(() -> {
+            new Rollouts(edge(1), Site.TIMEOUT.multipliedBy(2)).all(release);
+            awaitHealthy(NODES);
+        });
+
+        for (Agent agent : site.agents()) {
+            assertThat(Rollouts.versions(agent, "org.bowline.driver.kubernetes"))
+                    .containsExactly("0.1.1");
+        }
+        assertThat(processes()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(3)
+    void aControlPlaneNodeIsDrainedRemovedAndAddedAgain() throws Exception {
+        // Moving the virtual IP would break the connections that are open.
+        Agent leaving = virtualIpHolder() == edge(3) ? edge(2) : edge(3);
+        assertThat(get("pods -l app=hello").findValuesAsText("nodeName")).contains(leaving.name());
+
+        withoutFailedRequests(() -> {
+            submit("DELETE", "/cluster/nodes/" + id(leaving), Map.of());
+            awaitHealthy(NODES - 1);
+            eventually(() -> assertClean(leaving));
+        });
+        assertThat(get("pods -l app=hello").findValuesAsText("nodeName")).doesNotContain(leaving.name());
+
+        addNode(leaving, "control-plane");
+        awaitWorking();
+    }
+
+    @Test
+    @Order(4)
+    void aWorkerIsReplaced() throws Exception {
+        withoutFailedRequests(() -> {
+            submit("POST", "/cluster/nodes/" + id(edge(4)) + "/replace", Map.of("by", id(edge(5))));
+            eventually(() -> assertClean(edge(4)));
+            awaitHealthy(NODES);
+        });
+
+        assertThat(kubectl("get nodes -o name").lines()).contains("node/edge-5").doesNotContain("node/edge-4");
+    }
+
+    @Test
+    @Order(5)
+    void theVirtualIpIsChanged() throws IOException {
+        virtualIp = site.lab().address(101);
+
+        submit("PATCH", "/cluster", Map.of("parameters", Map.of("virtual-ip", virtualIp)));
+
+        eventually(() -> assertThat(site.virtualIpHolders())
+                .as("holders of the old address")
+                .isEmpty());
+        eventually(
+                () -> assertThat(rest().get("/kubernetes").path("api").asText()).contains(virtualIp));
+        awaitWorking();
+        site.fetchKubeconfig();
+        eventually(() -> assertThat(get("service hello")
+                        .at("/status/loadBalancer/ingress/0/ip")
+                        .asText())
+                .isEqualTo(virtualIp));
+    }
+
+    @Test
+    @Order(6)
+    void theClusterReturnsAfterAPowerCutOfAllHosts() throws IOException {
+        powerOffAll();
+
+        site.powerOn(allAgents());
+
+        awaitWorking();
+    }
+
+    private void powerOffAll() throws IOException {
+        for (Agent agent : site.agents()) {
+            site.powerOff(agent);
+        }
+    }
+
+    @Test
+    @Order(7)
+    void theClusterReturnsAfterAllHostsGetNewAddresses() throws IOException {
+        powerOffAll();
+        for (int i = 1; i <= site.agents().size(); i++) {
+            site.changeAddress(edge(i), site.lab().address(50 + i));
+        }
+
+        site.powerOn(allAgents());
+
+        awaitWorking();
+        for (Agent node : List.of(edge(1), edge(2), edge(3), edge(5))) {
+            eventually(() -> assertThat(
+                            get("node " + node.name()).at("/status/addresses").findValuesAsText("address"))
+                    .contains(site.host(node).address()));
+        }
+    }
+
+    @Test
+    @Order(8)
+    void oneControlPlaneNodeRecoversTheClusterAndTheOthersRejoin() throws IOException {
+        Map<String, String> confirmed = Map.of("confirm", "edge");
+        assertThat(rest().send("POST", RECOVER, Rest.json(confirmed)).refusal()).isEqualTo("recovery-refused");
+        site.powerOff(edge(2));
+        site.powerOff(edge(3));
+        eventually(() -> {
+            assertThat(rest().get("/kubernetes").path("health").asText()).isEqualTo("down");
+            JsonNode plan = rest().post(RECOVER + "?dryRun=true", Map.of());
+            assertThat(plan.hasNonNull("refused")).as("%s", plan).isFalse();
+        });
+        assertThat(rest().send("POST", RECOVER, Rest.json(Map.of("confirm", "yes")))
+                        .refusal())
+                .isEqualTo("not-confirmed");
+
+        rest().post(RECOVER, confirmed);
+
+        eventually(() ->
+                assertThat(kubectl("get --raw /readyz --request-timeout=10s")).isEqualTo("ok"));
+        kubectl("create configmap after-recovery");
+        awaitServing(virtualIp);
+
+        site.powerOn(edge(2), edge(3));
+
+        awaitWorking();
+        for (Agent server : controlPlane()) {
+            eventually(() -> assertThat(configMaps(server)).contains("original", "after-recovery"));
+        }
+    }
+
+    @Test
+    @Order(9)
+    void aSnapshotIsRestored() throws IOException {
+        String snapshot =
+                rest().post("/kubernetes/snapshots", Map.of()).path("name").asText();
+        kubectl("delete configmap original");
+        kubectl("create configmap after-snapshot");
+
+        rest().post(RECOVER, Map.of("snapshot", snapshot, "confirm", "edge"));
+
+        for (Agent server : controlPlane()) {
+            eventually(() -> assertThat(configMaps(server)).contains("original").doesNotContain("after-snapshot"));
+        }
+        awaitWorking();
+    }
+}
