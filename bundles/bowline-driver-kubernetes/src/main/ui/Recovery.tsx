@@ -1,0 +1,103 @@
+import {
+  Button,
+  bytes,
+  call,
+  Card,
+  Confirm,
+  dateTime,
+  DialogButton,
+  Field,
+  Loading,
+  post,
+  ProblemNotice,
+  sentence,
+  Table,
+  useAction,
+  useDryRun,
+  usePolled,
+  useRole,
+  useState,
+  whyNot,
+  type Items,
+} from 'bowline';
+import type { EtcdSnapshotsEtcdSnapshot as Snapshot, KubernetesRecoveryPlan as Plan } from 'rest';
+
+const RECOVER = '/kubernetes/recover';
+const SNAPSHOTS = '/kubernetes/snapshots';
+
+/** Rebuilds etcd from a snapshot or, if `snapshot` is empty, from this node's current data. */
+export function RecoverDialog({ snapshot, onClose }: { snapshot: string; onClose: () => void }) {
+  const [typed, setTyped] = useState('');
+  const planned = useDryRun(snapshot, (more) => call<Plan>('POST', `${RECOVER}?dryRun=true`, { snapshot }, more));
+  const plan = planned && 'steps' in planned && !planned.refused ? planned : null;
+  const confirm = typed.trim();
+  return (
+    <Confirm
+      title={snapshot ? `Restore the snapshot ${snapshot}?` : 'Recover the cluster from this node?'}
+      danger
+      reason={whyNot(planned) ?? (confirm === plan?.cluster ? null : 'Type the name of the cluster.')}
+      action={() => post(RECOVER, { snapshot, confirm })}
+      onClose={onClose}
+    >
+      {!snapshot && (
+        <p>
+          Recover only if most control-plane nodes are lost for good. If you can bring them back, the cluster
+          continues without losing data.
+        </p>
+      )}
+      {!planned && <Loading text="Checking the cluster" />}
+      {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
+      {plan && (
+        <>
+          <ul class="lines">
+            {plan.steps.map((step) => (
+              <li>{sentence(step)}</li>
+            ))}
+          </ul>
+          <Field label={`Type “${plan.cluster}” to confirm`} value={typed} onInput={setTyped} autofocus />
+        </>
+      )}
+    </Confirm>
+  );
+}
+
+export function SnapshotsCard() {
+  const [snapshots, failed, reload] = usePolled<Items<Snapshot>>(SNAPSHOTS);
+  const [busy, refused, take] = useAction(() => post(SNAPSHOTS).then(reload));
+  const notDeployer = useRole('deployer');
+  const notAdmin = useRole('admin');
+  return (
+    <Card
+      title="etcd snapshots"
+      hint="Snapshots on this node. They contain the Kubernetes objects, but not the data in volumes."
+      actions={
+        <Button reason={notDeployer} busy={busy} onClick={take}>
+          Take snapshot
+        </Button>
+      }
+    >
+      <ProblemNotice problem={refused ?? failed} />
+      {snapshots?.items.length === 0 && <p class="hint">This node has no snapshots yet.</p>}
+      {snapshots && snapshots.items.length > 0 && (
+        <Table label="Snapshots on this node" columns={['Snapshot', 'Taken', 'Size']} actions>
+          {snapshots.items.map(({ name, takenAt, bytes: size }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td data-label="Taken">{dateTime(takenAt)}</td>
+              <td data-label="Size">{bytes(size)}</td>
+              <td>
+                <DialogButton
+                  label={`Restore ${name}`}
+                  reason={notAdmin}
+                  dialog={(close) => <RecoverDialog snapshot={name} onClose={close} />}
+                >
+                  Restore
+                </DialogButton>
+              </td>
+            </tr>
+          ))}
+        </Table>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,57 @@
+import { Card, useRole, type Extension } from 'bowline';
+import { AccessCard } from './Access';
+import { isForming, useKubernetes } from './cluster';
+import { SnapshotsCard } from './Recovery';
+import { StatusCard, Summary } from './Status';
+import { RemainingVolumes, VolumesCard } from './Volumes';
+import './index.css';
+
+function ClusterCards() {
+  const { cluster, role } = useKubernetes();
+  const notDeployer = useRole('deployer');
+  if (!cluster) return <RemainingVolumes />;
+  const controlPlane = role === 'control-plane';
+  const canManage = controlPlane && !isForming(cluster);
+  return (
+    <>
+      {role ? (
+        <StatusCard key={cluster.id} cluster={cluster} controlPlane={controlPlane} />
+      ) : (
+        <Card title="Kubernetes" hint="This host is not in the cluster. To see the status, open the Local UI of a node." />
+      )}
+      {canManage && !notDeployer && <AccessCard />}
+      <VolumesCard />
+      {canManage && <SnapshotsCard />}
+    </>
+  );
+}
+
+function OverviewCard() {
+  const { cluster, role } = useKubernetes();
+  return cluster && role && !isForming(cluster) ? <Summary key={cluster.id} /> : null;
+}
+
+const HELP = {
+  doc: 'kubernetes',
+  commands: {
+    'kubernetes:status': 'Show the problems, nodes and workloads of Kubernetes',
+    'kubernetes:kubeconfig-create': 'Create a kubeconfig for kubectl and Helm',
+    'kubernetes:volumes': 'List the volumes on all hosts',
+    'kubernetes:snapshots': 'List the etcd snapshots on this node',
+    'kubernetes:recover': 'Recover from a lost quorum, or restore a snapshot',
+  },
+};
+
+export default {
+  cards: [
+    { page: '/cluster', order: 10, component: ClusterCards, help: HELP },
+    { page: '/', order: 10, component: OverviewCard },
+  ],
+  auditTitles: {
+    'kubernetes.kubeconfig-create': 'Kubeconfig created',
+    'kubernetes.kubeconfig-revoke': 'Kubeconfig revoked',
+    'kubernetes.recover': 'Kubernetes recovery',
+    'kubernetes.snapshot': 'etcd snapshot',
+    'kubernetes.volume-delete': 'Volume deleted',
+  },
+} satisfies Extension;
