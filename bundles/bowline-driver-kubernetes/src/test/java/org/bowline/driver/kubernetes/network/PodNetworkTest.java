@@ -1,0 +1,65 @@
+package org.bowline.driver.kubernetes.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+import static org.bowline.driver.kubernetes.model.TestNodes.VIRTUAL_IP;
+import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
+
+import java.util.List;
+import java.util.Set;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.Subnet;
+import org.bowline.driver.kubernetes.model.TestNodes;
+import org.junit.jupiter.api.Test;
+
+class PodNetworkTest {
+    private static final List<String> BOTH = List.of(FIRST.address(), SECOND.address());
+
+    @Test
+    void eachOtherNodeGetsARouteToItsPods() throws Exception {
+        String routes = PodNetwork.routes(TestNodes.spec(SECOND), new Lan("eth0", Subnet.of("192.0.2.0", 24), 1400));
+
+        assertThat(routes)
+                .contains(
+                        "mtu 1400",
+                        "address replace 10.244.1.1/24",
+                        "10.96.0.0/16 dev eth0 src 192.0.2.2",
+                        "10.244.0.0/24 via 192.0.2.1 dev eth0",
+                        "10.244.2.0/24 via 192.0.2.3 dev eth0")
+                .doesNotContain("via 192.0.2.2");
+    }
+
+    @Test
+    void aNodeOutsideTheSubnetGetsNoRoute() throws Exception {
+        String routes = PodNetwork.routes(TestNodes.spec(SECOND), new Lan("eth0", Subnet.of("192.0.2.2", 31), 1500));
+
+        assertThat(routes).contains("via 192.0.2.3").doesNotContain("via 192.0.2.1");
+    }
+
+    @Test
+    void aWorkerBalancesItsRequestsAcrossTheApiServers() throws Exception {
+        assertThat(PodNetwork.rules(TestNodes.spec(WORKER), BOTH, Set.of()))
+                .containsPattern("daddr 10.96.0.1 tcp dport 443 dnat .* mod 2 .*192.0.2.1.*192.0.2.2.*6443")
+                .doesNotContain(VIRTUAL_IP, "reject", "${");
+    }
+
+    @Test
+    void theVirtualIpIsForwardedOnlyWhileTheLocalApiServerIsDown() throws Exception {
+        NodeSpec spec = TestNodes.spec(FIRST);
+
+        assertThat(PodNetwork.rules(spec, BOTH, Set.of())).doesNotContain("dnat to");
+        assertThat(PodNetwork.rules(spec, List.of(SECOND.address()), Set.of()))
+                .containsPattern("daddr 192.0.2.100 tcp dport 6443 dnat .* mod 1 .*192.0.2.2");
+    }
+
+    @Test
+    void connectionsToALostApiServerAreResetUnlessItIsStillATarget() throws Exception {
+        NodeSpec spec = TestNodes.spec(WORKER);
+        Set<String> lost = Set.of(FIRST.address());
+
+        assertThat(PodNetwork.rules(spec, List.of(SECOND.address()), lost))
+                .contains("{ 192.0.2.1 } tcp dport 6443 reject");
+        assertThat(PodNetwork.rules(spec, BOTH, lost)).doesNotContain("reject");
+    }
+}

@@ -1,0 +1,50 @@
+package org.bowline.driver.kubernetes.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Collectors;
+import org.bowline.base.kubernetes.KubernetesManifest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UpgradeRulesTest {
+    private static KubernetesManifest bundle(String version, String etcd) {
+        KubernetesManifest.Program program = new KubernetesManifest.Program(1, "0".repeat(64));
+        return new KubernetesManifest(
+                version,
+                "amd64",
+                etcd,
+                KubernetesManifest.REQUIRED.stream().collect(Collectors.toMap(name -> name, name -> program)),
+                "registry.k8s.io/pause:1",
+                "registry.k8s.io/coredns:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // Kubernetes, etcd, workers first, unfinished, allowed
+        "1.35.0, 3.6.0, false, false, true",
+        "1.34.1, 3.5.1, false, false, true",
+        "1.34.9, 3.5.9, true, false, true",
+        "1.35.0, 3.5.9, true, false, false",
+        "1.36.0, 3.5.9, false, false, false",
+        "1.34.3, 3.7.0, false, false, false",
+        "1.33.4, 3.5.9, false, false, false",
+        "1.34.3, 3.4.0, false, false, false",
+        "1.33.4, 3.5.9, false, true, true",
+        "1.32.0, 3.5.9, false, true, false"
+    })
+    void theVersionSkewPolicyIsEnforced(
+            String version, String etcd, boolean workersFirst, boolean unfinished, boolean allowed) {
+        assertThat(UpgradeRules.problem(bundle("1.34.3", "3.5.9"), bundle(version, etcd), workersFirst, unfinished)
+                        .isEmpty())
+                .isEqualTo(allowed);
+    }
+
+    @Test
+    void aSkippedVersionIsNamed() {
+        assertThat(UpgradeRules.problem(bundle("1.33.4", "3.5.9"), bundle("1.35.0", "3.5.9"), false, false)
+                        .orElseThrow())
+                .contains("1.34");
+    }
+}
