@@ -67,7 +67,7 @@ function Row({ kubeconfig: { name, owner, createdAt }, revoke }: { kubeconfig: K
       <th scope="row">{name}</th>
       <td data-label="Created by">{owner}</td>
       <td data-label="Created">{dateTime(createdAt)}</td>
-      <td>
+      <td class="end">
         <DialogButton label={`Revoke ${name}`} dialog={dialog}>
           Revoke
         </DialogButton>

@@ -85,7 +85,7 @@ export function SnapshotsCard() {
               <th scope="row">{name}</th>
               <td data-label="Taken">{dateTime(takenAt)}</td>
               <td data-label="Size">{bytes(size)}</td>
-              <td>
+              <td class="end">
                 <DialogButton
                   label={`Restore ${name}`}
                   reason={notAdmin}

@@ -77,7 +77,7 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
     </>
   );
   return (
-    <Card title="Kubernetes" actions={actions}>
+    <Card title="Kubernetes" class="kubernetes-status" actions={actions}>
       {forming && <Notice kind="info">The nodes are starting. {failed && sentence(failed.detail)}</Notice>}
       {!forming && <ProblemNotice problem={failed} />}
       {!status && !failed && <Loading text="Reading the status" />}

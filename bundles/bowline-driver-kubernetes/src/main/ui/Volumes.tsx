@@ -54,7 +54,7 @@ export function VolumesCard() {
               <td data-label="State">
                 <Chip tone={tone} text={text} />
               </td>
-              <td>
+              <td class="end">
                 <DialogButton
                   icon="trash"
                   label={`Delete the volume of ${volume.claim} on ${volume.hostName}`}
