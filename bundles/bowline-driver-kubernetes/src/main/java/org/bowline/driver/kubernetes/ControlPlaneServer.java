@@ -56,18 +56,18 @@ public final class ControlPlaneServer implements ProtocolHandler {
                 if (!peer.address().equals(signing.address())) {
                     throw new IOException("the node's new address is not known here yet");
                 }
-                yield self.node().keys().issue(spec, peer, signing.publicKey());
+                yield self.node().keys().issue(peer, signing.publicKey());
             }
-            case ADD_MEMBER -> etcd(self).add(peer.name(), spec.etcdPeerUrl(peer));
+            case ADD_MEMBER -> etcd(self, request).add(peer.name(), spec.etcdPeerUrl(peer));
             case PROMOTE_MEMBER -> {
-                etcd(self).promote(spec.etcdPeerUrl(peer));
+                etcd(self, request).promote(spec.etcdPeerUrl(peer));
                 yield true;
             }
         };
     }
 
-    private Etcd etcd(ActiveNode self) throws IOException {
-        if (!self.node().hasRecovered(driver.recovery(self.spec()))) {
+    private static Etcd etcd(ActiveNode self, Rpc.Request request) throws IOException {
+        if (!self.node().hasRecovered(request.argument().asLong())) {
             throw new IOException("etcd is being recovered");
         }
         if (!self.node().etcd().state().hasQuorum()) {

@@ -335,7 +335,7 @@ public final class Kubernetes {
                 snapshot.isEmpty()
                         ? "etcd continues with the data on " + name + ". Changes that had not reached it are lost"
                         : "etcd returns to the snapshot " + snapshot
-                                + ". All later changes to Kubernetes objects are lost");
+                                + ". All later changes to Kubernetes objects are lost, including the revocation of kubeconfigs");
         steps.add("The other control-plane nodes set their etcd data aside and join again, now or when they return");
         steps.add("Volumes are not changed. Afterwards, replace or remove the nodes that are lost for good");
         Optional<Reason> refused = Optional.empty();
@@ -346,7 +346,9 @@ public final class Kubernetes {
             refused = Optional.of(new Reason(NO_RECOVERY, name + " has no etcd data"));
         } else if (snapshot.isEmpty() && !statusFromThisNode().quorumLost()) {
             refused = Optional.of(new Reason(NO_RECOVERY, "etcd has not lost its quorum"));
-        } else if (view.leaderLost()
+        } else if (self.spec().controlPlane().stream().anyMatch(node -> !self.controlPlane().reports().isReachable(node) && !self.network().lost().contains(node))) {
+  refused = Optional.of(new Reason(NO_RECOVERY, "A control-plane host responds, but its agent does not, so its etcd would keep running. Start the agent or power the host off"));
+ } else if (view.leaderLost()
                 .filter(time -> time.compareTo(Group.LEADER_LOST_TIMEOUT) < 0)
                 .isPresent()) {
             refused =

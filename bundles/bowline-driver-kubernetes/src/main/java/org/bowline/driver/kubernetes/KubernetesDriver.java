@@ -1,5 +1,7 @@
 package org.bowline.driver.kubernetes;
 
+import org.bowline.api.cluster.NodeRole;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -79,14 +81,14 @@ public final class KubernetesDriver implements RoleDriver {
     private final Volumes volumes;
     private final ImagesInUse imagesInUse;
     private final Bundles bundles;
+    private final NodeNetwork network;
     private final ControlPlaneClient controlPlane;
-    private final StateFile clusterFile;
+    private final StateFile identityFile;
 
     // Written while holding the lock.
     private volatile @Nullable LocalNode node;
     private volatile @Nullable ActiveNode active;
-    private NodeNetwork network;
-    private NodeHealth health = new NodeHealth(System::nanoTime);
+        private NodeHealth health = new NodeHealth(System::nanoTime);
     private volatile boolean closed;
 
     @Activate
@@ -107,7 +109,7 @@ public final class KubernetesDriver implements RoleDriver {
         bundles = new Bundles(store, new NodePaths(host.data().toAbsolutePath().resolve(NAME)));
         controlPlane = new ControlPlaneClient(peers, new NodeReports(presence));
         network = new NodeNetwork(controlPlane.reports());
-        clusterFile = new StateFile(bundles.paths().node().resolve("cluster"));
+        identityFile = new StateFile(bundles.paths().node().resolve("identity"));
     }
 
     @Deactivate
@@ -176,7 +178,7 @@ public final class KubernetesDriver implements RoleDriver {
         }
         Optional<Cluster> cluster = cluster().filter(now -> now.id().equals(assignment.cluster()));
         NodeSpec spec = NodeSpec.of(assignment, cluster.map(Cluster::nodes).orElse(List.of()));
-        LocalNode local = open(assignment.cluster());
+        LocalNode local = open(assignment.cluster() + " " + spec.self().role() + " " + spec.self().number());
         if (active == null) {
             active = new ActiveNode(
                     spec,
@@ -204,17 +206,14 @@ public final class KubernetesDriver implements RoleDriver {
                 spec.isControlPlane() ? Map.of("api", spec.publicApi()) : Map.of());
     }
 
-    /** Returns the node of the given cluster, after removing what is left of another cluster. */
-    private LocalNode open(String cluster) throws IOException {
-        Optional<String> stored = clusterFile.read(bytes -> new String(bytes, StandardCharsets.US_ASCII));
-        if (!stored.equals(Optional.of(cluster))) {
-            stop(true);
-            Files.createDirectories(
-                    bundles.paths().root(),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            clusterFile.write(cluster.getBytes(StandardCharsets.US_ASCII));
-        }
-        return adopt();
+    /** Returns the node with the given identity, after removing what is left of an earlier node. */
+ private LocalNode open(String identity) throws IOException {
+  Optional<String> stored = identityFile.read(bytes -> new String(bytes, StandardCharsets.US_ASCII));
+  if (!stored.equals(Optional.of(identity))) {
+   stop(true);
+   identityFile.write(identity.getBytes(StandardCharsets.US_ASCII));
+  }
+  return adopt();
     }
 
     private LocalNode adopt() throws IOException {
@@ -280,7 +279,9 @@ public final class KubernetesDriver implements RoleDriver {
                             other.role() == leaving.role() && other.stage().compareTo(Cluster.Stage.JOINED) < 0)
                     .anyMatch(other ->
                             spec.node(other.host()).filter(reports::isReachable).isPresent());
-            if (joining && reports.of(leaving).runs("kubelet")) {
+            // etcd admits no member while another one is broken, so a broken node must not wait for its replacement.
+ boolean working = leaving.role() == NodeRole.WORKER || reports.of(leaving).etcd().hasQuorum();
+ if (joining && working && reports.of(leaving).runs("kubelet")) {
                 throw new IOException("Waiting for the nodes that are joining");
             }
             if (!api.get(path).isMissingNode()) {

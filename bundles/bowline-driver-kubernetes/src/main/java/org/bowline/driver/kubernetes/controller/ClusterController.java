@@ -71,7 +71,12 @@ public final class ClusterController {
                         .map(Peer::address)
                         .toList());
         LoadBalancers.reconcile(api, addresses, reserved);
-        api.forEach(KubernetesObjects.CLAIMS, claim -> provision(spec, api, claim, lost));
+        List<IOException> failures = new ArrayList<>();
+ api.forEach(KubernetesObjects.CLAIMS, claim -> {
+  try { provision(spec, api, claim, lost); } catch (IOException e) { failures.add(e); // one host must not block the volumes of the others
+  }
+ });
+ if (!failures.isEmpty()) { throw failures.get(0); }
     }
 
     /** Ends the watches, because this node no longer acts. Thread-safe. */

@@ -1,5 +1,7 @@
 package org.bowline.driver.kubernetes.model;
 
+import org.bowline.api.DisplayName;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +22,15 @@ public record NodeReports(Presence presence) {
      *
      * @param components the state of each daemon, by program name
      * @param etcd the state of the node's etcd member
-     */
-    public record Report(Map<String, ComponentState> components, EtcdState etcd) {
-        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN);
+ * @param problem why the node is not fully working, shortened to fit in presence; empty if it is
+ */
+    public record Report(Map<String, ComponentState> components, EtcdState etcd, String problem) {
+ public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, "");
 
         public Report {
             components = Map.copyOf(components);
             Objects.requireNonNull(etcd);
+ problem = DisplayName.sanitise(problem, 200);
         }
 
         public boolean runs(String component) {

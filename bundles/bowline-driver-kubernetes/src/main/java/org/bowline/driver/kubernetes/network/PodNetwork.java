@@ -120,7 +120,7 @@ public final class PodNetwork {
         lines.add("route replace %s dev %s src %s proto %s"
                 .formatted(config.services(), lan.device(), spec.self().address(), ROUTE_PROTOCOL));
         for (Peer node : spec.nodes()) {
-            if (!node.address().equals(spec.self().address()) && lan.subnet().contains(node.address())) {
+            if (!node.address().equals(spec.self().address()) && lan.subnet().isHostAddress(node.address())) {
                 lines.add("route replace %s via %s dev %s src %s proto %s"
                         .formatted(config.podSubnet(node), node.address(), lan.device(), gateway, ROUTE_PROTOCOL));
             }

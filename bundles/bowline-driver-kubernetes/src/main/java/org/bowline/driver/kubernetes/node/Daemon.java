@@ -1,5 +1,7 @@
 package org.bowline.driver.kubernetes.node;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,8 +32,8 @@ final class Daemon {
     /** Containers outlive containerd, and the kubelet's mount helpers outlive the kubelet. */
     private static final ProcessSpec.Stop STOP = new ProcessSpec.Stop("TERM", Duration.ofSeconds(20), true);
 
-    /** A daemon that was healthy, and whose dependencies still are, is restarted after failing its check this long. */
-    private static final Duration HUNG = Duration.ofMinutes(3);
+    /** A daemon whose dependencies are healthy is restarted after failing its check for this long. */
+ private static final Duration HUNG = Duration.ofMinutes(10);
 
     /** Sets what a daemon must not inherit from the agent. */
     private static final String WRAPPER = "umask 022; echo \"$0\" >/proc/self/oom_score_adj; exec \"$@\"";
@@ -41,7 +43,8 @@ final class Daemon {
     private final ProcessSupervisor supervisor;
     private ComponentState state = ComponentState.WAITING;
     private String problem = "";
-    private long healthyAt; // System.nanoTime
+    private long since = System.nanoTime(); // when it was last healthy, or could not be expected to be
+ private @Nullable Probe lastProbe;
 
     /** A health check, which may block for a few seconds. */
     interface Probe {
@@ -98,10 +101,9 @@ final class Daemon {
         if (process.state() != RoleState.State.RUNNING) {
             state = process.state() == RoleState.State.FAILED ? ComponentState.FAILED : ComponentState.STARTING;
             problem = process.reason();
+ since = System.nanoTime();
         } else if (!check(probe)
-                && state == ComponentState.UNHEALTHY
-                && !name.equals("etcd")
-                && System.nanoTime() - healthyAt > HUNG.toNanos()) {
+                && !name.equals("etcd") && System.nanoTime() - since > HUNG.toNanos()) {
             LOG.warn("{}; restarting it", problem); // restarting etcd would not give it a quorum
             stop();
         }
@@ -112,18 +114,24 @@ final class Daemon {
     void hold(Probe probe) throws IOException {
         if (supervisor.isRunning()) {
             check(probe);
-            healthyAt = System.nanoTime();
+            since = System.nanoTime();
         } else {
             state = ComponentState.WAITING;
             problem = "";
         }
     }
 
-    private boolean check(Probe probe) throws IOException {
+    /** Keeps the state current in a round that failed before it got to this daemon. */
+ void checkAgain() throws IOException {
+  if (lastProbe != null && state != ComponentState.FAILED) { hold(lastProbe); }
+ }
+
+ private boolean check(Probe probe) throws IOException {
+ lastProbe = probe;
         Optional<String> found = probe.problem();
         if (found.isEmpty()) {
             state = ComponentState.RUNNING;
-            healthyAt = System.nanoTime();
+            since = System.nanoTime();
         } else {
             boolean wasHealthy = state == ComponentState.RUNNING || state == ComponentState.UNHEALTHY;
             state = wasHealthy ? ComponentState.UNHEALTHY : ComponentState.STARTING;

@@ -73,49 +73,56 @@ final class EtcdMember {
         return recovery.epoch() > state.epoch();
     }
 
-    /** Returns whether this member has completed the recovery, and so may admit other members. */
-    boolean isCurrent(Optional<Recovery> recovery) {
-        return !state.forceNewCluster() && recovery.filter(this::needs).isEmpty();
+    /** Returns whether this member has completed exactly that recovery, and so may admit a node that knows of it. */
+    boolean isCurrent(long epoch) {
+        return state.equals(new State(epoch, false));
     }
 
-    /** Carries out a recovery. etcd must be stopped. The previous data is kept in {@code etcd.before-recovery-N}. */
-    void recover(NodeSpec spec, Recovery recovery, Bundles.Programs programs, EtcdSnapshots snapshots)
-            throws IOException {
-        boolean seed = recovery.seed().equals(spec.self().host());
-        boolean keepsData = seed && recovery.snapshot().isEmpty();
+    /**
+     * Carries out a recovery. etcd must be stopped. Data is set aside only once its replacement is known to exist.
+     *
+     * @throws NotReadyException until the seed has admitted this node
+     */
+    void recover(NodeSpec spec, Recovery recovery, Bundles.Programs programs, EtcdSnapshots snapshots) throws IOException {
+        boolean restores = !recovery.snapshot().isEmpty();
+        // A seed that has since been removed and added again has neither, and joins like any other node.
+        boolean seed = recovery.seed().equals(spec.self().host()) && (restores ? Files.exists(snapshots.file(recovery.snapshot())) : hasData());
+        if (!seed) {
+            String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
+            setAside(recovery);
+            write(spec, members, "existing", false);
+        } else if (restores) {
+            Path restored = data.resolveSibling("etcd.restored");
+            FileTree.delete(restored);
+            restore(spec, recovery, programs, snapshots.file(recovery.snapshot()), restored);
+            setAside(recovery);
+            AtomicFiles.move(restored, data);
+        }
+        save(new State(recovery.epoch(), seed && !restores));
+        joins.pauseFor(JOIN_RETRY);
+        LOG.warn("Recovering etcd: {}", seed ? "this node is now the only member" : "this node is joining again");
+    }
+
+    private void setAside(Recovery recovery) throws IOException {
         Path aside = data.resolveSibling("etcd.before-recovery-" + recovery.epoch());
-        if (!keepsData) {
-            if (Files.exists(data) && !Files.exists(aside)) {
-                AtomicFiles.move(data, aside);
-            }
-            FileTree.delete(data);
+        if (Files.exists(data) && !Files.exists(aside)) {
+            AtomicFiles.move(data, aside);
         }
-        if (seed && !keepsData) {
-            String url = spec.etcdPeerUrl(spec.self());
-            List<Object> arguments = new ArrayList<>(List.of(
-                    "snapshot",
-                    "restore",
-                    snapshots.file(recovery.snapshot()),
-                    "--data-dir",
-                    data,
-                    "--name",
-                    spec.self().name(),
-                    "--initial-cluster",
-                    spec.self().name() + "=" + url,
-                    "--initial-advertise-peer-urls",
-                    url,
-                    "--initial-cluster-token",
-                    recovery.cluster() + recovery.epoch()));
-            Path program = programs.directory()
-                    .resolve(programs.manifest().programs().containsKey("etcdutl") ? "etcdutl" : "etcdctl");
-            if (HostPrograms.run(program, "snapshot", "restore", "--help").contains("--bump-revision")) {
-                arguments.addAll(List.of("--bump-revision", REVISION_BUMP, "--mark-compacted"));
-            }
-            HostPrograms.run(program, arguments.toArray());
+        FileTree.delete(data);
+    }
+
+    private static void restore(NodeSpec spec, Recovery recovery, Bundles.Programs programs, Path snapshot, Path target) throws IOException {
+        String name = spec.self().name();
+        String url = spec.etcdPeerUrl(spec.self());
+        List<Object> arguments = new ArrayList<>(List.of("snapshot", "restore", snapshot, "--data-dir=" + target));
+        arguments.addAll(List.of("--name=" + name, "--initial-cluster=" + name + "=" + url));
+        arguments.add("--initial-advertise-peer-urls=" + url);
+        arguments.add("--initial-cluster-token=" + recovery.cluster() + recovery.epoch());
+        Path program = programs.directory().resolve(programs.manifest().programs().containsKey("etcdutl") ? "etcdutl" : "etcdctl");
+        if (HostPrograms.run(program, "snapshot", "restore", "--help").contains("--bump-revision")) {
+            arguments.addAll(List.of("--bump-revision", REVISION_BUMP, "--mark-compacted"));
         }
-        save(new State(recovery.epoch(), keepsData));
-        joins.reset();
-        LOG.warn("Recovering etcd: {}", seed ? "this node is now the only member" : "this node will join again");
+        HostPrograms.run(program, arguments.toArray());
     }
 
     /**
@@ -131,7 +138,7 @@ final class EtcdMember {
             write(spec, self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
-            write(spec, controlPlane.call(spec, Operation.ADD_MEMBER, "", String.class), "existing");
+            write(spec, controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class), "existing");
             joins.pauseFor(JOIN_RETRY);
         }
     }
@@ -140,7 +147,7 @@ final class EtcdMember {
     Optional<String> advance(NodeSpec spec, EtcdState now) throws IOException {
         if (now == EtcdState.LEARNER) {
             try {
-                controlPlane.call(spec, Operation.PROMOTE_MEMBER, "", Boolean.class);
+                controlPlane.call(spec, Operation.PROMOTE_MEMBER, state.epoch(), Boolean.class);
             } catch (NotReadyException e) {
                 LOG.debug("etcd cannot be promoted yet", e);
             }
@@ -150,10 +157,10 @@ final class EtcdMember {
         }
         return Optional.of(
                         switch (now) {
-                            case LEADER, FOLLOWER -> "";
+                            case LEADER, FOLLOWER, ALARM -> ""; // reads still work after an alarm
                             case LEARNER -> "it is catching up with the other members";
                             case NO_QUORUM -> "it has no quorum";
-                            case ALARM -> "it has raised an alarm, usually because its database is full";
+                            
                             case UNKNOWN -> "it does not respond";
                         })
                 .filter(problem -> !problem.isEmpty());

@@ -112,10 +112,7 @@ public final class HostChecks {
                     .ifPresent(offset -> require(false, CLOCK, "The clock is %s", offset.text()));
         } else if (!planned.replaces().get().equals(planned.content())) {
             checkResources(manifest);
-            boolean unfinished = current.filter(
-                            cluster -> !cluster.upgrade().steps().isEmpty())
-                    .isPresent();
-            UpgradeRules.problem(bundles.read(planned.replaces().get()), manifest, planned.workersFirst(), unfinished)
+            UpgradeRules.problem(bundles.read(planned.replaces().get()), manifest, planned.workersFirst(), pending(current))
                     .ifPresent(problem -> missing.add(new Reason(Refusal.UPGRADE_REFUSED, problem)));
         }
         if (config.virtualIp().isPresent()
@@ -133,7 +130,12 @@ public final class HostChecks {
         return new Preflight("", missing, warnings);
     }
 
-    private void checkSystem() throws IOException {
+    /** Returns the roles of the nodes that an unfinished upgrade has not completed. */
+ private static List<NodeRole> pending(Optional<Cluster> current) {
+  return current.stream().flatMap(cluster -> cluster.upgrade().steps().stream().flatMap(step -> cluster.node(step.host()).stream())).map(Cluster.Node::role).toList();
+ }
+
+ private void checkSystem() throws IOException {
         String user = System.getProperty("user.name");
         require(isRoot(), NOT_ROOT, "The agent runs as %s", user);
         for (String program : List.of("ip", "nft", "mount", "umount")) {
@@ -248,11 +250,7 @@ public final class HostChecks {
         if (subnet.isEmpty() || !isRoot() || HostPrograms.find("ip").isEmpty()) {
             return; // already reported
         }
-        if (!subnet.get().contains(ip)
-                || List.of(
-                                subnet.get().address(0),
-                                subnet.get().address(subnet.get().size() - 1))
-                        .contains(ip)) {
+        if (!subnet.get().isHostAddress(ip)) {
             require(false, VIRTUAL_IP, "%s is not a host address in the subnet %s", ip, subnet.get());
             return;
         }

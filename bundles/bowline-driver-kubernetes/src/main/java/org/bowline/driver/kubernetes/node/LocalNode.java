@@ -114,7 +114,27 @@ public final class LocalNode {
      */
     public Optional<String> reconcile(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
         try {
-            Lan lan = network.update(spec);
+            Optional<String> problem = step(spec, recovery, registry);
+            publish(spec, problem.orElse(""));
+            return problem;
+        } catch (IOException e) {
+            etcdState = EtcdState.UNKNOWN;
+            for (Daemon daemon : daemons.values()) {
+                daemon.checkAgain();
+            }
+            publish(spec, String.valueOf(e.getMessage()));
+            throw e;
+        }
+    }
+
+    private void publish(NodeSpec spec, String problem) {
+        Map<String, ComponentState> states = new TreeMap<>();
+        daemons(spec.self().role()).forEach(name -> states.put(name, daemon(name).state()));
+        reports.publish(new NodeReports.Report(states, etcdState, problem));
+    }
+
+    private Optional<String> step(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
+        Lan lan = network.update(spec);
             restartAfterClockJump();
             if (spec.bootstraps()) {
                 credentials.update(spec); // the other nodes are waiting for the keys
@@ -127,8 +147,8 @@ public final class LocalNode {
             credentials.update(spec);
             JsonClient client = connect(spec);
             if (spec.isControlPlane() && recovery.filter(member::needs).isPresent()) {
-                stopDaemons(DAEMONS);
-                member.recover(spec, recovery.get(), current, snapshots);
+                stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
+ member.recover(spec, recovery.get(), current, snapshots);
             }
             Optional<String> noApi = spec.isControlPlane()
                     ? runControlPlane(spec, current, values)
@@ -154,12 +174,7 @@ public final class LocalNode {
                 bundles.keepOnly(current);
             }
             return problem;
-        } finally {
-            Map<String, ComponentState> states = new TreeMap<>();
-            daemons(spec.self().role())
-                    .forEach(name -> states.put(name, daemon(name).state()));
-            reports.publish(new NodeReports.Report(states, etcdState));
-        }
+        
     }
 
     /** Unpacks the desired version. Before an upgrade replaces a working etcd, takes a snapshot. */
@@ -172,7 +187,11 @@ public final class LocalNode {
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
                 connect(spec);
                 if (etcd().state().hasQuorum()) {
-                    snapshots.take("before-upgrade");
+                    int members = spec.controlPlane().size();
+ if (members > 2 && 2 * reports.running(spec, "etcd").stream().filter(other -> !other.equals(spec.self())).count() <= members) {
+   throw new NotReadyException("The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
+ }
+ snapshots.take("before-upgrade");
                 }
             }
             bundles.activate(current);
@@ -350,8 +369,8 @@ public final class LocalNode {
     }
 
     /** Returns whether this node's etcd has completed the recovery. */
-    public boolean hasRecovered(Optional<Recovery> recovery) {
-        return member.isCurrent(recovery);
+    public boolean hasRecovered(long epoch) {
+ return member.isCurrent(epoch);
     }
 
     private Daemon daemon(String name) {

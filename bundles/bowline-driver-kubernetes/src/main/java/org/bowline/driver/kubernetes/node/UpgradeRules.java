@@ -1,5 +1,8 @@
 package org.bowline.driver.kubernetes.node;
 
+import java.util.List;
+import org.bowline.api.cluster.NodeRole;
+
 import java.util.Optional;
 import org.bowline.base.kubernetes.KubernetesManifest;
 
@@ -10,17 +13,18 @@ final class UpgradeRules {
     /**
      * Returns why a node cannot switch between two bundles, or empty if it can.
      *
-     * @param unfinished whether an upgrade is still in progress, in which case it can be rolled back
-     */
+     * @param pending the roles of the nodes that an unfinished upgrade has not completed. Such an upgrade can be rolled back
+ */
     static Optional<String> problem(
-            KubernetesManifest from, KubernetesManifest to, boolean workersFirst, boolean unfinished) {
+            KubernetesManifest from, KubernetesManifest to, boolean workersFirst, List<NodeRole> pending) {
         int step = minor(to.version()) - minor(from.version());
         if (step > 0 && workersFirst) {
             return Optional.of(
                     "A kubelet must not be newer than the control plane, so the workers cannot be upgraded first");
         }
-        return problem("Kubernetes", from.version(), to.version(), unfinished)
-                .or(() -> problem("etcd", from.etcdVersion(), to.etcdVersion(), unfinished));
+        if (step > 0 && !pending.isEmpty()) { return Optional.of("Finish or roll back the previous upgrade first"); }
+ // etcd converts its data as soon as all members run the new version.
+ return problem("Kubernetes", from.version(), to.version(), !pending.isEmpty()).or(() -> problem("etcd", from.etcdVersion(), to.etcdVersion(), pending.contains(NodeRole.CONTROL_PLANE)));
     }
 
     private static Optional<String> problem(String program, String from, String to, boolean unfinished) {

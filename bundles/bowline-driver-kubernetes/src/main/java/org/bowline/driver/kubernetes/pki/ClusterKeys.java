@@ -19,7 +19,7 @@ import org.bowline.driver.kubernetes.model.Subnet;
 public record ClusterKeys(
         CertificateAuthority ca,
         CertificateAuthority etcdCa,
-        CertificateAuthority frontProxyCa,
+        CertificateAuthority frontProxyCa, CertificateAuthority kubeletCa,
         byte[] serviceAccountKey,
         byte[] serviceAccountPublicKey,
         byte[] encryptionKey) {
@@ -27,7 +27,7 @@ public record ClusterKeys(
     static final String HOST_GROUP = "bowline:host:";
 
     /** The certificates that every node needs, in PEM format. */
-    public record NodeCertificates(String ca, String kubelet, String proxy) {}
+    public record NodeCertificates(String ca, String kubelet, String kubeletServer, String proxy) {}
 
     static ClusterKeys create() throws IOException {
         KeyPair serviceAccounts = CertificateAuthority.newKeyPair();
@@ -36,31 +36,22 @@ public record ClusterKeys(
         return new ClusterKeys(
                 CertificateAuthority.create("kubernetes"),
                 CertificateAuthority.create("etcd-ca"),
-                CertificateAuthority.create("front-proxy-ca"),
+                CertificateAuthority.create("front-proxy-ca"), CertificateAuthority.create("kubelet-ca"),
                 serviceAccounts.getPrivate().getEncoded(),
                 serviceAccounts.getPublic().getEncoded(),
                 encryptionKey);
     }
 
     /**
-     * Issues a node's certificates.
-     *
-     * @throws IOException if a worker's address would let it pose as an API server; hosts report their own addresses
-     */
-    public NodeCertificates issue(NodeSpec spec, Peer node, byte[] publicKey) throws IOException {
-        String address = node.address();
-        boolean servesApi = address.startsWith("127.")
-                || spec.config().services().contains(address)
-                || spec.config().virtualIp().equals(Optional.of(address))
-                || spec.controlPlane().stream()
-                        .anyMatch(other -> other.address().equals(address));
-        if (!Subnet.isAddress(address) || node.role() == NodeRole.WORKER && servesApi) {
-            throw new IOException(node.name() + " cannot use the address " + address);
-        }
-        String host = HOST_GROUP + node.host();
+ * Issues a node's certificates. Hosts report their own addresses, so the server certificate comes from a separate
+ * authority, which only API servers trust. Otherwise, a worker could get a certificate to pose as an API server.
+ */
+ public NodeCertificates issue(Peer node, byte[] publicKey) throws IOException {
+ String host = HOST_GROUP + node.host();
         return new NodeCertificates(
                 ca.pem(),
-                ca.issue(publicKey, "system:node:" + node.name(), List.of("system:nodes", host), List.of(address)),
+                ca.issue(publicKey, "system:node:" + node.name(), List.of("system:nodes", host), List.of()),
+ kubeletCa.issue(publicKey, node.name(), List.of(), List.of(node.address())),
                 ca.issue(publicKey, "system:kube-proxy", List.of(host), List.of()));
     }
 }

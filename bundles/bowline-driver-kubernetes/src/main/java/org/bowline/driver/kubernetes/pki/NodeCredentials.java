@@ -88,13 +88,14 @@ public final class NodeCredentials {
         ClusterKeys.NodeCertificates certificates;
         if (spec.isControlPlane()) {
             ClusterKeys keys = obtainKeys(spec);
-            certificates = keys.issue(spec, spec.self(), publicKey);
+            certificates = keys.issue(spec.self(), publicKey);
             writeControlPlane(spec, keys, publicKey);
         } else {
             SigningRequest request = new SigningRequest(spec.self().address(), publicKey);
             certificates = controlPlane.call(spec, Operation.SIGN, request, ClusterKeys.NodeCertificates.class);
         }
         NodePaths.writeConfig("ca.crt", certificates.ca());
+ NodePaths.writeConfig("kubelet-server.crt", certificates.kubeletServer());
         writeClient(spec, "kubelet", spec.localApi(), certificates.ca(), certificates.kubelet());
         writeClient(spec, "kube-proxy", spec.localApi(), certificates.ca(), certificates.proxy());
         NodePaths.writeConfig("issued-for", addresses);
@@ -136,7 +137,8 @@ public final class NodeCredentials {
         Map<String, String> files = Map.of(
                 "ca.key", Pem.text(PRIVATE_KEY, ca.key()),
                 "kube-apiserver.crt", ca.issue(publicKey, "kube-apiserver", List.of(), apiNames),
-                "etcd-ca.crt", keys.etcdCa().pem(),
+                "kubelet-ca.crt", keys.kubeletCa().pem(),
+"etcd-ca.crt", keys.etcdCa().pem(),
                 "etcd.crt", keys.etcdCa().issue(publicKey, spec.self().name(), List.of(), etcdNames),
                 "front-proxy-ca.crt", keys.frontProxyCa().pem(),
                 "front-proxy.crt", keys.frontProxyCa().issue(publicKey, "front-proxy-client", List.of(), List.of()),

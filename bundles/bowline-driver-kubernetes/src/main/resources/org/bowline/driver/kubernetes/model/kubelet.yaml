@@ -11,7 +11,7 @@ resolvConf: "${resolvConf}"
 makeIPTablesUtilChains: false
 authentication:
   x509: {clientCAFile: ${config}/ca.crt}
-tlsCertFile: ${config}/kubelet.crt
+tlsCertFile: ${config}/kubelet-server.crt
 tlsPrivateKeyFile: ${config}/node.key
 volumePluginDir: "${node}/volume-plugins"
 # The defaults are percentages, which would evict pods from a large disk with hundreds of gigabytes free.
