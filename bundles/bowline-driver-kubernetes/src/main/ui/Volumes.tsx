@@ -15,7 +15,7 @@ import {
   type Items,
   type Tone,
 } from 'bowline';
-import type { KubernetesVolumeRow as Volume } from 'rest';
+import type { KubernetesVolumesVolumeRow as Volume } from 'rest';
 
 const PATH = '/kubernetes/volumes';
 

@@ -63,7 +63,7 @@ class KubernetesIT extends KubernetesScenario {
         assertRefused(valid, "virtual-ip", site.lab().address(1), "kubernetes-virtual-ip");
         assertRefused(valid, "virtual-ip", site.lab().addressElsewhere(100), "kubernetes-virtual-ip");
         assertRefused(valid, "pod-range", "10.79.0.0/16", "kubernetes-range");
-        assertRefused(valid, "pod-range", "everything", "cluster-parameter-invalid");
+        assertRefused(valid, "pod-range", "everything", "parameter-invalid");
         assertRefused(valid, "control-plane-workloads", "maybe", "parameter-invalid");
         site.on(worker, "mkdir -p /var/lib/kubelet/pods");
         assertThat(dryRun("POST", "/cluster", valid)).contains("kubernetes-already-present");

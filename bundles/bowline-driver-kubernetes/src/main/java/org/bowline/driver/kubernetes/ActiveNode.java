@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.client.JsonClient;
 import org.bowline.driver.kubernetes.controller.ClusterController;
 import org.bowline.driver.kubernetes.controller.ImagesInUse;
 import org.bowline.driver.kubernetes.controller.LostHosts;
+import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.node.LocalNode;
@@ -129,6 +132,15 @@ final class ActiveNode {
             }
             return false;
         }
+    }
+
+    /** Returns an administrator's client. Fails at once, instead of after a timeout, if the API server is down. */
+    JsonClient api() throws IOException {
+        NodeReports.Report report = controlPlane.reports().of(spec.self());
+        if (!report.runs("kube-apiserver") || !report.etcd().hasQuorum()) {
+            throw new RefusedException(Kubernetes.UNAVAILABLE, spec.self().name() + " has no working API server");
+        }
+        return node.api();
     }
 
     NodeSpec spec() {

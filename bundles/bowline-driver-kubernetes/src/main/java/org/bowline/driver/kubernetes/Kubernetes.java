@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +20,11 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
-import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.base.release.Pem;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
-import org.bowline.driver.kubernetes.client.JsonClient;
-import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.client.Rpc;
-import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.node.Recovery;
@@ -51,21 +45,16 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = Kubernetes.class)
 public final class Kubernetes {
-    private static final RefusalType UNAVAILABLE = RefusalType.of(
+    static final RefusalType UNAVAILABLE = RefusalType.of(
             "kubernetes-unavailable",
             503,
             "Kubernetes cannot complete the request",
             "Check the Cluster page or kubernetes:status, and try again.");
-    private static final RefusalType NOT_CONFIRMED = RefusalType.of(
+    static final RefusalType NOT_CONFIRMED = RefusalType.of(
             "not-confirmed",
             400,
             "The confirmation does not match",
             "Check what you are about to change, then type its name exactly.");
-    private static final RefusalType VOLUME_IN_USE = RefusalType.of(
-            "volume-in-use",
-            409,
-            "The volume is in use",
-            "Uninstall the application and delete its PersistentVolumeClaim first.");
     private static final RefusalType NO_RECOVERY = RefusalType.of(
             "recovery-refused",
             409,
@@ -84,17 +73,6 @@ public final class Kubernetes {
 
     /** @param kubeconfig the file's text, which is not stored and cannot be retrieved later */
     public record NewKubeconfig(String id, String kubeconfig) {}
-
-    /**
-     * A volume on a linked host.
-     *
-     * @param name the name of its PersistentVolume
-     * @param claim the claim that it was created for, as {@code namespace/name}; type it to confirm a deletion
-     * @param bytes the approximate size of its files
-     * @param state {@code bound}, {@code released} (its claim was deleted), {@code detached} (its host is not in the
-     *     cluster that created it) or {@code unknown}
-     */
-    public record VolumeRow(String name, String claim, HostId host, String hostName, long bytes, String state) {}
 
     /**
      * What a recovery would do.
@@ -147,12 +125,12 @@ public final class Kubernetes {
                         self.controlPlane().reports(),
                         group.view(),
                         self.network().lost())
-                .read(() -> api(self), volumes.all());
+                .read(() -> self.api(), volumes.all());
     }
 
     public List<Kubeconfig> kubeconfigs() throws IOException {
         List<Kubeconfig> found = new ArrayList<>();
-        api(controlPlane()).forEach(BINDINGS + "?labelSelector=" + LABEL, binding -> {
+        driver.controlPlane().api().forEach(BINDINGS + "?labelSelector=" + LABEL, binding -> {
             JsonNode metadata = binding.path("metadata");
             JsonNode annotations = metadata.path("annotations");
             found.add(new Kubeconfig(
@@ -185,10 +163,10 @@ public final class Kubernetes {
     }
 
     private NewKubeconfig issue(String name, Actor actor) throws IOException {
-        ActiveNode self = controlPlane();
+        ActiveNode self = driver.controlPlane();
         String id = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
         String user = "bowline:kubeconfig:" + id;
-        api(self)
+        self.api()
                 .post(
                         BINDINGS,
                         Map.of(
@@ -222,91 +200,13 @@ public final class Kubernetes {
                     || kubeconfigs().stream().noneMatch(one -> one.id().equals(id))) {
                 throw new RefusedException(Refusal.NOT_FOUND, "No kubeconfig has the id " + id);
             }
-            api(controlPlane()).delete(BINDINGS + "/bowline:kubeconfig:" + id);
-        });
-    }
-
-    /** Returns the volumes of all linked hosts. Works on any host, with or without a cluster. */
-    public List<VolumeRow> volumes() {
-        List<Volumes.HostVolume> all = volumes.all();
-        Map<String, String> phases = all.stream().anyMatch(this::isAttached) ? phases() : Map.of();
-        return all.stream()
-                .map(one -> new VolumeRow(
-                        one.name(),
-                        one.claim(),
-                        one.host(),
-                        group.view().name(one.host()),
-                        one.bytes(),
-                        isAttached(one)
-                                ? phases.getOrDefault(one.name(), phases.getOrDefault("", "unknown"))
-                                : "detached"))
-                .toList();
-    }
-
-    /** Returns the state of each PersistentVolume, and under the empty name, that of all others. Empty if unknown. */
-    private Map<String, String> phases() {
-        Map<String, String> phases = new HashMap<>(Map.of("", "released"));
-        try {
-            api(controlPlane())
-                    .forEach(
-                            KubernetesObjects.VOLUMES,
-                            volume -> phases.put(
-                                    KubernetesObjects.name(volume),
-                                    volume.at("/status/phase").asText().equals("Released") ? "released" : "bound"));
-            return phases;
-        } catch (IOException e) {
-            return Map.of(); // the status explains why the API is unavailable
-        }
-    }
-
-    private boolean isAttached(Volumes.HostVolume volume) {
-        return driver.cluster()
-                .filter(cluster -> cluster.id().equals(volume.cluster()))
-                .flatMap(cluster -> cluster.node(volume.host()))
-                .isPresent();
-    }
-
-    /**
-     * Erases a volume that no claim in the cluster can use. Its host must be reachable.
-     *
-     * @param confirmation the volume's claim
-     * @throws RefusedException {@code NOT_FOUND}, {@code not-confirmed}, {@code volume-in-use} or
-     *     {@code PEER_UNREACHABLE}
-     */
-    public void deleteVolume(String name, String confirmation, Actor actor) throws IOException {
-        audit.run(actor, "kubernetes.volume-delete", name, "Erased the data of " + confirmation, () -> {
-            RefusedException.throwIf(group.view().cannotChange(Instant.now()));
-            VolumeRow row = volumes().stream()
-                    .filter(one -> one.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(
-                            () -> new RefusedException(Refusal.NOT_FOUND, "No linked host has the volume " + name));
-            if (!row.claim().equals(confirmation)) {
-                throw new RefusedException(NOT_CONFIRMED, "The volume contains the data of " + row.claim());
-            }
-            if (!List.of("released", "detached").contains(row.state())) {
-                throw new RefusedException(
-                        row.state().equals("bound") ? VOLUME_IN_USE : UNAVAILABLE,
-                        "The state of the volume of " + row.claim() + " is " + row.state());
-            }
-            try {
-                volumes.erase(volumes.all().stream()
-                        .filter(one -> one.name().equals(name) && one.host().equals(row.host()))
-                        .findFirst()
-                        .orElseThrow());
-            } catch (IOException e) {
-                throw new RefusedException(
-                        Refusal.PEER_UNREACHABLE, row.hostName() + " did not erase the volume: " + e.getMessage(), e);
-            }
-            if (row.state().equals("released")) {
-                api(controlPlane()).delete(KubernetesObjects.VOLUMES + "/" + name);
-            }
+            driver.controlPlane().api().delete(BINDINGS + "/bowline:kubeconfig:" + id);
         });
     }
 
     /** Returns the etcd snapshots on this node, newest first. */
     public List<EtcdSnapshot> snapshots() throws IOException {
-        return controlPlane().node().snapshots().list();
+        return driver.controlPlane().node().snapshots().list();
     }
 
     public EtcdSnapshot takeSnapshot(Actor actor) throws IOException {
@@ -315,8 +215,8 @@ public final class Kubernetes {
                 "kubernetes.snapshot",
                 "",
                 () -> {
-                    ActiveNode self = controlPlane();
-                    api(self); // refuses if etcd is down
+                    ActiveNode self = driver.controlPlane();
+                    self.api(); // refuses if etcd is down
                     return self.node().snapshots().take("manual");
                 },
                 EtcdSnapshot::name);
@@ -324,7 +224,7 @@ public final class Kubernetes {
 
     /** @param snapshot the name of a snapshot on this node to restore; empty to keep this node's current data */
     public RecoveryPlan planRecovery(String snapshot) throws IOException {
-        ActiveNode self = controlPlane();
+        ActiveNode self = driver.controlPlane();
         GroupView view = group.view();
         String name = view.name(view.self());
         List<String> steps = new ArrayList<>();
@@ -346,9 +246,14 @@ public final class Kubernetes {
             refused = Optional.of(new Reason(NO_RECOVERY, name + " has no etcd data"));
         } else if (snapshot.isEmpty() && !statusFromThisNode().quorumLost()) {
             refused = Optional.of(new Reason(NO_RECOVERY, "etcd has not lost its quorum"));
-        } else if (self.spec().controlPlane().stream().anyMatch(node -> !self.controlPlane().reports().isReachable(node) && !self.network().lost().contains(node))) {
-  refused = Optional.of(new Reason(NO_RECOVERY, "A control-plane host responds, but its agent does not, so its etcd would keep running. Start the agent or power the host off"));
- } else if (view.leaderLost()
+        } else if (self.spec().controlPlane().stream()
+                .anyMatch(node -> !self.controlPlane().reports().isReachable(node)
+                        && !self.network().lost().contains(node))) {
+            refused = Optional.of(
+                    new Reason(
+                            NO_RECOVERY,
+                            "A control-plane host responds, but its agent does not, so its etcd would keep running. Start the agent or power the host off"));
+        } else if (view.leaderLost()
                 .filter(time -> time.compareTo(Group.LEADER_LOST_TIMEOUT) < 0)
                 .isPresent()) {
             refused =
@@ -373,7 +278,7 @@ public final class Kubernetes {
                     if (!plan.cluster().equals(confirmation)) {
                         throw new RefusedException(NOT_CONFIRMED, "The cluster is " + plan.cluster());
                     }
-                    NodeSpec spec = controlPlane().spec();
+                    NodeSpec spec = driver.controlPlane().spec();
                     if (group.view().leaderLost().isPresent()) {
                         pairing.takeOver(actor);
                     }
@@ -389,22 +294,5 @@ public final class Kubernetes {
                     return plan;
                 },
                 plan -> String.join(". ", plan.steps()));
-    }
-
-    private ActiveNode controlPlane() throws RefusedException {
-        ActiveNode self = driver.active();
-        if (!self.spec().isControlPlane()) {
-            throw new RefusedException(Refusal.USE_THE_LEADER, "This host is a worker. Use a control-plane node");
-        }
-        return self;
-    }
-
-    /** Fails at once, instead of after a timeout, if this node's API server is known to be down. */
-    private static JsonClient api(ActiveNode self) throws IOException {
-        NodeReports.Report report = self.controlPlane().reports().of(self.spec().self());
-        if (!report.runs("kube-apiserver") || !report.etcd().hasQuorum()) {
-            throw new RefusedException(UNAVAILABLE, self.spec().self().name() + " has no working API server");
-        }
-        return self.node().api();
     }
 }

@@ -1,12 +1,9 @@
 package org.bowline.driver.kubernetes;
 
-import org.bowline.api.cluster.NodeRole;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +14,7 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.LogPage;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
@@ -88,7 +86,7 @@ public final class KubernetesDriver implements RoleDriver {
     // Written while holding the lock.
     private volatile @Nullable LocalNode node;
     private volatile @Nullable ActiveNode active;
-        private NodeHealth health = new NodeHealth(System::nanoTime);
+    private NodeHealth health = new NodeHealth(System::nanoTime);
     private volatile boolean closed;
 
     @Activate
@@ -178,7 +176,8 @@ public final class KubernetesDriver implements RoleDriver {
         }
         Optional<Cluster> cluster = cluster().filter(now -> now.id().equals(assignment.cluster()));
         NodeSpec spec = NodeSpec.of(assignment, cluster.map(Cluster::nodes).orElse(List.of()));
-        LocalNode local = open(assignment.cluster() + " " + spec.self().role() + " " + spec.self().number());
+        LocalNode local = open(assignment.cluster() + " " + spec.self().role() + " "
+                + spec.self().number());
         if (active == null) {
             active = new ActiveNode(
                     spec,
@@ -207,13 +206,13 @@ public final class KubernetesDriver implements RoleDriver {
     }
 
     /** Returns the node with the given identity, after removing what is left of an earlier node. */
- private LocalNode open(String identity) throws IOException {
-  Optional<String> stored = identityFile.read(bytes -> new String(bytes, StandardCharsets.US_ASCII));
-  if (!stored.equals(Optional.of(identity))) {
-   stop(true);
-   identityFile.write(identity.getBytes(StandardCharsets.US_ASCII));
-  }
-  return adopt();
+    private LocalNode open(String identity) throws IOException {
+        Optional<String> stored = identityFile.read(bytes -> new String(bytes, StandardCharsets.US_ASCII));
+        if (!stored.equals(Optional.of(identity))) {
+            stop(true);
+            identityFile.write(identity.getBytes(StandardCharsets.US_ASCII));
+        }
+        return adopt();
     }
 
     private LocalNode adopt() throws IOException {
@@ -280,8 +279,9 @@ public final class KubernetesDriver implements RoleDriver {
                     .anyMatch(other ->
                             spec.node(other.host()).filter(reports::isReachable).isPresent());
             // etcd admits no member while another one is broken, so a broken node must not wait for its replacement.
- boolean working = leaving.role() == NodeRole.WORKER || reports.of(leaving).etcd().hasQuorum();
- if (joining && working && reports.of(leaving).runs("kubelet")) {
+            boolean working = leaving.role() == NodeRole.WORKER
+                    || reports.of(leaving).etcd().hasQuorum();
+            if (joining && working && reports.of(leaving).runs("kubelet")) {
                 throw new IOException("Waiting for the nodes that are joining");
             }
             if (!api.get(path).isMissingNode()) {
@@ -324,6 +324,15 @@ public final class KubernetesDriver implements RoleDriver {
                 .get(Recovery.KEY)
                 .map(Entry::value)
                 .filter(one -> one.cluster().equals(spec.assignment().cluster()));
+    }
+
+    /** Like {@link #active}, but throws {@code USE_THE_LEADER} on a worker. */
+    ActiveNode controlPlane() throws RefusedException {
+        ActiveNode self = active();
+        if (!self.spec().isControlPlane()) {
+            throw new RefusedException(Refusal.USE_THE_LEADER, "This host is a worker. Use a control-plane node");
+        }
+        return self;
     }
 
     /** @throws RefusedException {@code NO_CLUSTER} or {@code STARTING} if this host is not running a node */

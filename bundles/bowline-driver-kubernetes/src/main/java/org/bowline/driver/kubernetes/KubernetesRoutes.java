@@ -24,9 +24,11 @@ public final class KubernetesRoutes implements Routes {
     private record RecoveryRequest(Optional<String> snapshot, Optional<String> confirm) {}
 
     private final Kubernetes kubernetes;
+    private final KubernetesVolumes volumes;
 
     @Activate
-    public KubernetesRoutes(@Reference Kubernetes kubernetes) {
+    public KubernetesRoutes(@Reference Kubernetes kubernetes, @Reference KubernetesVolumes volumes) {
+        this.volumes = volumes;
         this.kubernetes = kubernetes;
     }
 
@@ -66,14 +68,14 @@ public final class KubernetesRoutes implements Routes {
                                 "GET",
                                 "/kubernetes/volumes",
                                 Role.VIEWER,
-                                exchange -> exchange.respond(new ItemList<>(kubernetes.volumes())))
+                                exchange -> exchange.respond(new ItemList<>(volumes.volumes())))
                         .describedAs("Lists the volumes on all linked hosts, including those of deleted clusters.")
-                        .returnsList(Kubernetes.VolumeRow.class),
+                        .returnsList(KubernetesVolumes.VolumeRow.class),
                 Route.of(
                                 "DELETE",
                                 "/kubernetes/volumes/{name}",
                                 Role.DEPLOYER,
-                                exchange -> kubernetes.deleteVolume(
+                                exchange -> volumes.deleteVolume(
                                         exchange.pathParameter("name"),
                                         exchange.query("confirm").orElse(""),
                                         exchange.actor()))

@@ -72,11 +72,16 @@ public final class ClusterController {
                         .toList());
         LoadBalancers.reconcile(api, addresses, reserved);
         List<IOException> failures = new ArrayList<>();
- api.forEach(KubernetesObjects.CLAIMS, claim -> {
-  try { provision(spec, api, claim, lost); } catch (IOException e) { failures.add(e); // one host must not block the volumes of the others
-  }
- });
- if (!failures.isEmpty()) { throw failures.get(0); }
+        api.forEach(KubernetesObjects.CLAIMS, claim -> {
+            try {
+                provision(spec, api, claim, lost);
+            } catch (IOException e) {
+                failures.add(e); // one host must not block the volumes of the others
+            }
+        });
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
     }
 
     /** Ends the watches, because this node no longer acts. Thread-safe. */

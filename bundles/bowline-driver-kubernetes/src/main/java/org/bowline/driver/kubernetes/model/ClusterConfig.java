@@ -18,7 +18,7 @@ import org.bowline.api.cluster.ClusterParameter;
  */
 public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet services, boolean controlPlaneWorkloads) {
     private static final RefusalType INVALID = RefusalType.of(
-            "cluster-parameter-invalid", 400, "A cluster parameter is not valid", "Correct the value and try again.");
+            "parameter-invalid", 400, "A cluster parameter is not valid", "Correct the value and try again.");
 
     private static final String VIRTUAL_IP = "virtual-ip";
     private static final String POD_RANGE = "pod-range";
@@ -63,7 +63,7 @@ public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet serv
                 .orElse("");
     }
 
-    /** @throws RefusedException {@code cluster-parameter-invalid}, naming the parameter */
+    /** @throws RefusedException {@code parameter-invalid}, naming the parameter */
     public static ClusterConfig parse(Map<String, String> values) throws RefusedException {
         Optional<String> virtualIp = Optional.ofNullable(values.get(VIRTUAL_IP)).filter(ip -> !ip.isEmpty());
         if (!virtualIp.map(Subnet::isAddress).orElse(true)) {

@@ -1,12 +1,11 @@
 package org.bowline.driver.kubernetes.model;
 
-import org.bowline.api.DisplayName;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -22,15 +21,15 @@ public record NodeReports(Presence presence) {
      *
      * @param components the state of each daemon, by program name
      * @param etcd the state of the node's etcd member
- * @param problem why the node is not fully working, shortened to fit in presence; empty if it is
- */
+     * @param problem why the node is not fully working, shortened to fit in presence; empty if it is
+     */
     public record Report(Map<String, ComponentState> components, EtcdState etcd, String problem) {
- public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, "");
+        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, "");
 
         public Report {
             components = Map.copyOf(components);
             Objects.requireNonNull(etcd);
- problem = DisplayName.sanitise(problem, 200);
+            problem = DisplayName.sanitise(problem, 200);
         }
 
         public boolean runs(String component) {

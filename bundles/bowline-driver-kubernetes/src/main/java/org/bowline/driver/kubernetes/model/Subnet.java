@@ -52,9 +52,11 @@ public record Subnet(long base, int prefix) {
     }
 
     /** Returns whether a machine in this network can have the address, which excludes the first and the last. */
- public boolean isHostAddress(String address) { return contains(address) && !address.equals(address(0)) && !address.equals(address(size() - 1)); }
+    public boolean isHostAddress(String address) {
+        return contains(address) && !address.equals(address(0)) && !address.equals(address(size() - 1));
+    }
 
- public boolean overlaps(Subnet other) {
+    public boolean overlaps(Subnet other) {
         return base < other.base + other.size() && other.base < base + size();
     }
 

@@ -1,7 +1,5 @@
 package org.bowline.driver.kubernetes.node;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,6 +18,7 @@ import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.Templates;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +32,7 @@ final class Daemon {
     private static final ProcessSpec.Stop STOP = new ProcessSpec.Stop("TERM", Duration.ofSeconds(20), true);
 
     /** A daemon whose dependencies are healthy is restarted after failing its check for this long. */
- private static final Duration HUNG = Duration.ofMinutes(10);
+    private static final Duration HUNG = Duration.ofMinutes(10);
 
     /** Sets what a daemon must not inherit from the agent. */
     private static final String WRAPPER = "umask 022; echo \"$0\" >/proc/self/oom_score_adj; exec \"$@\"";
@@ -44,7 +43,7 @@ final class Daemon {
     private ComponentState state = ComponentState.WAITING;
     private String problem = "";
     private long since = System.nanoTime(); // when it was last healthy, or could not be expected to be
- private @Nullable Probe lastProbe;
+    private @Nullable Probe lastProbe;
 
     /** A health check, which may block for a few seconds. */
     interface Probe {
@@ -101,9 +100,8 @@ final class Daemon {
         if (process.state() != RoleState.State.RUNNING) {
             state = process.state() == RoleState.State.FAILED ? ComponentState.FAILED : ComponentState.STARTING;
             problem = process.reason();
- since = System.nanoTime();
-        } else if (!check(probe)
-                && !name.equals("etcd") && System.nanoTime() - since > HUNG.toNanos()) {
+            since = System.nanoTime();
+        } else if (!check(probe) && !name.equals("etcd") && System.nanoTime() - since > HUNG.toNanos()) {
             LOG.warn("{}; restarting it", problem); // restarting etcd would not give it a quorum
             stop();
         }
@@ -122,12 +120,14 @@ final class Daemon {
     }
 
     /** Keeps the state current in a round that failed before it got to this daemon. */
- void checkAgain() throws IOException {
-  if (lastProbe != null && state != ComponentState.FAILED) { hold(lastProbe); }
- }
+    void checkAgain() throws IOException {
+        if (lastProbe != null && state != ComponentState.FAILED) {
+            hold(lastProbe);
+        }
+    }
 
- private boolean check(Probe probe) throws IOException {
- lastProbe = probe;
+    private boolean check(Probe probe) throws IOException {
+        lastProbe = probe;
         Optional<String> found = probe.problem();
         if (found.isEmpty()) {
             state = ComponentState.RUNNING;

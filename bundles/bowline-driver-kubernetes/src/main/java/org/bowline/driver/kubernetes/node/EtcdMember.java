@@ -83,10 +83,12 @@ final class EtcdMember {
      *
      * @throws NotReadyException until the seed has admitted this node
      */
-    void recover(NodeSpec spec, Recovery recovery, Bundles.Programs programs, EtcdSnapshots snapshots) throws IOException {
+    void recover(NodeSpec spec, Recovery recovery, Bundles.Programs programs, EtcdSnapshots snapshots)
+            throws IOException {
         boolean restores = !recovery.snapshot().isEmpty();
         // A seed that has since been removed and added again has neither, and joins like any other node.
-        boolean seed = recovery.seed().equals(spec.self().host()) && (restores ? Files.exists(snapshots.file(recovery.snapshot())) : hasData());
+        boolean seed = recovery.seed().equals(spec.self().host())
+                && (restores ? Files.exists(snapshots.file(recovery.snapshot())) : hasData());
         if (!seed) {
             String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
             setAside(recovery);
@@ -111,14 +113,16 @@ final class EtcdMember {
         FileTree.delete(data);
     }
 
-    private static void restore(NodeSpec spec, Recovery recovery, Bundles.Programs programs, Path snapshot, Path target) throws IOException {
+    private static void restore(NodeSpec spec, Recovery recovery, Bundles.Programs programs, Path snapshot, Path target)
+            throws IOException {
         String name = spec.self().name();
         String url = spec.etcdPeerUrl(spec.self());
         List<Object> arguments = new ArrayList<>(List.of("snapshot", "restore", snapshot, "--data-dir=" + target));
         arguments.addAll(List.of("--name=" + name, "--initial-cluster=" + name + "=" + url));
         arguments.add("--initial-advertise-peer-urls=" + url);
         arguments.add("--initial-cluster-token=" + recovery.cluster() + recovery.epoch());
-        Path program = programs.directory().resolve(programs.manifest().programs().containsKey("etcdutl") ? "etcdutl" : "etcdctl");
+        Path program = programs.directory()
+                .resolve(programs.manifest().programs().containsKey("etcdutl") ? "etcdutl" : "etcdctl");
         if (HostPrograms.run(program, "snapshot", "restore", "--help").contains("--bump-revision")) {
             arguments.addAll(List.of("--bump-revision", REVISION_BUMP, "--mark-compacted"));
         }
@@ -160,7 +164,7 @@ final class EtcdMember {
                             case LEADER, FOLLOWER, ALARM -> ""; // reads still work after an alarm
                             case LEARNER -> "it is catching up with the other members";
                             case NO_QUORUM -> "it has no quorum";
-                            
+
                             case UNKNOWN -> "it does not respond";
                         })
                 .filter(problem -> !problem.isEmpty());

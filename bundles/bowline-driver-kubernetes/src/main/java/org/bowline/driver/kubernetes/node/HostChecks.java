@@ -112,7 +112,8 @@ public final class HostChecks {
                     .ifPresent(offset -> require(false, CLOCK, "The clock is %s", offset.text()));
         } else if (!planned.replaces().get().equals(planned.content())) {
             checkResources(manifest);
-            UpgradeRules.problem(bundles.read(planned.replaces().get()), manifest, planned.workersFirst(), pending(current))
+            UpgradeRules.problem(
+                            bundles.read(planned.replaces().get()), manifest, planned.workersFirst(), pending(current))
                     .ifPresent(problem -> missing.add(new Reason(Refusal.UPGRADE_REFUSED, problem)));
         }
         if (config.virtualIp().isPresent()
@@ -131,11 +132,15 @@ public final class HostChecks {
     }
 
     /** Returns the roles of the nodes that an unfinished upgrade has not completed. */
- private static List<NodeRole> pending(Optional<Cluster> current) {
-  return current.stream().flatMap(cluster -> cluster.upgrade().steps().stream().flatMap(step -> cluster.node(step.host()).stream())).map(Cluster.Node::role).toList();
- }
+    private static List<NodeRole> pending(Optional<Cluster> current) {
+        return current.stream()
+                .flatMap(cluster ->
+                        cluster.upgrade().steps().stream().flatMap(step -> cluster.node(step.host()).stream()))
+                .map(Cluster.Node::role)
+                .toList();
+    }
 
- private void checkSystem() throws IOException {
+    private void checkSystem() throws IOException {
         String user = System.getProperty("user.name");
         require(isRoot(), NOT_ROOT, "The agent runs as %s", user);
         for (String program : List.of("ip", "nft", "mount", "umount")) {

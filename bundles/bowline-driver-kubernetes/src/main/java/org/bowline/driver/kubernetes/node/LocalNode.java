@@ -129,52 +129,52 @@ public final class LocalNode {
 
     private void publish(NodeSpec spec, String problem) {
         Map<String, ComponentState> states = new TreeMap<>();
-        daemons(spec.self().role()).forEach(name -> states.put(name, daemon(name).state()));
+        daemons(spec.self().role())
+                .forEach(name -> states.put(name, daemon(name).state()));
         reports.publish(new NodeReports.Report(states, etcdState, problem));
     }
 
     private Optional<String> step(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
         Lan lan = network.update(spec);
-            restartAfterClockJump();
-            if (spec.bootstraps()) {
-                credentials.update(spec); // the other nodes are waiting for the keys
-            }
-            Bundles.Programs current = install(spec);
-            runtime.prepare();
-            Map<String, Object> values = NodeConfiguration.write(spec, paths, lan, current.manifest(), registry);
-            boolean containerd = daemon("containerd")
-                    .run(current, values, Templates.render("containerd.toml", values), runtime::problem);
-            credentials.update(spec);
-            JsonClient client = connect(spec);
-            if (spec.isControlPlane() && recovery.filter(member::needs).isPresent()) {
-                stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
- member.recover(spec, recovery.get(), current, snapshots);
-            }
-            Optional<String> noApi = spec.isControlPlane()
-                    ? runControlPlane(spec, current, values)
-                    : client.probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
-            if (Files.exists(PodNetwork.RULES_FLUSHED)) {
-                daemon("kube-proxy").stop();
-                Files.delete(PodNetwork.RULES_FLUSHED);
-            }
-            // After a recovery, the kubelet and kube-proxy must discard what they have cached.
-            String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
-            run(
-                    "kubelet",
-                    containerd && noApi.isEmpty(),
-                    values,
-                    epoch + Templates.render("kubelet.yaml", values),
-                    "http://127.0.0.1:10248/healthz");
-            run("kube-proxy", noApi.isEmpty(), values, epoch, "http://127.0.0.1:10256/livez");
-            Optional<String> problem = noApi.or(() -> firstProblem(DAEMONS));
-            problem = problem.isPresent()
-                    ? problem
-                    : checkNode(spec, current.manifest().version());
-            if (problem.isEmpty()) {
-                bundles.keepOnly(current);
-            }
-            return problem;
-        
+        restartAfterClockJump();
+        if (spec.bootstraps()) {
+            credentials.update(spec); // the other nodes are waiting for the keys
+        }
+        Bundles.Programs current = install(spec);
+        runtime.prepare();
+        Map<String, Object> values = NodeConfiguration.write(spec, paths, lan, current.manifest(), registry);
+        boolean containerd = daemon("containerd")
+                .run(current, values, Templates.render("containerd.toml", values), runtime::problem);
+        credentials.update(spec);
+        JsonClient client = connect(spec);
+        if (spec.isControlPlane() && recovery.filter(member::needs).isPresent()) {
+            stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
+            member.recover(spec, recovery.get(), current, snapshots);
+        }
+        Optional<String> noApi = spec.isControlPlane()
+                ? runControlPlane(spec, current, values)
+                : client.probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
+        if (Files.exists(PodNetwork.RULES_FLUSHED)) {
+            daemon("kube-proxy").stop();
+            Files.delete(PodNetwork.RULES_FLUSHED);
+        }
+        // After a recovery, the kubelet and kube-proxy must discard what they have cached.
+        String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
+        run(
+                "kubelet",
+                containerd && noApi.isEmpty(),
+                values,
+                epoch + Templates.render("kubelet.yaml", values),
+                "http://127.0.0.1:10248/healthz");
+        run("kube-proxy", noApi.isEmpty(), values, epoch, "http://127.0.0.1:10256/livez");
+        Optional<String> problem = noApi.or(() -> firstProblem(DAEMONS));
+        problem = problem.isPresent()
+                ? problem
+                : checkNode(spec, current.manifest().version());
+        if (problem.isEmpty()) {
+            bundles.keepOnly(current);
+        }
+        return problem;
     }
 
     /** Unpacks the desired version. Before an upgrade replaces a working etcd, takes a snapshot. */
@@ -188,10 +188,16 @@ public final class LocalNode {
                 connect(spec);
                 if (etcd().state().hasQuorum()) {
                     int members = spec.controlPlane().size();
- if (members > 2 && 2 * reports.running(spec, "etcd").stream().filter(other -> !other.equals(spec.self())).count() <= members) {
-   throw new NotReadyException("The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
- }
- snapshots.take("before-upgrade");
+                    if (members > 2
+                            && 2
+                                            * reports.running(spec, "etcd").stream()
+                                                    .filter(other -> !other.equals(spec.self()))
+                                                    .count()
+                                    <= members) {
+                        throw new NotReadyException(
+                                "The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
+                    }
+                    snapshots.take("before-upgrade");
                 }
             }
             bundles.activate(current);
@@ -370,7 +376,7 @@ public final class LocalNode {
 
     /** Returns whether this node's etcd has completed the recovery. */
     public boolean hasRecovered(long epoch) {
- return member.isCurrent(epoch);
+        return member.isCurrent(epoch);
     }
 
     private Daemon daemon(String name) {

@@ -1,9 +1,8 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.util.List;
-import org.bowline.api.cluster.NodeRole;
-
 import java.util.Optional;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesManifest;
 
 /** The <a href="https://kubernetes.io/releases/version-skew-policy/">version skew policy</a>, and etcd's equivalent. */
@@ -13,8 +12,9 @@ final class UpgradeRules {
     /**
      * Returns why a node cannot switch between two bundles, or empty if it can.
      *
-     * @param pending the roles of the nodes that an unfinished upgrade has not completed. Such an upgrade can be rolled back
- */
+     * @param pending the roles of the nodes that an unfinished upgrade has not completed. Such an upgrade can be rolled
+     *     back
+     */
     static Optional<String> problem(
             KubernetesManifest from, KubernetesManifest to, boolean workersFirst, List<NodeRole> pending) {
         int step = minor(to.version()) - minor(from.version());
@@ -22,9 +22,13 @@ final class UpgradeRules {
             return Optional.of(
                     "A kubelet must not be newer than the control plane, so the workers cannot be upgraded first");
         }
-        if (step > 0 && !pending.isEmpty()) { return Optional.of("Finish or roll back the previous upgrade first"); }
- // etcd converts its data as soon as all members run the new version.
- return problem("Kubernetes", from.version(), to.version(), !pending.isEmpty()).or(() -> problem("etcd", from.etcdVersion(), to.etcdVersion(), pending.contains(NodeRole.CONTROL_PLANE)));
+        if (step > 0 && !pending.isEmpty()) {
+            return Optional.of("Finish or roll back the previous upgrade first");
+        }
+        // etcd converts its data as soon as all members run the new version.
+        return problem("Kubernetes", from.version(), to.version(), !pending.isEmpty())
+                .or(() -> problem(
+                        "etcd", from.etcdVersion(), to.etcdVersion(), pending.contains(NodeRole.CONTROL_PLANE)));
     }
 
     private static Optional<String> problem(String program, String from, String to, boolean unfinished) {

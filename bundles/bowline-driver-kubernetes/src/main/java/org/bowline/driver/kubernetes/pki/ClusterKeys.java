@@ -4,11 +4,7 @@ import java.io.IOException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
 import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.api.cluster.NodeRole;
-import org.bowline.driver.kubernetes.model.NodeSpec;
-import org.bowline.driver.kubernetes.model.Subnet;
 
 /**
  * The secrets of a cluster. They are created once, and are stored only on control-plane nodes.
@@ -19,7 +15,8 @@ import org.bowline.driver.kubernetes.model.Subnet;
 public record ClusterKeys(
         CertificateAuthority ca,
         CertificateAuthority etcdCa,
-        CertificateAuthority frontProxyCa, CertificateAuthority kubeletCa,
+        CertificateAuthority frontProxyCa,
+        CertificateAuthority kubeletCa,
         byte[] serviceAccountKey,
         byte[] serviceAccountPublicKey,
         byte[] encryptionKey) {
@@ -36,22 +33,23 @@ public record ClusterKeys(
         return new ClusterKeys(
                 CertificateAuthority.create("kubernetes"),
                 CertificateAuthority.create("etcd-ca"),
-                CertificateAuthority.create("front-proxy-ca"), CertificateAuthority.create("kubelet-ca"),
+                CertificateAuthority.create("front-proxy-ca"),
+                CertificateAuthority.create("kubelet-ca"),
                 serviceAccounts.getPrivate().getEncoded(),
                 serviceAccounts.getPublic().getEncoded(),
                 encryptionKey);
     }
 
     /**
- * Issues a node's certificates. Hosts report their own addresses, so the server certificate comes from a separate
- * authority, which only API servers trust. Otherwise, a worker could get a certificate to pose as an API server.
- */
- public NodeCertificates issue(Peer node, byte[] publicKey) throws IOException {
- String host = HOST_GROUP + node.host();
+     * Issues a node's certificates. Hosts report their own addresses, so the server certificate comes from a separate
+     * authority, which only API servers trust. Otherwise, a worker could get a certificate to pose as an API server.
+     */
+    public NodeCertificates issue(Peer node, byte[] publicKey) throws IOException {
+        String host = HOST_GROUP + node.host();
         return new NodeCertificates(
                 ca.pem(),
                 ca.issue(publicKey, "system:node:" + node.name(), List.of("system:nodes", host), List.of()),
- kubeletCa.issue(publicKey, node.name(), List.of(), List.of(node.address())),
+                kubeletCa.issue(publicKey, node.name(), List.of(), List.of(node.address())),
                 ca.issue(publicKey, "system:kube-proxy", List.of(host), List.of()));
     }
 }

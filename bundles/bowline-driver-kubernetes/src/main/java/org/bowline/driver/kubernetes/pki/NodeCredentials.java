@@ -95,7 +95,7 @@ public final class NodeCredentials {
             certificates = controlPlane.call(spec, Operation.SIGN, request, ClusterKeys.NodeCertificates.class);
         }
         NodePaths.writeConfig("ca.crt", certificates.ca());
- NodePaths.writeConfig("kubelet-server.crt", certificates.kubeletServer());
+        NodePaths.writeConfig("kubelet-server.crt", certificates.kubeletServer());
         writeClient(spec, "kubelet", spec.localApi(), certificates.ca(), certificates.kubelet());
         writeClient(spec, "kube-proxy", spec.localApi(), certificates.ca(), certificates.proxy());
         NodePaths.writeConfig("issued-for", addresses);
@@ -135,19 +135,27 @@ public final class NodeCredentials {
                 "kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"));
         List<String> etcdNames = List.of("127.0.0.1", spec.config().gateway(spec.self()));
         Map<String, String> files = Map.of(
-                "ca.key", Pem.text(PRIVATE_KEY, ca.key()),
-                "kube-apiserver.crt", ca.issue(publicKey, "kube-apiserver", List.of(), apiNames),
-                "kubelet-ca.crt", keys.kubeletCa().pem(),
-"etcd-ca.crt", keys.etcdCa().pem(),
-                "etcd.crt", keys.etcdCa().issue(publicKey, spec.self().name(), List.of(), etcdNames),
-                "front-proxy-ca.crt", keys.frontProxyCa().pem(),
-                "front-proxy.crt", keys.frontProxyCa().issue(publicKey, "front-proxy-client", List.of(), List.of()),
-                "service-account.key", Pem.text(PRIVATE_KEY, keys.serviceAccountKey()),
-                "service-account.pub", Pem.text(PUBLIC_KEY, keys.serviceAccountPublicKey()),
+                "ca.key",
+                Pem.text(PRIVATE_KEY, ca.key()),
+                "kube-apiserver.crt",
+                ca.issue(publicKey, "kube-apiserver", List.of(), apiNames),
+                "kubelet-ca.crt",
+                keys.kubeletCa().pem(),
+                "etcd-ca.crt",
+                keys.etcdCa().pem(),
+                "etcd.crt",
+                keys.etcdCa().issue(publicKey, spec.self().name(), List.of(), etcdNames),
+                "front-proxy-ca.crt",
+                keys.frontProxyCa().pem(),
+                "front-proxy.crt",
+                keys.frontProxyCa().issue(publicKey, "front-proxy-client", List.of(), List.of()),
+                "service-account.key",
+                Pem.text(PRIVATE_KEY, keys.serviceAccountKey()),
+                "service-account.pub",
+                Pem.text(PUBLIC_KEY, keys.serviceAccountPublicKey()),
                 "encryption.yaml",
-                        Templates.render(
-                                "encryption.yaml",
-                                Map.of("key", Base64.getEncoder().encodeToString(keys.encryptionKey()))));
+                Templates.render(
+                        "encryption.yaml", Map.of("key", Base64.getEncoder().encodeToString(keys.encryptionKey()))));
         for (Map.Entry<String, String> file : files.entrySet()) {
             NodePaths.writeConfig(file.getKey(), file.getValue());
         }

@@ -15,7 +15,8 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.driver.kubernetes.Kubernetes;
 import org.bowline.driver.kubernetes.Kubernetes.Kubeconfig;
-import org.bowline.driver.kubernetes.Kubernetes.VolumeRow;
+import org.bowline.driver.kubernetes.KubernetesVolumes;
+import org.bowline.driver.kubernetes.KubernetesVolumes.VolumeRow;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
@@ -218,7 +219,7 @@ public final class KubernetesCommands {
                     .column("host", VolumeRow::hostName)
                     .column("size", row -> CommandOutput.size(row.bytes()))
                     .column("state", VolumeRow::state);
-            print(out, table, service(Kubernetes.class).volumes(), "There are no volumes.");
+            print(out, table, service(KubernetesVolumes.class).volumes(), "There are no volumes.");
             return OK;
         }
     }
@@ -245,7 +246,7 @@ public final class KubernetesCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "volume");
-            Kubernetes kubernetes = service(Kubernetes.class);
+            KubernetesVolumes kubernetes = service(KubernetesVolumes.class);
             VolumeRow volume = kubernetes.volumes().stream()
                     .filter(one -> one.name().equals(name))
                     .findFirst()

@@ -1,7 +1,5 @@
 package org.bowline.driver.kubernetes.status;
 
-import org.bowline.driver.kubernetes.model.EtcdState;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
@@ -22,6 +20,7 @@ import org.bowline.driver.kubernetes.client.JsonClient;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.node.LocalNode;
@@ -36,9 +35,10 @@ public final class StatusReader {
     /** The kubelet renews its lease every 10 s, and clocks may differ by 30 s. */
     private static final Duration STALE = Duration.ofSeconds(50);
 
-    private static final Set<ComponentState> ALIVE = Set.of(ComponentState.STARTING, ComponentState.RUNNING, ComponentState.UNHEALTHY);
+    private static final Set<ComponentState> ALIVE =
+            Set.of(ComponentState.STARTING, ComponentState.RUNNING, ComponentState.UNHEALTHY);
 
-private final NodeSpec spec;
+    private final NodeSpec spec;
     private final NodeReports reports;
     private final GroupView group;
     private final List<Peer> lost;
@@ -76,14 +76,20 @@ private final NodeSpec spec;
         spec.nodes().stream()
                 .filter(node -> !reports.isReachable(node))
                 .forEach(node -> problems.add(unreachable(node, volumes)));
-        long alive = spec.controlPlane().stream().map(node -> reports.of(node).components().getOrDefault("etcd", ComponentState.UNKNOWN)).filter(ALIVE::contains).count();
- boolean quorumLost = apiDown.isPresent() && alive > 0 && 2 * alive <= spec.controlPlane().size()
+        long alive = spec.controlPlane().stream()
+                .map(node -> reports.of(node).components().getOrDefault("etcd", ComponentState.UNKNOWN))
+                .filter(ALIVE::contains)
+                .count();
+        boolean quorumLost = apiDown.isPresent()
+                && alive > 0
+                && 2 * alive <= spec.controlPlane().size()
                 && spec.controlPlane().stream()
                         .noneMatch(node -> reports.of(node).etcd().hasQuorum());
         if (quorumLost) {
             problems.add(
                     new Problem(
-                            "etcd has no quorum: only %d of its %d members can be reached".formatted(alive, spec.controlPlane().size()),
+                            "etcd has no quorum: only %d of its %d members can be reached"
+                                    .formatted(alive, spec.controlPlane().size()),
                             "Bring the hosts back. If they are lost for good, use Recover, or run kubernetes:recover, on a remaining control-plane node."));
         }
         List<Node> nodes = spec.nodes().stream().map(this::node).toList();
@@ -211,14 +217,18 @@ private final NodeSpec spec;
                 .filter(one -> one.state() != ComponentState.RUNNING)
                 .findFirst();
         String problem = reports.of(spec.node(node.host()).orElseThrow()).problem();
- if (broken.isPresent() || !problem.isEmpty()) {
-  problems.add(new Problem(node.hostName() + ": " + (problem.isEmpty() ? "The node has not started" : problem),
-    "If it does not recover, read the log: cluster:logs --component %s %s".formatted(broken.map(Component::name).orElse("kubelet"), node.hostName())));
-  return;
- }
- if (node.etcd() == EtcdState.ALARM) {
-  problems.add(new Problem("etcd on " + node.hostName() + " has raised an alarm and refuses changes", "Its database is usually full. Restore a snapshot, or see the maintenance guide of etcd."));
- }
+        if (broken.isPresent() || !problem.isEmpty()) {
+            problems.add(new Problem(
+                    node.hostName() + ": " + (problem.isEmpty() ? "The node has not started" : problem),
+                    "If it does not recover, read the log: cluster:logs --component %s %s"
+                            .formatted(broken.map(Component::name).orElse("kubelet"), node.hostName())));
+            return;
+        }
+        if (node.etcd() == EtcdState.ALARM) {
+            problems.add(new Problem(
+                    "etcd on " + node.hostName() + " has raised an alarm and refuses changes",
+                    "Its database is usually full. Restore a snapshot, or see the maintenance guide of etcd."));
+        }
         JsonNode object = objects.getOrDefault(node.name(), MissingNode.getInstance());
         if (apiWorks && !node.condition().equals("Ready")) {
             problems.add(new Problem(

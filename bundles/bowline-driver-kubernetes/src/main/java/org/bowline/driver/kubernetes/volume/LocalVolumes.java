@@ -69,8 +69,14 @@ record LocalVolumes(Path root) {
     List<Volume> list() throws IOException {
         List<Volume> volumes = new ArrayList<>();
         for (Path directory : Files.isReadable(root) ? FileTree.children(root) : List.<Path>of()) {
-            if (Files.exists(directory.resolve(DESCRIPTION))) {
-                Volume stored = Json.read(Files.readAllBytes(directory.resolve(DESCRIPTION)), Volume.class);
+            if (NAME.matcher(directory.getFileName().toString()).matches()
+                    && Files.exists(directory.resolve(DESCRIPTION))) {
+                // A damaged description must not hide the data from a plan.
+                Volume stored = Json.parse(
+                                Files.readString(directory.resolve(DESCRIPTION), StandardCharsets.ISO_8859_1),
+                                Volume.class)
+                        .orElseGet(
+                                () -> new Volume(directory.getFileName().toString(), "unknown/unknown", "unknown", 0));
                 long bytes = new BigDecimal(size(directory.resolve("data")))
                         .round(new MathContext(2, RoundingMode.UP))
                         .longValue();

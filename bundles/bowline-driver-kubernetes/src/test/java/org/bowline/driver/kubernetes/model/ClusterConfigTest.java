@@ -54,6 +54,6 @@ class ClusterConfigTest {
                 .hasMessageContaining(value)
                 .isInstanceOfSatisfying(
                         RefusedException.class,
-                        e -> assertThat(e.refusal().code()).isEqualTo("cluster-parameter-invalid"));
+                        e -> assertThat(e.refusal().code()).isEqualTo("parameter-invalid"));
     }
 }

@@ -31,10 +31,15 @@ class PodNetworkTest {
     }
 
     @Test
-    void aNodeOutsideTheSubnetGetsNoRoute() throws Exception {
-        String routes = PodNetwork.routes(TestNodes.spec(SECOND), new Lan("eth0", Subnet.of("192.0.2.2", 31), 1500));
+    void onlyAHostAddressInTheSubnetGetsARoute() throws Exception {
+        Lan small = new Lan("eth0", Subnet.of("192.0.2.0", 30), 1500);
 
-        assertThat(routes).contains("via 192.0.2.3").doesNotContain("via 192.0.2.1");
+        // 192.0.2.3 is the broadcast address, which the kernel rejects as a gateway.
+        assertThat(PodNetwork.routes(TestNodes.spec(FIRST), small))
+                .contains("via 192.0.2.2")
+                .doesNotContain("via 192.0.2.3");
+        Lan other = new Lan("eth0", Subnet.of("198.51.100.0", 24), 1500);
+        assertThat(PodNetwork.routes(TestNodes.spec(FIRST), other)).doesNotContain("via");
     }
 
     @Test

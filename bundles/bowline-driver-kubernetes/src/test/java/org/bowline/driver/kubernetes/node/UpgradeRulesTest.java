@@ -2,7 +2,9 @@ package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Collectors;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesManifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,18 +34,24 @@ class UpgradeRulesTest {
         "1.33.4, 3.5.9, false, false, false",
         "1.34.3, 3.4.0, false, false, false",
         "1.33.4, 3.5.9, false, true, true",
+        "1.33.4, 3.4.0, false, true, false",
+        "1.35.0, 3.5.9, false, true, false",
         "1.32.0, 3.5.9, false, true, false"
     })
     void theVersionSkewPolicyIsEnforced(
             String version, String etcd, boolean workersFirst, boolean unfinished, boolean allowed) {
-        assertThat(UpgradeRules.problem(bundle("1.34.3", "3.5.9"), bundle(version, etcd), workersFirst, unfinished)
+        assertThat(UpgradeRules.problem(
+                                bundle("1.34.3", "3.5.9"),
+                                bundle(version, etcd),
+                                workersFirst,
+                                unfinished ? List.of(NodeRole.WORKER) : List.of())
                         .isEmpty())
                 .isEqualTo(allowed);
     }
 
     @Test
     void aSkippedVersionIsNamed() {
-        assertThat(UpgradeRules.problem(bundle("1.33.4", "3.5.9"), bundle("1.35.0", "3.5.9"), false, false)
+        assertThat(UpgradeRules.problem(bundle("1.33.4", "3.5.9"), bundle("1.35.0", "3.5.9"), false, List.of())
                         .orElseThrow())
                 .contains("1.34");
     }
