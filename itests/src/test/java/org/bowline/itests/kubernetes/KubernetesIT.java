@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
+import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Rest;
 import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,7 +141,8 @@ class KubernetesIT extends KubernetesScenario {
             String line = forward.inputReader().readLine();
             assertThat(line).startsWith("Forwarding from 127.0.0.1:");
             int port = Integer.parseInt(line.split("[: ]")[3]);
-            eventually(() -> assertThat(RequestLoad.get("127.0.0.1", port)).startsWith("hello-"));
+            assertThat(ExternalProgram.run("curl", "-sS", "--noproxy", "*", "127.0.0.1:" + port))
+                    .startsWith("hello-");
         } finally {
             forward.destroy();
         }

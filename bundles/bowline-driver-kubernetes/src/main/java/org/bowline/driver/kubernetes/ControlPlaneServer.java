@@ -70,7 +70,8 @@ public final class ControlPlaneServer implements ProtocolHandler {
         if (!self.node().hasRecovered(request.argument().asLong())) {
             throw new IOException("etcd is being recovered");
         }
-        if (!self.node().etcd().state().hasQuorum()) {
+        // A request to an etcd that is still starting would hang, and the client would not try the next node.
+        if (!self.controlPlane().reports().of(self.spec().self()).etcd().hasQuorum()) {
             throw new IOException("etcd has no quorum");
         }
         return self.node().etcd();

@@ -26,7 +26,7 @@ public record Etcd(JsonClient client) {
     public EtcdState state() {
         JsonNode status;
         try {
-            status = client.post("/v3/maintenance/status", Map.of());
+            status = client.query("/v3/maintenance/status");
         } catch (IOException e) {
             return EtcdState.UNKNOWN;
         }
@@ -45,7 +45,7 @@ public record Etcd(JsonClient client) {
 
     public List<Member> members() throws IOException {
         List<Member> members = new ArrayList<>();
-        for (JsonNode one : client.post("/v3/cluster/member/list", Map.of()).path("members")) {
+        for (JsonNode one : client.query("/v3/cluster/member/list").path("members")) {
             members.add(new Member(
                     one.path("ID").asText(),
                     one.path("name").asText(),

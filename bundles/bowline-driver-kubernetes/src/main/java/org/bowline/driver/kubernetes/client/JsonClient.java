@@ -23,6 +23,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.KeyManagerFactory;
@@ -136,6 +137,11 @@ public final class JsonClient {
     public JsonNode post(String path, Object body) throws IOException {
         return parse(
                 send(request(path).header("Content-Type", "application/json").POST(json(body))), 409);
+    }
+
+    /** Posts an empty request to etcd, and waits only as long as {@link #probe}. */
+    public JsonNode query(String path) throws IOException {
+        return parse(send(request(path).timeout(PROBE_TIMEOUT).POST(json(Map.of()))), 0);
     }
 
     /** Applies a strategic merge patch. Has no effect if the object does not exist. */

@@ -15,6 +15,7 @@ import org.bowline.base.json.Json;
 public record NodeReports(Presence presence) {
     private static final String KEY = "kubernetes";
     private static final String VIRTUAL_IP = "virtual-ip";
+    private static final int MAX_PROBLEM = 200; // characters
 
     /**
      * The state of one node.
@@ -29,7 +30,7 @@ public record NodeReports(Presence presence) {
         public Report {
             components = Map.copyOf(components);
             Objects.requireNonNull(etcd);
-            problem = DisplayName.sanitise(problem, 200);
+            problem = problem.isEmpty() ? "" : DisplayName.sanitise(problem, MAX_PROBLEM);
         }
 
         public boolean runs(String component) {
