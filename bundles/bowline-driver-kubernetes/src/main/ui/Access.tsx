@@ -100,7 +100,9 @@ function DownloadDialog({ text, onClose }: { text: string; onClose: () => void }
   return (
     <Dialog title="Save your kubeconfig" onClose={onClose}>
       <Notice kind="warn">Save the file now, and keep it secret. Bowline does not store it.</Notice>
-      <pre>kubectl --kubeconfig kubeconfig.yaml get nodes</pre>
+      <p>
+        To use it, set <code>KUBECONFIG</code> to its path.
+      </p>
       <div class="head-actions">
         <Button kind="primary" icon="download" onClick={download}>
           Download

@@ -77,7 +77,7 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
     </>
   );
   return (
-    <Card title="Kubernetes" class="kubernetes-status" actions={actions}>
+    <Card title="Kubernetes" actions={actions}>
       {forming && <Notice kind="info">The nodes are starting. {failed && sentence(failed.detail)}</Notice>}
       {!forming && <ProblemNotice problem={failed} />}
       {!status && !failed && <Loading text="Reading the status" />}
@@ -133,7 +133,7 @@ function NodeRow({ node, shade }: { node: Node; shade: Shade }) {
   const [etcdTone, etcdText] = ETCD[node.etcd];
   return (
     <tr>
-      <th scope="row">
+      <th scope="row" style={{ minWidth: '16ch' }}>
         {node.name}
         {node.name !== node.hostName && <p class="hint">on {node.hostName}</p>}
       </th>
@@ -146,7 +146,7 @@ function NodeRow({ node, shade }: { node: Node; shade: Shade }) {
         {node.role === 'worker' ? 'Not a member' : <Chip tone={shade(etcdTone)} text={etcdText} />}
       </td>
       <td data-label="Components">
-        <div class="kubernetes-components">
+        <div style={{ display: 'flex', flexWrap: 'wrap' }}>
           {node.components.map(({ name, state }) => (
             <DialogButton
               key={name}

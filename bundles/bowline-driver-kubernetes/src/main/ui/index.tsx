@@ -4,7 +4,6 @@ import { isForming, useKubernetes } from './cluster';
 import { SnapshotsCard } from './Recovery';
 import { StatusCard, Summary } from './Status';
 import { RemainingVolumes, VolumesCard } from './Volumes';
-import './index.css';
 
 function ClusterCards() {
   const { cluster, role } = useKubernetes();
