@@ -1,0 +1,110 @@
+package org.bowline.itests.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.bowline.itests.Agent;
+import org.bowline.itests.AgentFiles;
+import org.bowline.itests.Site;
+import org.bowline.itests.TestAgents;
+import org.bowline.itests.kubernetes.Inputs;
+import org.bowline.itests.kubernetes.KubernetesSite;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs Kubernetes from the browser, on one host that is set up as Docker would leave it: with another containerd and a
+ * FORWARD policy of DROP. It needs root, and must run alone because it adds a network interface.
+ */
+class KubernetesUiLongIT {
+    private static final String PASSWORD = "a long enough password";
+    private static final String CLAIM = """
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata:
+              name: notes
+              annotations: {volume.kubernetes.io/selected-node: edge-1}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+            """;
+
+    @Test
+    void aClusterIsCreatedUsedRestartedAndDeleted(@TempDir Path files) throws Exception {
+        try (KubernetesSite site = new KubernetesSite(TestAgents.home())) {
+            Agent host = site.startHost("edge-1", AgentFiles.hash(PASSWORD));
+            site.on(host, "iptables -P FORWARD DROP; setsid containerd </dev/null >/dev/null 2>&1 &");
+            host.awaitReady();
+            site.upload(Inputs.bundle(Inputs.VERSION));
+            site.upload(Inputs.busybox());
+            try (Chromium chromium = new Chromium()) {
+                LocalUi ui = chromium.signedIn(host, "/cluster", PASSWORD);
+                create(site, ui);
+                use(site, ui, files);
+                restart(site, host, ui);
+                delete(site, host, ui);
+            }
+        }
+    }
+
+    private static void create(KubernetesSite site, LocalUi ui) throws IOException {
+        ui.press("Create cluster");
+        ui.see("Kubernetes " + Inputs.VERSION);
+        ui.press("Next");
+        ui.press("Next");
+        ui.type("Virtual IP", site.lab().address(1));
+        ui.see("is already in use");
+        ui.look("kubernetes-plan-refused");
+        ui.type("Virtual IP", site.virtualIp());
+        ui.seeNo("is already in use");
+        ui.look("kubernetes-plan");
+        ui.press("Create");
+        site.awaitSettled();
+    }
+
+    private static void use(KubernetesSite site, LocalUi ui, Path files) throws IOException {
+        ui.press("Create kubeconfig");
+        ui.type("Name", "browser");
+        ui.press("Confirm");
+        ui.checkAndDismiss("kubernetes-kubeconfig", "Save your kubeconfig");
+        site.fetchKubeconfig();
+        site.installHello(2);
+        site.kubectl(
+                "apply",
+                "-f",
+                Files.writeString(files.resolve("claim.yaml"), CLAIM).toString());
+        ui.see("default/hello", "2 of 2 ready", "default/notes", "Healthy");
+        ui.look("kubernetes-running");
+        ui.lookNarrow("kubernetes-running");
+        ui.press("containerd: running. Show its log on edge-1");
+        ui.checkAndDismiss("kubernetes-log", "level=info");
+    }
+
+    private static void restart(KubernetesSite site, Agent host, LocalUi ui) throws IOException {
+        String etcd = site.on(host, "pgrep -x etcd");
+        ui.choose("edge-1", "Restart");
+        ui.press("Confirm");
+        await().atMost(Site.TIMEOUT)
+                .until(() -> !site.on(host, "pgrep -x etcd || true").equals(etcd));
+        site.awaitSettled();
+        site.kubectl("wait", "pods", "--all", "--for=condition=Ready", "--timeout=300s");
+    }
+
+    private static void delete(KubernetesSite site, Agent host, LocalUi ui) throws IOException {
+        ui.press("Delete");
+        ui.see("Volume default/notes");
+        ui.look("kubernetes-delete");
+        ui.press("Confirm");
+        await().atMost(Site.TIMEOUT).until(() -> Files.notExists(host.base().resolve("data/kubernetes/node")));
+        ui.press("Delete the volume of default/notes on edge-1");
+        ui.type("Type “default/notes” to confirm", "default/notes");
+        ui.look("kubernetes-volume-delete");
+        ui.press("Confirm");
+        ui.seeNo("default/notes");
+
+        assertThat(site.on(host, "ls /var/lib/bowline-volumes")).isEmpty();
+        assertThat(site.on(host, "iptables -S FORWARD").lines()).containsExactly("-P FORWARD DROP");
+        assertThat(site.on(host, "ctr version")).contains("Server:");
+    }
+}
