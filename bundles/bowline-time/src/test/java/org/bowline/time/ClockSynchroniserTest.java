@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hosts are named by one letter. Their clocks stand still, and are given in ms relative to the correct time. */
+/** Hosts are named by one letter. Their clocks are frozen, and are given in ms relative to the correct time. */
 class ClockSynchroniserTest {
     private static final Instant NOW = Instant.parse("2026-06-01T00:00:00Z");
     private static final long YEARS = 3 * 365 * 86_400_000L;
