@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.felix.http.jetty.ConnectorFactory;
+import java.util.stream.Stream;
 import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
@@ -87,6 +88,8 @@ public final class JettyTuning implements ConnectorFactory {
 
     @Override
     public Connector createConnector(Server server) {
+        // Felix's connector is already serving, and keeps serving its open connections while it is being replaced.
+        Stream.of(server.getConnectors()).forEach(JettyTuning::acceptAnyHostName);
         server.setErrorHandler(new ProblemPages());
         for (Connector connector : server.getConnectors()) {
             if (connector instanceof ServerConnector old
@@ -105,8 +108,7 @@ public final class JettyTuning implements ConnectorFactory {
                     started(secure.getSslContextFactory());
                 }
                 if (factory instanceof HttpConfiguration.ConnectionFactory http) {
-                    Optional.ofNullable(http.getHttpConfiguration().getCustomizer(SecureRequestCustomizer.class))
-                            .ifPresent(check -> check.setSniHostCheck(false));
+                    
                     http.getHttpConfiguration().addCustomizer(cap);
                 }
             }
@@ -115,6 +117,12 @@ public final class JettyTuning implements ConnectorFactory {
             pool.setMinThreads(MIN_THREADS);
         }
         return new UnboundConnector(server);
+    }
+
+    private static void acceptAnyHostName(Connector connector) {
+        Optional.ofNullable(connector.getConnectionFactory(HttpConnectionFactory.class))
+                .map(http -> http.getHttpConfiguration().getCustomizer(SecureRequestCustomizer.class))
+                .ifPresent(check -> check.setSniHostCheck(false));
     }
 
     /**
