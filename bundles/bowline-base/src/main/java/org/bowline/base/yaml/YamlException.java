@@ -9,7 +9,7 @@ public final class YamlException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     /** @param line the zero-based line number */
-    YamlException(long line, String problem) {
+    public YamlException(long line, String problem) {
         super("line " + (line + 1) + ": " + problem);
     }
 
