@@ -1,0 +1,7 @@
+/** The extension points for site-wide health checks and support bundles. */
+@NullMarked
+@Version("1.0.0")
+package org.bowline.spi.monitoring;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.versioning.Version;
