@@ -42,6 +42,7 @@
     <module>bowline-power</module>
     <module>bowline-time</module>
     <module>bowline-join-tokens</module>
+    <module>bowline-applications</module>
   </modules>
 
   <!-- For a module with src/main/ui or docs; see docs/ui-extensions.md. -->

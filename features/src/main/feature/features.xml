@@ -29,6 +29,7 @@
     <feature version="${project.version}">bowline-local-ui</feature>
     <feature version="${project.version}">bowline-shell</feature>
     <feature version="${project.version}">bowline-registry</feature>
+    <feature version="${project.version}">bowline-applications</feature>
   </feature>
 
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
@@ -165,6 +166,12 @@
   <feature name="bowline-power" version="${project.version}" description="Reboots and shuts down hosts">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-power/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-applications" version="${project.version}" description="Installs applications with Helm">
+    <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
+    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
+    <bundle>mvn:org.bowline/bowline-applications/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-time" version="${project.version}" description="Serves the leaders' time to the group">

@@ -30,7 +30,7 @@ class ArchitectureTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     /** Matches a package exported by bowline-api or by a module itself. The capturing group names the owning module. */
-    private static final Pattern API = Pattern.compile("org\\.bowline\\.(?:api\\.(\\w+).*|(\\w+)\\.api)");
+    private static final Pattern API = Pattern.compile("org\\.bowline\\.(?:api\\.(\\w+).*|(\\w+)(?:\\.\\w+)?\\.api)");
 
     private static final int MAX_FILE_LINES = 400;
 
@@ -49,6 +49,7 @@ class ArchitectureTest {
             Map.entry("cluster", 6),
             Map.entry("update", 6),
             Map.entry("driver", 8),
+            Map.entry("applications", 9),
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
             Map.entry("power", 7),

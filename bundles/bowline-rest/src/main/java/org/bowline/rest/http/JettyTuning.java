@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import org.apache.felix.http.jetty.ConnectorFactory;
 import java.util.stream.Stream;
+import org.apache.felix.http.jetty.ConnectorFactory;
 import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
@@ -108,7 +108,7 @@ public final class JettyTuning implements ConnectorFactory {
                     started(secure.getSslContextFactory());
                 }
                 if (factory instanceof HttpConfiguration.ConnectionFactory http) {
-                    
+
                     http.getHttpConfiguration().addCustomizer(cap);
                 }
             }

@@ -1,0 +1,92 @@
+package org.bowline.applications.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The state of an application, as of the last few seconds.
+ *
+ * @param id identifies the application in paths and commands: its name, or {@code NAME@NAMESPACE} if that is ambiguous
+ * @param chart the chart's name
+ * @param version the chart version; empty if the application is not installed
+ * @param revision the current Helm revision, or 0 if the application is not installed
+ * @param ready the number of ready pods
+ * @param desired the number of pods that should be running
+ * @param problems why the application is not healthy, root cause first
+ * @param operation the id of the running operation under {@code /operations}; empty if there is none
+ * @param activity a description of that operation, such as "Upgrading to 1.2.0"
+ * @param lastFailure why the most recent operation failed; empty if it succeeded
+ * @param links the URLs of the application's Services
+ */
+public record ApplicationStatus(
+        String id,
+        String name,
+        String namespace,
+        String chart,
+        String version,
+        String appVersion,
+        int revision,
+        Health health,
+        int ready,
+        int desired,
+        List<Problem> problems,
+        String operation,
+        String activity,
+        String lastFailure,
+        List<Link> links,
+        List<Workload> workloads,
+        List<Pod> pods,
+        List<Volume> volumes) {
+
+    /** Whether the application is serving. */
+    public enum Health {
+        @JsonProperty("healthy")
+        HEALTHY,
+        /** Every workload has a ready pod, but some pods are not ready. */
+        @JsonProperty("degraded")
+        DEGRADED,
+        /** At least one workload has no ready pod. */
+        @JsonProperty("down")
+        DOWN,
+        /** The Kubernetes API is unavailable. */
+        @JsonProperty("unknown")
+        UNKNOWN,
+        /** The application is being installed or uninstalled. */
+        @JsonProperty("pending")
+        PENDING,
+        /** The installation failed, or the application was uninstalled and its volumes were kept. */
+        @JsonProperty("not-installed")
+        NOT_INSTALLED
+    }
+
+    /** A cause and its fix. */
+    public record Problem(String reason, String fix) {}
+
+    /** @param service the Service's name and port, such as {@code web:80} */
+    public record Link(String service, String url) {}
+
+    /** A Deployment, StatefulSet or DaemonSet. */
+    public record Workload(String kind, String namespace, String name, int ready, int desired) {}
+
+    /**
+     * A pod of the application.
+     *
+     * @param hostName the host that runs the pod; empty if it is not scheduled
+     * @param status as in {@code kubectl get pods}, such as {@code Running} or {@code CrashLoopBackOff}, or
+     *     {@code Unknown} if the host is unreachable
+     * @param containers the names of its containers, followed by those of its init containers
+     */
+    public record Pod(
+            String namespace,
+            String name,
+            String hostName,
+            String status,
+            boolean ready,
+            int restarts,
+            Instant createdAt,
+            List<String> containers) {}
+
+    /** @param claim the name of the volume's PersistentVolumeClaim, without the namespace */
+    public record Volume(String claim, String hostName, long bytes) {}
+}
