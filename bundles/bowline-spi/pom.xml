@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-spi</artifactId>
   <name>Bowline :: spi</name>
-  <description>The interfaces that a module implements to add routes, events, metrics and commands.</description>
+  <description>The interfaces that a module implements to add routes, events, metrics, site checks and commands.</description>
 
   <dependencies>
     <dependency>

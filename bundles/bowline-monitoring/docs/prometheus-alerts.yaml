@@ -18,10 +18,15 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "No leader can reach {{ $labels.host }}."}
       - alert: BowlineHostUnhealthy
-        expr: bowline_health_check_ok == 0
+        expr: bowline_health_check_ok{check!="site"} == 0
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The check {{ $labels.check }} is failing on {{ $labels.instance }}."}
+      - alert: BowlineSiteOutage
+        expr: bowline_health_check_ok{check="site"} == 0 and on (instance) bowline_raft_is_leader == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} reports an outage. See its Overview page."}
       - alert: BowlineLeaderLost
         expr: bowline_raft_leader_lost_seconds > 60
         for: 0m

@@ -44,6 +44,7 @@ export type {
   SetAsideRow as AsideRow,
   SetupView as Setup,
   SiteCertificateView as ServedCertificate,
+  SiteCheckProblem as SiteProblem,
   SyncRow,
   TokenView as Token,
   Unpacked,

@@ -58,7 +58,7 @@ const SETTLE_MS = 1000; // the delay before checking for a new Local UI
 const events: Record<string, number> = {};
 
 /** The subscribed topics. Browsers deliver an event only if a listener is registered for its name. */
-const followed = new Set(Object.keys(SUBJECTS).concat(ASIDE, 'ui'));
+const followed = new Set(Object.keys(SUBJECTS).concat(ASIDE, 'ui', 'site-problems'));
 
 let stream: EventSource | null = null;
 let retry: ReturnType<typeof setTimeout> | undefined;

@@ -10,6 +10,7 @@ import type {
   Link,
   Problem,
   Session,
+  SiteProblem,
 } from './api';
 import type { Clusters } from './cluster';
 import type { Setting } from './config';
@@ -133,6 +134,10 @@ export const nameOf = (state: State, id: string) =>
 
 /** The installed modules that have a UI or documentation; undefined until the agent has listed them. */
 export const uiModules = (state: State) => (state.topics.ui as Items<UiModuleView> | undefined)?.items;
+
+/** The problems that no single host is responsible for, with outages first. */
+export const siteProblems = (state: State) =>
+  (state.topics['site-problems'] as Items<SiteProblem> | undefined)?.items ?? [];
 
 /** The documentation pages of all modules, sorted by title. */
 export const documents = (state: State) =>

@@ -1,17 +1,17 @@
 import { leads } from '../cluster';
 import { valuesOf } from '../config';
-import { bytes, clock, many } from '../format';
+import { bytes, clock, many, sentence } from '../format';
 import { hostNow } from '../http';
 import { Button } from '../parts/Button';
 import { Chip } from '../parts/Chip';
 import { Icon, type IconName } from '../parts/Icon';
 import { Link } from '../parts/Link';
 import { PageHead } from '../parts/PageHead';
-import { leaderOf, self, groupRole, useNow, useStore, write, type State } from '../store';
+import { leaderOf, self, groupRole, siteProblems, useNow, useStore, write, type State } from '../store';
 import { GroupAdminPrompt } from './access/Users';
 import { ClusterTile } from './ClusterTile';
 import { ResourceTable } from './hosts/Resources';
-import { nextStep, synced } from './nextStep';
+import { nextStep, synced, type Step } from './nextStep';
 import { Tile } from './Tile';
 import { Topology } from './Topology';
 
@@ -20,10 +20,22 @@ const TONES: Partial<Record<IconName, string>> = { warn: 'alarm', check: 'all-cl
 export function Overview() {
   useNow(5000);
   const state = useStore();
+  const step = nextStep(state);
+  const problems = siteProblems(state);
   return (
     <>
       <PageHead title="Overview" />
-      <NextStep state={state} />
+      {(step.icon === 'warn' || problems.length === 0) && (
+        <StepCard label="Next step" tone={TONES[step.icon] ?? 'advice'} step={step} />
+      )}
+      {problems.map(({ subject, reason, fix, page, outage }) => (
+        <StepCard
+          key={subject}
+          label={subject}
+          tone={outage ? 'alarm' : 'caution'}
+          step={{ icon: outage ? 'alert' : 'warn', title: sentence(reason), text: fix, path: page, action: 'Details' }}
+        />
+      ))}
       <GroupAdminPrompt />
       <News lines={state.news} />
       <div class="tiles">
@@ -54,10 +66,9 @@ function News({ lines }: { lines: string[] }) {
   );
 }
 
-function NextStep({ state }: { state: State }) {
-  const step = nextStep(state);
+function StepCard({ label, tone, step }: { label: string; tone: string; step: Step }) {
   return (
-    <section class={`card next-step ${TONES[step.icon] ?? 'advice'}`} aria-label="Next step">
+    <section class={`card next-step ${tone}`} aria-label={label}>
       <span class="emblem">
         <Icon name={step.icon} />
       </span>

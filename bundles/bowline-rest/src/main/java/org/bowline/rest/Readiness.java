@@ -6,6 +6,7 @@ import org.bowline.api.StartupProblem;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.group.Group;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
@@ -20,7 +21,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = {Readiness.class, Routes.class})
 @RoutePaths("/health")
 public final class Readiness implements Routes {
-    private record Health(boolean ready, String reason) {}
+    /** @param outage whether a site check reports an outage. It has no details, because anyone can read it */
+    private record Health(boolean ready, String reason, boolean outage) {}
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -41,17 +43,32 @@ public final class Readiness implements Routes {
     @Nullable
     volatile Supplier<?> installer;
 
+    @Reference(
+            target = "(" + SiteCheck.COMBINED + "=true)",
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile SiteCheck site;
+
     @Override
     public List<Route> routes() {
-        return List.of(
-                Route.of("GET", "/health", Role.ANYONE, exchange -> exchange.respond(new Health(ready(), reason())))
-                        .describedAs("Shows whether the agent is ready.")
-                        .returns(Health.class));
+        return List.of(Route.of(
+                        "GET",
+                        "/health",
+                        Role.ANYONE,
+                        exchange -> exchange.respond(new Health(ready(), reason(), outage())))
+                .describedAs("Shows whether the agent is ready, and whether the site has an outage.")
+                .returns(Health.class));
     }
 
     /** Returns whether this host is ready to link and to store content. */
     boolean ready() {
         return group != null && pairing != null && catalog != null;
+    }
+
+    private boolean outage() {
+        SiteCheck check = site;
+        return check != null && check.problems().stream().anyMatch(SiteCheck.Problem::outage);
     }
 
     /** Returns a human-readable reason why this host is not ready, or an empty string if it is ready. */

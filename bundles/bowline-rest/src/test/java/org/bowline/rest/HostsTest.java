@@ -14,6 +14,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
+import org.bowline.spi.monitoring.SiteCheck;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,17 @@ class HostsTest {
         assertThat(TestApi.json(api.get("viewer", "/hosts")).path("ready").asBoolean(true))
                 .isFalse();
         assertThat(api.send(api.to("/health")).body())
-                .isEqualTo("{\"ready\":false,\"reason\":\"The agent is starting\"}");
+                .isEqualTo("{\"ready\":false,\"reason\":\"The agent is starting\",\"outage\":false}");
+    }
+
+    @Test
+    void anOutageIsReportedWithoutDetailsAndDoesNotAffectReadiness() throws Exception {
+        api.modules.site = () -> List.of(new SiteCheck.Problem("application/shop", "Down", "Fix it", "/shop", true));
+
+        var health = api.send(api.to("/health"));
+
+        assertThat(health.statusCode()).isEqualTo(200);
+        assertThat(health.body()).isEqualTo("{\"ready\":true,\"reason\":\"\",\"outage\":true}");
     }
 
     @Test

@@ -24,7 +24,18 @@ import java.util.concurrent.TimeUnit;
  */
 final class FakeState {
     static final List<String> SUBJECTS = List.of(
-            "hosts", "leader", "link", "content", "sync", "aside", "updates", "cluster", "config", "ui", "greeting");
+            "hosts",
+            "leader",
+            "link",
+            "content",
+            "sync",
+            "aside",
+            "updates",
+            "cluster",
+            "config",
+            "ui",
+            "site-problems",
+            "greeting");
 
     /** Receives events in their wire format. */
     interface Sink {

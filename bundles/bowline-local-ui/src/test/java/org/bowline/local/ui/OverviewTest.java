@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OverviewTest extends PageTest {
@@ -80,6 +81,33 @@ class OverviewTest extends PageTest {
 
         browser.seeNo("needs attention");
         assertThat(browser.attribute("[aria-label='Next step']", "class")).doesNotContain("alarm");
+    }
+
+    @Test
+    void siteProblemsReplaceTheAllClear() throws Exception {
+        agent.state.set("follower");
+        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        hosts.path("items").forEach(host -> ((ObjectNode) host.path("health")).put("state", "healthy"));
+        agent.state.put("hosts", hosts);
+        browser.open("/").see("No action is needed");
+
+        ObjectNode problems = hosts.objectNode();
+        for (String name : List.of("shop", "wiki")) {
+            problems.withArrayProperty("items")
+                    .addObject()
+                    .put("subject", name)
+                    .put("reason", "The " + name + " has a problem")
+                    .put("fix", "Repair the " + name)
+                    .put("page", "/applications/" + name)
+                    .put("outage", name.equals("shop"));
+        }
+        agent.state.put("site-problems", problems);
+
+        browser.see("The shop has a problem", "Repair the shop", "The wiki has a problem");
+        assertThat(browser.text()).doesNotContain("No action is needed");
+        assertThat(browser.attribute("[aria-label='shop']", "class")).contains("alarm");
+        assertThat(browser.attribute("[aria-label='wiki']", "class")).contains("caution");
+        assertThat(browser.attribute("[aria-label='shop'] a", "href")).isEqualTo("/applications/shop");
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * A problem that needs an operator's attention, or its resolution.
  *
  * @param kind the type of problem, such as {@code host-unreachable}
- * @param subject the id of a host, a rollout or a group
+ * @param subject the id of a host, a rollout or a group, or the subject of an outage
  * @param status {@code firing} or {@code resolved}
  * @param summary a one-line description, which is repeated when the alert is resolved
  * @param detail the reason, which may come from another host

@@ -10,6 +10,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdatesView;
+import org.bowline.spi.monitoring.SiteCheck;
 
 /**
  * The problems that currently need attention.
@@ -21,23 +22,29 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
 
     private static final String UNREACHABLE = "host-unreachable";
     private static final String ROLLOUT = "rollout-failed";
+    private static final String OUTAGE = "site-outage";
 
     /** Returns the conditions as seen by a leader. Each argument is empty while its module is unavailable. */
-    static AlertConditions ofLeader(Optional<List<HostRow>> hosts, Optional<UpdatesView> updates) {
+    static AlertConditions ofLeader(
+            Optional<List<HostRow>> hosts, Optional<UpdatesView> updates, Optional<List<SiteCheck.Problem>> site) {
         List<Alert> firing = new ArrayList<>();
         hosts.orElse(List.of()).forEach(row -> firing.addAll(ofHost(row)));
         updates.flatMap(UpdatesView::rollout)
                 .flatMap(AlertConditions::ofRollout)
                 .ifPresent(firing::add);
+        site.orElse(List.of()).stream()
+                .filter(SiteCheck.Problem::outage)
+                .forEach(outage -> firing.add(Alert.firing(
+                        OUTAGE, outage.subject(), "Outage of " + outage.subject(), outage.reason(), outage.fix())));
         Set<String> unreachable = firing.stream()
                 .filter(alert -> alert.kind().equals(UNREACHABLE))
                 .map(Alert::subject)
                 .collect(Collectors.toSet());
-        return new AlertConditions(
-                firing,
-                alert -> alert.kind().equals(ROLLOUT)
-                        ? updates.isEmpty()
-                        : hosts.isEmpty() || unreachable.contains(alert.subject()));
+        return new AlertConditions(firing, alert -> switch (alert.kind()) {
+            case ROLLOUT -> updates.isEmpty();
+            case OUTAGE -> site.isEmpty();
+            default -> hosts.isEmpty() || unreachable.contains(alert.subject());
+        });
     }
 
     private static List<Alert> ofHost(HostRow row) {

@@ -20,6 +20,7 @@ import org.bowline.api.settings.Settings;
 import org.bowline.api.update.Updates;
 import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.monitoring.health.SiteProblems;
 import org.bowline.spi.rest.ItemList;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
@@ -82,6 +83,10 @@ public final class Alerts implements Routes {
     @Nullable
     volatile Updates updates;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile SiteProblems site;
+
     private final boolean runsCommands;
     private final Group group;
     private final Settings settings;
@@ -138,7 +143,8 @@ public final class Alerts implements Routes {
     private AlertConditions conditions() {
         return AlertConditions.ofLeader(
                 Optional.ofNullable(pairing).map(Pairing::hosts),
-                Optional.ofNullable(updates).map(Updates::view));
+                Optional.ofNullable(updates).map(Updates::view),
+                Optional.ofNullable(site).flatMap(SiteProblems::current));
     }
 
     private List<AlertReceiver> receivers() throws RefusedException {

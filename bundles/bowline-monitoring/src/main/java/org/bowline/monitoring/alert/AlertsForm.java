@@ -17,8 +17,8 @@ public final class AlertsForm implements SettingsForm {
     @ObjectClassDefinition(
             id = PID,
             name = "Alerts",
-            description = "Sends alerts about unreachable or unhealthy hosts, failed syncs and rollouts, and the"
-                    + " loss of the leader. Send a test alert from the Diagnostics page.")
+            description = "Sends alerts about outages, unreachable or unhealthy hosts, failed syncs and rollouts, and"
+                    + " the loss of the leader. Send a test alert from the Diagnostics page.")
     @interface Config {
         @AttributeDefinition(
                 name = "Webhook",

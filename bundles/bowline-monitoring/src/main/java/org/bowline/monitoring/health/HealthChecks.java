@@ -1,5 +1,6 @@
 package org.bowline.monitoring.health;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.peers.HealthCheck;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -18,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the health checks that determine whether this host is shown as "Healthy" in the table of linked hosts.
- * Thread-safe. Calls block until the checks finish, but never wait for other hosts.
+ * Runs the health checks that determine whether this host is shown as "Healthy" in the table of linked hosts, and the
+ * check for outages of the site. Thread-safe. Calls block until the checks finish, but never wait for other hosts.
  */
 @Component(service = HealthChecks.class)
 public final class HealthChecks {
@@ -46,6 +48,10 @@ public final class HealthChecks {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<HealthCheck> checks = List.of();
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile SiteProblems site;
+
     /**
      * Runs the selected checks and returns their results, sorted by name.
      *
@@ -55,7 +61,11 @@ public final class HealthChecks {
      *     unavailable module is not assumed to be healthy
      */
     public List<CheckResult> run(String tags) throws RefusedException {
-        List<HealthCheck> all = checks;
+        List<HealthCheck> all = new ArrayList<>(checks);
+        Optional.ofNullable(site)
+                .flatMap(SiteProblems::current)
+                .map(SiteHealth::new)
+                .ifPresent(all::add);
         List<String> selectors = Stream.of(tags.split(",")).map(String::strip).toList();
         List<String> included = selectors.stream()
                 .filter(tag -> !tag.isEmpty() && !tag.startsWith("-"))

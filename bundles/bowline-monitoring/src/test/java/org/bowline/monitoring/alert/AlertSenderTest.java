@@ -22,6 +22,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdatesView;
+import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
@@ -48,6 +49,7 @@ class AlertSenderTest {
     private int attempts;
     private Optional<List<HostRow>> hosts = Optional.of(List.of());
     private Optional<RolloutView> rollout = Optional.empty();
+    private Optional<List<SiteCheck.Problem>> site = Optional.empty();
 
     private final class Machine implements AlertReceiver {
         final HostId id;
@@ -105,7 +107,7 @@ class AlertSenderTest {
         for (int i = 0; i < seconds; i++) {
             nanos += TimeUnit.SECONDS.toNanos(1);
             running.forEach(machine -> machine.sender.round(
-                    List.of(machine), DELAY, () -> AlertConditions.ofLeader(hosts, Optional.of(updates))));
+                    List.of(machine), DELAY, () -> AlertConditions.ofLeader(hosts, Optional.of(updates), site)));
         }
         return received.stream()
                 .map(message -> message.host() + ": " + message.text())
@@ -175,6 +177,41 @@ class AlertSenderTest {
         assertThat(after(20)).isEmpty();
         secondIs("healthy", "synced");
         assertThat(after(20)).containsExactly("b: Resolved: c is unreachable");
+    }
+
+    private void shopIs(String reason, boolean outage) {
+        site = Optional.of(List.of(new SiteCheck.Problem("application/shop", reason, "", "/shop", outage)));
+    }
+
+    @Test
+    void aPersistentOutageRaisesOneAlertEvenIfItsReasonChanges() {
+        shopIs("restarting", true);
+        assertThat(after(8)).isEmpty();
+        shopIs("one replica is missing", false);
+        assertThat(after(30)).isEmpty();
+
+        shopIs("starting", true);
+        assertThat(after(8)).isEmpty();
+        shopIs("c is unreachable", true);
+        assertThat(after(8)).containsExactly("a: Outage of application/shop: c is unreachable");
+        shopIs("crashing", true);
+        assertThat(after(30)).isEmpty();
+        site = Optional.empty();
+        assertThat(after(30)).isEmpty();
+        site = Optional.of(List.of());
+        assertThat(after(30)).containsExactly("a: Resolved: Outage of application/shop");
+    }
+
+    @Test
+    void theNextLeaderReportsAnOutageCausedByTheLossOfTheSender() throws IOException {
+        leader.group.setDesiredVoters(Set.of(leader.id, first.id, second.id));
+        after(5);
+
+        leader.group.setOffline(true);
+        running.remove(leader);
+        shopIs("a is unreachable", true);
+
+        assertThat(after(100)).singleElement().asString().matches("[bc]: Outage of application/shop: a is unreachable");
     }
 
     @Test

@@ -5,11 +5,18 @@ import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * Reports problems of the site that no single host is responsible for, such as an application that is down. A module
- * registers this as a service. The problems appear on the Overview, in {@code /health} and in alerts, but do not make a
- * host unhealthy.
+ * registers this as a service. All problems appear on the Overview, and outages also appear in {@code /health} and in
+ * alerts. They never make a host unhealthy.
+ *
+ * <p>Checks run every two seconds on each voter (control-plane node), and all voters should report the same problems. A
+ * check that throws counts as an outage. An alert is resolved when its outage is no longer reported, so report an
+ * outage while the state is unknown, including during startup. While no check is registered, alerts are not resolved.
  */
 @ConsumerType
 public interface SiteCheck {
+    /** The service property of the check that returns the latest results of all other checks. Do not set it. */
+    String COMBINED = "bowline.combined";
+
     /** Returns the current problems, most important first. Called from any thread, and must not block. */
     List<Problem> problems();
 
