@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.bowline.itests.release.AgentFeatures;
 import org.bowline.itests.release.JarCopy;
 import org.bowline.itests.release.ReleaseSite;
@@ -180,23 +181,31 @@ class PluginSlowIT {
                 "1.0.0",
                 """
                 import java.nio.file.*;
+                import java.util.List;
+                import org.bowline.spi.monitoring.*;
                 import org.osgi.framework.*;
                 public class Reader implements BundleActivator {
                     public void start(BundleContext context) throws Exception {
                         Path file = Path.of(context.getProperty("karaf.log"), "motto");
                         Files.writeString(file, com.example.motto.Motto.text());
+                        var down = new SiteCheck.Problem("motto/main", "The motto is down", "Fix it.", "/", true);
+                        context.registerService(SiteCheck.class, (SiteCheck) () -> List.of(down), null);
+                        SupportSource source = sink -> sink.add("motto/log", "down");
+                        context.registerService(SupportSource.class, source, null);
                     }
                     public void stop(BundleContext context) {}
                 }
                 """,
                 Map.of(
                         "Bundle-Activator", "com.example.reader.Reader",
-                        "Import-Package", "org.osgi.framework,com.example.motto;version=\"[1,2)\""));
+                        "Import-Package",
+                                "org.osgi.framework,org.bowline.spi.monitoring,com.example.motto;version=\"[1,2)\""));
         assertThat(rollouts.refusal(rollouts.upload(site.releases().plugin("early", consumer))))
                 .isEqualTo("release-unfit");
 
         deploy("--name", "motto", provider.toString(), consumer.toString());
         assertThat(seen).hasContent("1.0.0");
+        assertItsOutageIsReported(); // the outage continues during the following rollouts
         assertThat(Shell.run(a, "", "update:remove", "com.example.motto", "-y").errors())
                 .contains("com.example.reader");
 
@@ -223,6 +232,26 @@ class PluginSlowIT {
         run("update:remove motto --wait 600 -y".split(" "));
         assertThat(site.versionMismatch("com.example.motto", "")).isEmpty();
         assertThat(List.of(a.pid(), b.pid())).isEqualTo(pids);
+    }
+
+    private static void assertItsOutageIsReported() throws Exception {
+        for (Agent agent : List.of(a, b)) {
+            Rest anonymous = new Rest(agent.url(), "");
+            await().atMost(Site.TIMEOUT)
+                    .until(() -> anonymous.get("/health").path("outage").asBoolean());
+            assertThat(agent.rest().get("/site-problems").findValuesAsText("subject"))
+                    .containsExactly("motto/main");
+            assertThat(agent.rest()
+                            .send("GET", "/health/checks?tags=site", BodyPublishers.noBody())
+                            .status())
+                    .isEqualTo(503);
+        }
+        assertThat(Site.row(a, "alpha").at("/health/state").asText()).isEqualTo("healthy");
+        Path archive = files.resolve("support.zip");
+        run("diag:support", "-y", "-o", archive.toString());
+        try (ZipFile zip = new ZipFile(archive.toFile())) {
+            assertThat(zip.getEntry("bowline-support/motto/log")).isNotNull();
+        }
     }
 
     /** A plug-in whose exported class returns the version. */

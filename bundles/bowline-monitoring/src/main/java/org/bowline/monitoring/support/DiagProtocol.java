@@ -43,7 +43,7 @@ final class DiagProtocol {
             problem = UntrustedText.wellFormed(problem.substring(0, Math.min(problem.length(), MAX_PROBLEM)));
         }
 
-        private static String plain(String text) {
+        static String plain(String text) {
             return CONTROLS.matcher(UntrustedText.wellFormed(text)).replaceAll("");
         }
     }

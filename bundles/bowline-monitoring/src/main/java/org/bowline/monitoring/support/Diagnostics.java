@@ -28,9 +28,12 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.thread.ThreadPools;
+import org.bowline.spi.monitoring.SupportSource;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
  * Reads the logs and state of hosts. Each host masks its secrets before responding. A leader can query any host, but a
@@ -46,6 +49,11 @@ public final class Diagnostics {
     private static final String PRIVACY = "Private keys, passwords and their hashes, tokens, the setup code and secret"
             + " settings are removed, and no content is included. Host names, user names, content names"
             + " and IP addresses are included.";
+    private static final String MODULE_FILES = " Modules on this host also add their own files, such as the logs and"
+            + " events of applications. These files may contain application data, so review them before sharing.";
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<SupportSource> sources = List.of();
 
     private final Group group;
     private final Peers peers;
@@ -144,7 +152,7 @@ public final class Diagnostics {
         return plan(view, hosts(view, host));
     }
 
-    private static SupportPlan plan(GroupView view, Map<Boolean, List<HostId>> hosts) {
+    private SupportPlan plan(GroupView view, Map<Boolean, List<HostId>> hosts) {
         return new SupportPlan(
                 hosts.get(true).stream().map(view::name).toList(),
                 hosts.get(false).stream()
@@ -153,11 +161,12 @@ public final class Diagnostics {
                 Stream.of(SupportFile.values())
                         .map(file -> new SupportPlan.Part(file.file, file.content))
                         .toList(),
-                PRIVACY);
+                sources.isEmpty() ? PRIVACY : PRIVACY + MODULE_FILES);
     }
 
     /**
-     * Streams a support bundle in zip format, adding files as the hosts respond. Waits up to 10 s for each file.
+     * Streams a support bundle in zip format, adding files as the hosts respond. Waits up to 10 s for each file, and
+     * for the {@link SupportSource} services on this host.
      *
      * @param host the host to include, or empty for all hosts
      * @param zip the destination, which the caller must close
@@ -180,6 +189,7 @@ public final class Diagnostics {
         try (SupportArchive archive = new SupportArchive(zip)) {
             List<Future<?>> pending = new ArrayList<>();
             hosts.get(true).forEach(one -> pending.add(threads.submit(() -> collect(view, one, archive))));
+            sources.forEach(new ModuleFiles(archive)::collect);
             for (Future<?> one : pending) {
                 one.get();
             }

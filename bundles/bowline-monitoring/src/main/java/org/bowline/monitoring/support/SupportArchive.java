@@ -43,7 +43,8 @@ final class SupportArchive implements Closeable {
         add(folder + "/" + file.file, text);
     }
 
-    private synchronized void add(String path, String text) throws IOException {
+    /** Adds a file under a path that the caller has validated. */
+    synchronized void add(String path, String text) throws IOException {
         zip.putNextEntry(new ZipEntry(ROOT + path));
         zip.write(text.getBytes(StandardCharsets.UTF_8));
         zip.closeEntry();

@@ -186,6 +186,55 @@ class DiagnosticsTest {
     }
 
     @Test
+    void moduleFilesAreValidatedMaskedAndCut() throws IOException {
+        String planWithout = leader.diagnostics.plan(Optional.empty()).privacy();
+        leader.diagnostics.sources = List.of(
+                sink -> {
+                    sink.add("shop/web.log", "password=hunter2 ok");
+                    sink.add("shop/web.log", "again");
+                    sink.add("shop/../../escape", "");
+                    sink.add("/etc/absolute", "");
+                    sink.add("README.txt", "");
+                    throw new IOException("no API, token=hunter2");
+                },
+                sink -> sink.add("wiki/big.log", "old" + " ".repeat(ModuleFiles.MAX_FILE_LENGTH - 3) + "new"));
+
+        Map<String, String> files = bundleOfAll();
+
+        assertThat(files.keySet())
+                .filteredOn(path -> !path.matches("(alpha|beta)/.*"))
+                .containsExactly("README.txt", "shop/web.log", "wiki/big.log");
+        assertThat(files.get("shop/web.log")).isEqualTo("password=(hidden) ok");
+        assertThat(files.get("wiki/big.log").replace(" ", "")).isEqualTo("(cut)\nnew");
+        assertThat(files.get("README.txt"))
+                .contains("shop/web.log", "escape", "absolute", "no API")
+                .doesNotContain("hunter2");
+        assertThat(leader.diagnostics.plan(Optional.empty()).privacy()).isNotEqualTo(planWithout);
+    }
+
+    @Test
+    void moduleFilesBeyondTheLimitAreListedAsMissing() throws IOException {
+        leader.diagnostics.sources = List.of(sink -> {
+            for (int i = 1; i <= ModuleFiles.MAX_FILES + 1; i++) {
+                sink.add("shop/" + i, "");
+            }
+        });
+
+        Map<String, String> files = bundleOfAll();
+
+        assertThat(files).containsKey("shop/1000").doesNotContainKey("shop/1001");
+        assertThat(files.get("README.txt")).contains("shop/1001");
+    }
+
+    @Test
+    void secretSlicesAreNotIncluded() throws IOException {
+        leader.group.commit(
+                Commit.of(ANN, leader.group.slice("shop-secrets", String.class).put("db", "hunter2")));
+
+        assertThat(bundleOfAll().values()).noneMatch(text -> text.contains("hunter2"));
+    }
+
+    @Test
     void anArchiveThatCannotBeWrittenFails() throws IOException {
         OutputStream closed = OutputStream.nullOutputStream();
         closed.close();

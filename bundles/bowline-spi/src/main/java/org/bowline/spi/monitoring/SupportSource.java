@@ -17,9 +17,12 @@ public interface SupportSource {
     @ProviderType
     interface Sink {
         /**
-         * Adds a text file, which must not contain secrets.
+         * Adds a text file, which must not contain secrets. Only the last 1 Mi characters are kept. If the path is
+         * invalid or already used, or the modules have added 1000 files or 32 Mi characters, the file is skipped and
+         * the bundle lists it as missing.
          *
-         * @param path a relative path that starts with a directory named after the module
+         * @param path a relative path that starts with a directory named after the module. Its segments consist of
+         *     ASCII letters, digits, {@code _}, {@code -} and {@code .}, and do not start with a dot
          */
         void add(String path, String text) throws IOException;
     }
