@@ -119,6 +119,7 @@
   <feature name="bowline-content" version="${project.version}" description="The content store and its sync">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <bundle dependency="true">mvn:com.github.luben/zstd-jni/${version.zstd}</bundle>
+    <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-content/${project.version}</bundle>
   </feature>
 

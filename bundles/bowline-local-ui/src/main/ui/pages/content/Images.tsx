@@ -11,7 +11,8 @@ const SHOWN = 3; // the number of image names shown per row
 /** Shows the first few image names of a content item, as a button that opens the full list. */
 export function ImageNames({ item }: { item: ContentItem }) {
   const [open, setOpen] = useState(false);
-  if (item.images.length === 0) return item.note ? <small class="image-note">{item.note}</small> : null;
+  const note = item.note ? <small class="image-note">{item.note}</small> : null;
+  if (item.images.length === 0) return note;
   const names = item.images.flatMap(({ names, digest }) =>
     names.length > 0 ? names : [shortDigest(digest)],
   );
@@ -21,6 +22,7 @@ export function ImageNames({ item }: { item: ContentItem }) {
       <button type="button" class="image-names" aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {names.slice(0, SHOWN).join(', ') + more}
       </button>
+      {note}
       {open && <ImagesDialog item={item} onClose={() => setOpen(false)} />}
     </>
   );

@@ -89,8 +89,9 @@ class ImageLayoutsTest extends ContentSiteFixture {
         Map<String, byte[]> files = archive.layout("images/");
         CatalogItem other = upload("other.tar", tar("components/app.tar", files));
         files.put("zarf.yaml", new byte[1]);
+        assertRefused(Refusal.IMAGE_INVALID, () -> upload("damaged.tar", tar("components/app.tar", files)));
 
-        CatalogItem item = upload("zarf-package.tar.zst", Zstd.compress(tar("components/app.tar", files)));
+        CatalogItem item = upload("zarf-package.tar.zst", Zstd.compress(tar("checksums.txt", files)));
 
         assertThat(item.images()).flatMap(Image::names).containsExactly("ghcr.io/team/app:1");
         assertThat(other.images()).flatMap(Image::names).containsExactly("localhost/other:latest");

@@ -22,13 +22,18 @@ record Repository(String name, String path, List<CatalogItem> archives) {
 
     /**
      * Finds the repository that a request refers to. Podman is configured to put the original registry into the path,
-     * containerd sends it as {@code ns}, and Docker uses a mirror only for docker.io images.
+     * containerd sends it as {@code ns}, and Docker uses a mirror only for docker.io images. The path
+     * {@code charts/NAME} is also short for {@code bowline.local/charts/NAME}.
      *
      * @throws RegistryException {@code NAME_UNKNOWN}
      */
     static Repository find(Images images, String path, Optional<String> namespace) throws RegistryException {
-        List<String> meant =
-                namespace.map(registry -> List.of(registry + "/" + path)).orElse(List.of(path, Image.fullName(path)));
+        List<String> meant = namespace
+                .map(registry -> List.of(registry + "/" + path))
+                .orElse(
+                        path.startsWith("charts/")
+                                ? List.of(Image.fullName(path), "bowline.local/" + path)
+                                : List.of(path, Image.fullName(path)));
         List<CatalogItem> all = images.archives();
         for (String name : meant) {
             Repository repository = new Repository(name, asPath(name), List.of());

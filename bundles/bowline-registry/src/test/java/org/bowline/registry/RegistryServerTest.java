@@ -97,6 +97,17 @@ class RegistryServerTest {
     }
 
     @Test
+    void aChartIsAlsoFoundUnderItsShortPath() throws Exception {
+        images.addImage(List.of("bowline.local/charts/web:1"));
+
+        assertThat(get("/v2/bowline.local/charts/web/manifests/1").statusCode()).isEqualTo(200);
+        assertThat(pages("/v2/charts/web/tags/list", "tags"))
+                .map(JsonNode::toString)
+                .containsExactly("[\"1\"]");
+        assertThat(get("/v2/charts/web/manifests/1?ns=quay.io").statusCode()).isEqualTo(404);
+    }
+
+    @Test
     void theCatalogListsEachRepositoryOnceUnderAPathThatCanBePulled() throws Exception {
         images.addImage(List.of("quay.io/app:1", "quay.io/app:2", "Hub:5000/db:1"));
         images.addImage(List.of("Example.org/web:1", "example.org/web:2"));

@@ -21,10 +21,10 @@ import org.bowline.api.identity.HostId;
  * @param addedOn the host that received the upload
  * @param addedAt the upload time, according to that host's clock
  * @param otherNames additional names for the same content, in upload order
- * @param images the images in the item, if it is an image archive
+ * @param images the images in the item, if it is an image archive or a Helm chart
  * @param precedence the priority of an image archive; if two archives contain the same tag, the higher value wins
- * @param note why the item is treated as a plain file even though it looks like an image archive or a provider; usually
- *     empty
+ * @param note why the item is treated as a plain file even though it looks like an image archive or a provider, or why
+ *     a chart is not served; usually empty
  */
 public record CatalogItem(
         Digest digest,

@@ -5,16 +5,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -32,6 +38,11 @@ final class ArchiveFiles {
     /** The maximum path length in characters. Files with longer paths are ignored. */
     static final int MAX_PATH = 512;
 
+    /** The file that identifies a Zarf package. */
+    static final String ZARF = "zarf.yaml";
+
+    private static final Pattern ZARF_COMPONENT = Pattern.compile("components/[^/]+\\.tar");
+    private static final Pattern ZARF_CHART = Pattern.compile("[^/]{1,200}/charts/[^/]{1,200}\\.tgz");
     private static final int MAX_MEMBERS = 50_000;
     private static final int MAX_PATHS = 4_000_000; // total characters; a blob path is 77 characters long
     private static final int MAX_JSON = 4 << 20; // bytes; the limit in the OCI Distribution Specification
@@ -50,7 +61,20 @@ final class ArchiveFiles {
      * @param size the size in bytes
      * @param magic the first four bytes, big-endian; 0 if the file is shorter
      */
-    record File(String path, long offset, long size, int magic) {}
+    record File(String path, long offset, long size, int magic) {
+
+        File(String path, long offset, long size, byte[] head) {
+            this(
+                    path,
+                    offset,
+                    size,
+                    head.length < Integer.BYTES ? 0 : ByteBuffer.wrap(head).getInt());
+        }
+
+        byte[] head() {
+            return ByteBuffer.allocate(Integer.BYTES).putInt(magic).array();
+        }
+    }
 
     private final String name;
     private final ImageArchive.Source source;
@@ -58,6 +82,7 @@ final class ArchiveFiles {
     private final SortedSet<String> lists = new TreeSet<>();
     private final Map<File, Digest> hashed = new HashMap<>();
     private final Map<File, byte[]> cached = new HashMap<>();
+    private final List<File> charts = new ArrayList<>();
     private int cachedBytes;
     private int seeks;
     private long jsonBytes;
@@ -65,12 +90,47 @@ final class ArchiveFiles {
     private int references;
     private int nameBytes;
 
-    /** @param name the name of the archive, for error messages */
+    /**
+     * Indexes an archive. A compressed file is a single Helm chart, because other archives are stored decompressed.
+     *
+     * @param name the name of the archive, for error messages
+     */
     ArchiveFiles(String name, long size, ImageArchive.Source source) throws IOException {
         this.name = name;
         this.source = source;
-        try (InputStream in = new LimitedInput(source.open(0), size)) {
+        try (PushbackInputStream in = new PushbackInputStream(new LimitedInput(source.open(0), size), Integer.BYTES)) {
+            byte[] head = in.readNBytes(Integer.BYTES);
+            if (OuterCompression.isCompressed(head)) {
+                charts.add(new File(name, 0, size, head));
+                return;
+            }
+            in.unread(head);
             index(new TarReader(in, this::invalid));
+        }
+        if (files.containsKey(ZARF)) {
+            for (File file : new LinkedHashSet<>(new TreeMap<>(files).values())) { // links share a File
+                if (ZARF_COMPONENT.matcher(file.path()).matches()) {
+                    indexComponent(file);
+                }
+            }
+        }
+    }
+
+    /** Finds the charts in a component of a Zarf package, which is an uncompressed tar archive. */
+    private void indexComponent(File component) throws IOException {
+        try (InputStream in = open(component)) {
+            TarReader tar = new TarReader(in, problem -> invalid(shown(component), problem));
+            for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
+                TarReader.Entry entry = next.get();
+                if (entry.type() == TarReader.Type.FILE
+                        && ZARF_CHART.matcher(entry.path()).matches()) {
+                    if (charts.size() == Image.MAX_PER_ARCHIVE) {
+                        throw invalid("has more than " + Image.MAX_PER_ARCHIVE + " charts");
+                    }
+                    byte[] head = tar.content().readNBytes(Integer.BYTES);
+                    charts.add(new File(entry.path(), component.offset() + entry.offset(), entry.size(), head));
+                }
+            }
         }
     }
 
@@ -108,8 +168,7 @@ final class ArchiveFiles {
 
     private void add(String path, TarReader.Entry entry, InputStream content) throws IOException {
         byte[] head = content.readNBytes((int) Math.min(entry.size(), MAX_CACHED_FILE));
-        int magic = head.length < Integer.BYTES ? 0 : ByteBuffer.wrap(head).getInt();
-        File file = new File(path, entry.offset(), entry.size(), magic);
+        File file = new File(path, entry.offset(), entry.size(), head);
         files.put(path, file);
         if (head.length == file.size() && head.length > 0 && head[0] == '{' && cachedBytes < MAX_CACHED) {
             cached.put(file, head);
@@ -146,6 +205,11 @@ final class ArchiveFiles {
      */
     SortedSet<String> lists() {
         return lists;
+    }
+
+    /** Returns the packaged Helm charts, in the same order on every host. */
+    List<File> charts() {
+        return charts;
     }
 
     static RefusedException invalid(String name, String problem) {
@@ -187,7 +251,7 @@ final class ArchiveFiles {
     }
 
     /** Opens a file. The caller closes the stream. */
-    private InputStream open(File file) throws IOException {
+    InputStream open(File file) throws IOException {
         byte[] bytes = cached.get(file);
         if (bytes != null) {
             return new ByteArrayInputStream(bytes);

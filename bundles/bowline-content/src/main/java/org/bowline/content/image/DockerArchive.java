@@ -2,7 +2,6 @@ package org.bowline.content.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,6 @@ record DockerArchive(ArchiveFiles files) {
     static final String LIST = "manifest.json";
 
     private static final String LAYER = "application/vnd.oci.image.layer.v1.tar";
-    private static final String DESCRIPTOR = "{\"mediaType\":\"%s\",\"digest\":\"%s\",\"size\":%s}";
-    private static final String MANIFEST = "{\"schemaVersion\":2,\"mediaType\":\"%s\",\"config\":%s,\"layers\":[%s]}";
     private static final Pattern DIGEST_IN_NAME = Pattern.compile("(?:.*[/:])?([0-9a-f]{64})(?:\\.json|\\.tar\\.gz)?");
 
     /** Adds the images listed in a directory of the archive, keyed by digest. */
@@ -50,12 +47,12 @@ record DockerArchive(ArchiveFiles files) {
         }
         image.addPlatform(config, files);
         String descriptor = add(OciLayout.CONFIG, digest(file), file, image);
-        return image.addManifest(
-                MANIFEST.formatted(OciLayout.MANIFEST, descriptor, String.join(",", layers)), OciLayout.MANIFEST);
+        image.converted = true;
+        return image.generateManifest(descriptor, layers.toArray(String[]::new));
     }
 
     private String layer(ArchiveFiles.File file, JsonNode plainDigest, ImageParts image) throws IOException {
-        byte[] head = ByteBuffer.allocate(Integer.BYTES).putInt(file.magic()).array();
+        byte[] head = file.head();
         if (!OuterCompression.isCompressed(head)) {
             return add(LAYER, files.digest(plainDigest), file, image);
         }
@@ -65,7 +62,7 @@ record DockerArchive(ArchiveFiles files) {
     private String add(String type, Digest digest, ArchiveFiles.File file, ImageParts image) throws IOException {
         files.countReference();
         image.add(digest, file);
-        return DESCRIPTOR.formatted(type, digest, file.size());
+        return ImageParts.descriptor(type, digest, file.size());
     }
 
     /** Returns the digest in the file's name, or hashes the file if its name does not include a digest. */

@@ -14,14 +14,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.content.catalog.ImageBudget;
 
 /**
- * The images in one tar archive, and the locations of their blobs. Only headers, manifests and configurations are read
- * to build this index. Thread-safe.
+ * The images and charts in one archive, and the locations of their blobs. Only headers, manifests and configurations
+ * are read to build this index. Thread-safe.
  */
 public final class ImageArchive {
 
@@ -47,12 +48,14 @@ public final class ImageArchive {
      * Reads an archive and verifies the digests of all blobs. Blocks on disk I/O.
      *
      * @param name the file name, used to derive a name for any image that lacks one
+     * @param skipped receives the reason for each chart that cannot be served
      * @return the images; empty if the archive lists none
      * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}
      */
-    public static List<Image> verify(String name, long size, Source source) throws IOException {
+    public static List<Image> verify(String name, long size, Source source, Consumer<String> skipped)
+            throws IOException {
         ArchiveFiles files = new ArchiveFiles(name, size, source);
-        ImageArchive archive = new ImageArchive(name, files, source);
+        ImageArchive archive = new ImageArchive(name, files, source, skipped);
         files.hashAll(archive.parts.values().stream()
                 .map(ImageParts.Part::file)
                 .filter(Objects::nonNull)
@@ -69,15 +72,19 @@ public final class ImageArchive {
 
     /** Reads a previously verified archive. Blocks on disk I/O. */
     static ImageArchive open(String name, long size, Source source) throws IOException {
-        return new ImageArchive(name, new ArchiveFiles(name, size, source), source);
+        return new ImageArchive(name, new ArchiveFiles(name, size, source), source, reason -> {}); // reported at upload
     }
 
-    private ImageArchive(String name, ArchiveFiles files, Source source) throws IOException {
+    private ImageArchive(String name, ArchiveFiles files, Source source, Consumer<String> skipped) throws IOException {
         this.source = source;
         Map<Digest, ImageParts> found = read(files, name);
         if (found.values().stream().allMatch(image -> image.names.isEmpty())) {
             String own = repository(name) + (found.size() == 1 ? ":latest" : ""); // multiple images: pull by digest
             found.values().forEach(image -> image.names.add(own));
+        }
+        HelmCharts charts = new HelmCharts(files, skipped);
+        for (ArchiveFiles.File chart : files.charts()) {
+            charts.read(chart, found);
         }
         try {
             found.forEach((digest, image) -> images.add(image.image(digest)));

@@ -44,7 +44,8 @@ public final class ImageDetector {
             if (layout.matches()) {
                 return Optional.of(layout.group(1));
             }
-            if (first && FIRST_FILE.matcher(path).matches()) {
+            if (path.equals(ArchiveFiles.ZARF) // a Zarf package can contain charts but no images
+                    || first && FIRST_FILE.matcher(path).matches()) {
                 return Optional.of("");
             }
             if (isList(path, tar.content())) {

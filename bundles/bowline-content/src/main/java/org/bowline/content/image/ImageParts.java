@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The names, platforms and blobs of one image, collected while reading an archive. Not thread-safe. */
 final class ImageParts {
 
-    /** A blob, which is either a file in the archive or an image manifest that Bowline generated. */
+    /** A blob, which is either a file in the archive or a document that Bowline generated. */
     record Part(
             Images.Blob blob,
             ArchiveFiles.@Nullable File file,
@@ -38,9 +38,13 @@ final class ImageParts {
         }
     }
 
+    private static final String DESCRIPTOR = "{\"mediaType\":\"%s\",\"digest\":\"%s\",\"size\":%s}";
+    private static final String MANIFEST = "{\"schemaVersion\":2,\"mediaType\":\"%s\",\"config\":%s,\"layers\":[%s]}";
+
     final Set<String> names = new LinkedHashSet<>();
     final Set<String> platforms = new LinkedHashSet<>();
     final Map<Digest, Part> parts = new LinkedHashMap<>();
+    boolean converted;
 
     /** Adds a configuration or a layer. */
     void add(Digest digest, ArchiveFiles.File file) {
@@ -51,10 +55,20 @@ final class ImageParts {
         parts.put(digest, new Part(new Images.Blob(digest, file.size(), Optional.of(type), referrer), file, null));
     }
 
-    /** Adds a generated image manifest (ASCII only), and returns its digest. */
-    Digest addManifest(String text, String type) {
+    static String descriptor(String type, Digest digest, long size) {
+        return DESCRIPTOR.formatted(type, digest, size);
+    }
+
+    /** Generates a manifest from {@linkplain #descriptor descriptors}, and returns its digest. */
+    Digest generateManifest(String config, String... layers) {
+        String text = MANIFEST.formatted(OciLayout.MANIFEST, config, String.join(",", layers));
+        return addText(text, Optional.of(OciLayout.MANIFEST));
+    }
+
+    /** Adds a generated document (ASCII only), and returns its digest. */
+    Digest addText(String text, Optional<String> manifestType) {
         Digest digest = Digests.digest(text.getBytes(StandardCharsets.US_ASCII), 0, text.length());
-        parts.put(digest, new Part(new Images.Blob(digest, text.length(), Optional.of(type)), null, text));
+        parts.put(digest, new Part(new Images.Blob(digest, text.length(), manifestType), null, text));
         return digest;
     }
 
@@ -75,6 +89,7 @@ final class ImageParts {
         names.addAll(other.names);
         platforms.addAll(other.platforms);
         parts.putAll(other.parts);
+        converted |= other.converted;
     }
 
     /** Merges this image into an archive's images, rejecting the archive as soon as it exceeds the image limit. */
@@ -90,7 +105,6 @@ final class ImageParts {
     Image image(Digest digest) {
         long size =
                 parts.values().stream().mapToLong(part -> part.blob().size()).sum();
-        boolean converted = parts.values().stream().anyMatch(part -> part.written() != null);
         return new Image(List.copyOf(names), digest, List.copyOf(platforms), size, converted);
     }
 }

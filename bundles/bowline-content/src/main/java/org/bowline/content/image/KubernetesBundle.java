@@ -25,7 +25,7 @@ public final class KubernetesBundle {
         }
         List<Image> images;
         try {
-            images = ImageArchive.verify(name, size, source);
+            images = ImageArchive.verify(name, size, source, reason -> {}); // a bundle has no charts
         } catch (RefusedException e) {
             throw e.refusal() == Refusal.IMAGE_INVALID ? invalid(e.detail()) : e;
         }

@@ -44,7 +44,7 @@ record OciLayout(ArchiveFiles files, String folder) {
      */
     boolean read(String defaultRepository, Map<Digest, ImageParts> images) throws IOException {
         JsonNode descriptors = files.json(files.require(folder + LIST)).root().path("manifests");
-        boolean zarf = files.find(folder + "../zarf.yaml").isPresent();
+        boolean zarf = files.find(folder + "../" + ArchiveFiles.ZARF).isPresent();
         ImageNames names = new ImageNames(descriptors, defaultRepository, zarf);
         for (JsonNode descriptor : descriptors) {
             ImageParts image;

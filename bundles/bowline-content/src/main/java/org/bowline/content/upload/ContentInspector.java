@@ -3,6 +3,7 @@ package org.bowline.content.upload;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Refusal;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the container images in an uploaded tar archive.
+ * Finds the container images and Helm charts in an uploaded tar archive.
  *
  * <p>Thread-safe. Tar archives are inspected one at a time, because each may need 50 MiB of heap and a Zstandard window
  * of 128 MiB outside the heap.
@@ -42,7 +43,8 @@ final class ContentInspector {
     /**
      * The result of inspecting a file.
      *
-     * @param note why an apparent image archive or provider is being treated as an ordinary file; usually empty
+     * @param note why an apparent image archive or provider is being treated as an ordinary file, or why a chart is not
+     *     served; usually empty
      * @param decompressed the decompressed archive that replaces the uploaded file in the catalog, with this name and
      *     size
      */
@@ -83,6 +85,9 @@ final class ContentInspector {
         try (InputStream in = bytes.open(0)) {
             head = in.readNBytes(FileTypeDetector.LENGTH);
         }
+        if (FileTypeDetector.kind(head) == Kind.CHART) {
+            return verify(name, head, size, bytes, Optional.empty());
+        }
         if (FileTypeDetector.isKubernetesBundle(head)) {
             return index(name, head, size, bytes, target);
         }
@@ -90,11 +95,15 @@ final class ContentInspector {
         if (layout.isEmpty()) {
             return Identified.withoutImages(name, size, Kind.FILE, providerNote(head, bytes));
         }
-        String reason = name + " contains image layout files, but no index.json or manifest.json that lists an image";
+        String reason =
+                name + " looks like an image archive, but has no index.json or manifest.json that lists an image";
         try {
             Identified found = index(name, head, size, bytes, target);
             if (!found.images().isEmpty()) {
                 return found;
+            }
+            if (!found.note().isEmpty()) {
+                return Identified.withoutImages(name, size, Kind.FILE, found.note());
             }
         } catch (RefusedException e) {
             boolean deep = layout.get().indexOf('/') != layout.get().lastIndexOf('/');
@@ -193,8 +202,16 @@ final class ContentInspector {
             List<Image> images = KubernetesBundle.verify(name, size, bytes);
             return new Identified(name, size, Kind.KUBERNETES, images, "", decompressed);
         }
-        List<Image> images = ImageArchive.verify(name, size, bytes);
+        List<String> skipped = new ArrayList<>();
+        List<Image> images = ImageArchive.verify(name, size, bytes, skipped::add);
+        String note = skipped.isEmpty()
+                ? ""
+                : "The registry does not serve %s: %s."
+                        .formatted(skipped.size() == 1 ? "a chart" : skipped.size() + " charts", skipped.get(0));
+        if (FileTypeDetector.kind(head) == Kind.CHART) {
+            return new Identified(name, size, Kind.CHART, images, note, decompressed);
+        }
         boolean runnable = images.stream().anyMatch(image -> !image.platforms().isEmpty());
-        return new Identified(name, size, runnable ? Kind.IMAGE : Kind.ARTIFACT, images, "", decompressed);
+        return new Identified(name, size, runnable ? Kind.IMAGE : Kind.ARTIFACT, images, note, decompressed);
     }
 }

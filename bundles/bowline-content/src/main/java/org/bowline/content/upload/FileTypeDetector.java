@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.bowline.api.content.Kind;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.content.image.HelmCharts;
 import org.bowline.content.image.OuterCompression;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,6 @@ final class FileTypeDetector {
     static final int PEEKED = 8 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(FileTypeDetector.class);
-    private static final Pattern CHART = Pattern.compile("[^/]++/Chart\\.yaml");
     private static final Pattern API_VERSION = Pattern.compile("(?m)^apiVersion: *[\"']?([\\w.-]+/)?v[0-9]");
     private static final Pattern OBJECT_KIND = Pattern.compile("(?m)^kind: *[\"']?[A-Z]");
 
@@ -41,7 +41,7 @@ final class FileTypeDetector {
                     : Kind.FILE;
         }
         if (compressed) { // helm package puts Chart.yaml first
-            return CHART.matcher(first.get()).matches() ? Kind.CHART : Kind.IMAGE;
+            return HelmCharts.CHART_YAML.matcher(first.get()).matches() ? Kind.CHART : Kind.IMAGE;
         }
         return switch (first.get()) {
             case "bowline-release.json" -> Kind.AGENT;

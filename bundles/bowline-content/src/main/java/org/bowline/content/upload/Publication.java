@@ -210,7 +210,7 @@ final class Publication {
             Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes, FolderUpload plain)
             throws IOException {
         validate(digest, name, kind, size, bytes);
-        return kind == Kind.IMAGE
+        return kind == Kind.IMAGE || kind == Kind.CHART
                 ? inspector.inspect(digest, name, size, bytes, plain)
                 : Identified.withoutImages(name, size, kind, "");
     }

@@ -37,7 +37,7 @@ class ImageArchiveFuzzTest {
     }
 
     private static List<Image> verify(byte[] tar) throws IOException {
-        return ImageArchive.verify("app.tar", tar.length, source(tar));
+        return ImageArchive.verify("app.tar", tar.length, source(tar), reason -> {});
     }
 
     private static void assertExceeds(byte[] tar, String limit) {
@@ -108,6 +108,13 @@ class ImageArchiveFuzzTest {
     }
 
     @Test
+    void mutatedChartsAreReadOrSkipped() throws Exception {
+        byte[] chart = TestImages.tar(Map.of("web/Chart.yaml", utf8("name: web\nversion: 1.0.0")));
+
+        Fuzz.feed(ImageArchiveFuzzTest::verify, TestImages.gzip(chart));
+    }
+
+    @Test
     void annotationsAreLocatedButNeverLoaded() throws Exception {
         String annotations = "{\"a\":\"\u00fc}" + "x".repeat(3_900_000) + "\"}";
         ObjectNode config = archive.blob("application/x.config", utf8("{}"));
@@ -146,10 +153,14 @@ class ImageArchiveFuzzTest {
         byte[] tar = archive.tar();
         AtomicInteger seeks = new AtomicInteger();
 
-        ImageArchive.verify("app.tar", tar.length, offset -> {
-            seeks.incrementAndGet();
-            return source(tar).open(offset);
-        });
+        ImageArchive.verify(
+                "app.tar",
+                tar.length,
+                offset -> {
+                    seeks.incrementAndGet();
+                    return source(tar).open(offset);
+                },
+                reason -> {});
 
         assertThat(seeks).hasValueLessThan(5);
         archive.list("app:2", repeated(repeated(artifact(Map.of("comment", "x".repeat(40_000))), 100), 100));
