@@ -4,23 +4,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A DSSE version 1 envelope that contains a release manifest.
+ * A DSSE version 1 envelope that contains the manifest of a release or of an application. A signature covers the
+ * payload type, so it is never valid for the other type.
  *
- * @param payloadType must be {@link #TYPE}
+ * @param payloadType {@link #TYPE} or {@link #APPLICATION_TYPE}
  * @param payload the signed bytes of the manifest
- * @param signatures the signatures; empty for an unsigned release
+ * @param signatures the signatures; empty if the manifest is unsigned
  */
 public record Envelope(String payloadType, byte[] payload, List<Signature> signatures) {
     /** The payload type of a release manifest. */
     public static final String TYPE = "application/vnd.bowline.release.v1+json";
+    /** The payload type of an application's manifest. */
+    public static final String APPLICATION_TYPE = "application/vnd.bowline.application.v1+json";
     /** The maximum size of the envelope's JSON in bytes. */
     public static final int MAX_SIZE = ReleaseJson.MAX_SIZE;
 
     private static final int MAX_SIGNATURES = 16;
 
     public Envelope {
-        if (!payloadType.equals(TYPE)) {
-            throw new IllegalArgumentException("the envelope's payloadType is not " + TYPE);
+        if (!payloadType.equals(TYPE) && !payloadType.equals(APPLICATION_TYPE)) {
+            throw new IllegalArgumentException("the envelope's payloadType is unknown");
         }
         signatures = List.copyOf(signatures);
         if (signatures.size() > MAX_SIGNATURES) {
@@ -29,6 +32,7 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
         }
     }
 
+    /** Creates the envelope of a release. */
     public Envelope(byte[] payload, List<Signature> signatures) {
         this(TYPE, payload, signatures);
     }
@@ -57,8 +61,11 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
         return ReleaseJson.write(this);
     }
 
-    /** Parses the manifest. Do not trust it until a publisher's signature has been verified. */
+    /** Parses the manifest of a release. Do not trust it until a publisher's signature has been verified. */
     public ReleaseManifest manifest() throws ReleaseFormatException {
+        if (!payloadType.equals(TYPE)) {
+            throw new ReleaseFormatException("is not a release: its payloadType is " + payloadType);
+        }
         return ReleaseManifest.parse(payload);
     }
 
