@@ -10,13 +10,23 @@
   </parent>
   <artifactId>bowline-cli</artifactId>
   <name>Bowline :: command line</name>
-  <description>The scripts in bin, and the client behind bin/bowline. Only offline commands load Jackson.</description>
+  <description>The scripts in bin, and the client behind bin/bowline. Only offline commands load libraries.</description>
 
   <dependencies>
     <dependency>
       <groupId>org.bowline</groupId>
       <artifactId>bowline-base</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bowline</groupId>
+      <artifactId>bowline-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -34,15 +34,15 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             To send a local file that the agent cannot read, write its name as @FILE.
 
             Commands for Kubernetes:
-              pack      Build a Kubernetes bundle (needs no agent)
+              pack      Build an application package or a Kubernetes bundle (needs no agent)
               kubectl   Run kubectl as the cluster's administrator (as root, on a control-plane node)
               helm      Run Helm in the same way
 
             Commands for releases (only deploy needs an agent):
               keygen    Generate a publisher's key pair
               release   Build an unsigned release
-              sign      Sign a release
-              show      Show and verify a release
+              sign      Sign a release or an application package
+              show      Show and verify a release or an application package
               deploy    Build, sign, upload and roll out a release
 
             Exit codes: 0 success, 1 internal error, 2 usage error, 3 not allowed, 4 not found,

@@ -34,6 +34,11 @@ public final class CliException extends IOException {
         return new CliException(ExitCode.PRECONDITION, message, fix);
     }
 
+    /** Returns the exit code. */
+    public int code() {
+        return code;
+    }
+
     /** Prints the message, and returns the exit code. */
     public int report(PrintStream err) {
         err.println("bowline: " + getMessage());

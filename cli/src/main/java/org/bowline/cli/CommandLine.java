@@ -3,19 +3,19 @@ package org.bowline.cli;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
+import java.util.ListIterator;
 import org.jspecify.annotations.Nullable;
 
 /** Iterates over the arguments of a command. {@code --option=value} counts as two arguments. */
 public final class CommandLine {
-    private final Iterator<String> arguments;
+    private final ListIterator<String> arguments;
     private final String command;
     private @Nullable String value; // the value of the last --option=value, until it is consumed
 
     public CommandLine(String command, List<String> arguments) {
         this.command = command;
-        this.arguments = arguments.iterator();
+        this.arguments = arguments.listIterator();
     }
 
     /** Returns whether there are more arguments. */
@@ -35,6 +35,15 @@ public final class CommandLine {
         }
         value = argument.substring(equals + 1);
         return argument.substring(0, equals);
+    }
+
+    /** Returns whether the next argument, or the value of the current option, matches. Consumes nothing. */
+    public boolean nextMatches(String regex) {
+        if (value != null || !arguments.hasNext()) {
+            return value != null && value.matches(regex);
+        }
+        arguments.next();
+        return arguments.previous().matches(regex);
     }
 
     /** Returns the value of the current option. */

@@ -192,7 +192,7 @@ final class KubernetesReleases {
      */
     private String pull(ImageLayout layout, String repository, String tag) throws IOException {
         String name = REGISTRY + "/" + repository + ":" + tag + "-" + architecture;
-        RegistryClient client = new RegistryClient(downloader, workspace, REGISTRY, repository);
+        RegistryClient client = new RegistryClient(Registry.anonymous(downloader, REGISTRY), workspace, repository);
         layout.addImage(name, client.pull(tag, architecture, layout));
         return name;
     }

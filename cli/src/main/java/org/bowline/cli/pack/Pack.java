@@ -13,7 +13,7 @@ public final class Pack implements OfflineCommand {
 
     /**
      * @param log receives progress and warnings
-     * @param environment the environment variables, which may name a proxy
+     * @param environment the environment variables, which locate a proxy, Helm and the Docker credentials
      */
     public Pack(PrintStream log, Map<String, String> environment) {
         this.log = log;
@@ -22,14 +22,16 @@ public final class Pack implements OfflineCommand {
 
     @Override
     public String help() {
-        return PackKubernetes.help();
+        return PackOptions.HELP + "\n" + PackKubernetes.help();
     }
 
     @Override
     public void run(CommandLine line, PrintStream out) throws IOException {
-        if (!line.more() || !line.next().equals("kubernetes")) {
-            throw line.usageError("specify what to pack: bowline pack kubernetes VERSION");
+        if (line.nextMatches("kubernetes")) {
+            line.next();
+            new PackKubernetes(line, log, environment).run(out);
+        } else {
+            new PackApplication(new PackOptions(line), log, environment).run(out);
         }
-        new PackKubernetes(line, log, environment).run(out);
     }
 }

@@ -70,7 +70,7 @@ final class PackKubernetes {
                     : new KubernetesReleases(new Downloader(environment, mirror, log), workspace, architecture)
                             .collect(version, versions);
             log.println("Writing " + target);
-            workspace.publish(bundle::writeTo);
+            workspace.publish(target, bundle::writeTo);
             out.printf(
                     "Packed Kubernetes %s for %s with etcd %s into %s (%d MiB).%n",
                     version, architecture, bundle.etcdVersion(), target, Files.size(target) >> 20);

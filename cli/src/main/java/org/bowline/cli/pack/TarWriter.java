@@ -17,7 +17,8 @@ final class TarWriter {
     }
 
     void addFile(String path, byte[] content) throws IOException {
-        out.write(TarHeader.of(path, content.length));
+        boolean fits = path.length() <= TarHeader.NAME_LENGTH && path.matches("[ -~]+");
+        out.write(fits ? TarHeader.of(path, content.length) : TarHeader.ofAnyPath(path, content.length));
         out.write(content);
         out.write(new byte[TarHeader.padding(content.length)]);
     }

@@ -1,12 +1,17 @@
 package org.bowline.cli.pack;
 
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.io.BulkOutputStream;
 import org.bowline.cli.CliException;
 
 /**
@@ -14,12 +19,11 @@ import org.bowline.cli.CliException;
  * small, and it is deleted when it is closed or the user presses Ctrl-C. Not thread-safe.
  */
 final class Workspace implements Closeable {
-    private final Path output;
     private final Path directory;
     private final Thread cleanup = new Thread(this::deleteOnExit, "bowline-pack-cleanup");
 
+    /** @param output the output file, or any other file in the same directory */
     Workspace(Path output) throws IOException {
-        this.output = output;
         Path parent = output.toAbsolutePath().resolveSibling("");
         try {
             directory = Files.createTempDirectory(parent, ".bowline-pack-");
@@ -35,11 +39,72 @@ final class Workspace implements Closeable {
         return Files.createTempFile(directory, "", "");
     }
 
+    /** Creates an empty temporary directory. */
+    Path newDirectory() throws IOException {
+        return Files.createTempDirectory(directory, "");
+    }
+
     /** Writes the output file. It appears only once it is complete. */
-    void publish(AtomicFiles.Content content) throws IOException {
+    void publish(Path output, AtomicFiles.Content content) throws IOException {
         Path complete = directory.resolve("output");
         AtomicFiles.replace(complete, content);
         AtomicFiles.move(complete, output);
+    }
+
+    /**
+     * Writes the output as files named {@code FILE.part1of3} and so on, or as one file if it fits.
+     *
+     * @param partSize the maximum size of a file in bytes
+     * @return the files, whose concatenation is the content
+     */
+    List<Path> publish(Path output, AtomicFiles.Content content, long partSize) throws IOException {
+        Parts parts = new Parts(partSize);
+        try (OutputStream out = new BufferedOutputStream(parts, 64 << 10)) {
+            content.writeTo(out);
+        }
+        List<Path> published = new ArrayList<>();
+        for (int i = 1; i <= parts.count; i++) {
+            Path target = parts.count == 1 ? output : Path.of(output + ".part" + i + "of" + parts.count);
+            AtomicFiles.force(part(i));
+            AtomicFiles.move(part(i), target);
+            published.add(target);
+        }
+        return published;
+    }
+
+    private Path part(int number) {
+        return directory.resolve("part" + number);
+    }
+
+    private final class Parts extends BulkOutputStream {
+        private final long partSize;
+        private OutputStream current = OutputStream.nullOutputStream();
+        private long free;
+        private int count;
+
+        Parts(long partSize) {
+            this.partSize = partSize;
+        }
+
+        @Override
+        public void write(byte[] buffer, int offset, int length) throws IOException {
+            for (int done = 0; done < length; ) {
+                if (free == 0) {
+                    current.close();
+                    current = Files.newOutputStream(part(++count));
+                    free = partSize;
+                }
+                int step = (int) Math.min(free, length - done);
+                current.write(buffer, offset + done, step);
+                done += step;
+                free -= step;
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            current.close();
+        }
     }
 
     @Override

@@ -14,9 +14,10 @@ import org.bowline.base.release.ReleaseManifest;
 import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.bowline.cli.OfflineCommand;
+import org.bowline.cli.pack.PackageFile;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bowline show}: prints the contents of a release and verifies it. */
+/** {@code bowline show}: prints the contents of a release or an application package, and verifies it. */
 final class ShowRelease implements OfflineCommand {
     private static final String PEM = ".pem";
     private static final String VALID = ", valid: ";
@@ -24,11 +25,12 @@ final class ShowRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-            Usage: bowline show [--publishers DIR] RELEASE       (or: bowline inspect)
-            Shows the contents and signatures of a release, and verifies the digests of its files.
+            Usage: bowline show [--publishers DIR] RELEASE|PACKAGE       (or: bowline inspect)
+            Shows the contents and signatures of a release or an application package, and verifies the
+            digests of its files. For a split package, specify the first part.
 
               --publishers DIR   Also verify the signatures against the keys in DIR/*.pem. Exits with code 5
-                                 if none of these publishers signed the release.
+                                 if none of these publishers signed the file.
             """;
     }
 
@@ -43,19 +45,27 @@ final class ShowRelease implements OfflineCommand {
             } else if (named == null) {
                 named = line.input(argument);
             } else {
-                throw line.usageError("specify only one release");
+                throw line.usageError("specify only one file");
             }
         }
-        ReleaseFile file = ReleaseFile.open(line.required(named, "RELEASE"));
-        summary(file.manifest(), out);
-        features(file.manifest(), out);
-        files(file.manifest(), out);
-        boolean trusted = signatures(file.envelope(), publishers, out);
-        file.verify();
+        Path path = line.required(named, "RELEASE or PACKAGE");
+        boolean trusted;
+        if (PackageFile.isPackage(path)) {
+            PackageFile file = new PackageFile(path);
+            trusted = signatures(file.describe(out), publishers, out);
+            file.verify();
+        } else {
+            ReleaseFile file = ReleaseFile.open(path);
+            summary(file.manifest(), out);
+            features(file.manifest(), out);
+            files(file.manifest(), out);
+            trusted = signatures(file.envelope(), publishers, out);
+            file.verify();
+        }
         out.println("All digests are valid.");
         if (!trusted) {
             throw CliException.preconditionFailed(
-                    "The release is not signed by any publisher in " + publishers,
+                    path + " is not signed by any publisher in " + publishers,
                     "Sign it with bowline sign, or specify the directory that contains its publisher's key");
         }
     }

@@ -33,7 +33,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
     }
 
     /** Reads a key file written by {@code keygen} or {@code openssl genpkey -algorithm ed25519}. */
-    static SigningKey read(Path file) throws IOException {
+    public static SigningKey read(Path file) throws IOException {
         try {
             PKCS8EncodedKeySpec der = new PKCS8EncodedKeySpec(Pem.read(file, LABEL));
             PrivateKey key = KeyFactory.getInstance("Ed25519").generatePrivate(der);
@@ -60,7 +60,7 @@ public record SigningKey(PrivateKey key, PublisherKey publisher) {
         List<Envelope.Signature> all = new ArrayList<>(envelope.signatures());
         all.removeIf(signed -> signed.keyid().equals(publisher.id()));
         all.add(new Envelope.Signature(publisher.id(), sign(envelope.toSign())));
-        return new Envelope(envelope.payload(), all);
+        return new Envelope(envelope.payloadType(), envelope.payload(), all);
     }
 
     byte[] sign(byte[] bytes) {

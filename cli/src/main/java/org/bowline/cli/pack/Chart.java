@@ -1,0 +1,276 @@
+package org.bowline.cli.pack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.bowline.base.application.ApplicationManifest;
+import org.bowline.base.application.Manifests;
+import org.bowline.base.archive.BoundedGzipInputStream;
+import org.bowline.base.archive.TarReader;
+import org.bowline.base.json.StrictJson;
+import org.bowline.base.yaml.YamlException;
+import org.bowline.cli.CliException;
+
+/** Turns the source of an application into a chart archive, and finds the chart's images. Calls block on Helm. */
+final class Chart {
+    static final String OCI = "oci://";
+    static final String CONFIG_TYPE = "application/vnd.cncf.helm.config.v1+json";
+    static final String LAYER_TYPE = "application/vnd.cncf.helm.chart.content.v1.tar+gzip";
+
+    /** Helm does not evaluate the files that a template reads, so the manifests may contain braces. */
+    private static final String TEMPLATE = """
+            {{- range $path, $_ := .Files.Glob "manifests/*" }}
+            ---
+            {{ $.Files.Get $path }}
+            {{- end }}
+            """;
+
+    private static final String METADATA = "[^/]+(/charts/[^/]+)*/Chart\\.yaml";
+
+    private final PackOptions options;
+    private final Workspace workspace;
+    private final Program helm;
+
+    /** The gzip-compressed chart. */
+    final Path archive;
+    /** The content of {@code Chart.yaml}. */
+    final JsonNode metadata;
+
+    /** @param clients returns the client for a repository such as {@code example.com/charts/app} */
+    Chart(
+            PackOptions options,
+            Map<String, String> environment,
+            Workspace workspace,
+            Function<String, RegistryClient> clients)
+            throws IOException {
+        this.options = options;
+        this.workspace = workspace;
+        helm = new Program(
+                options.helm, "Install Helm from https://helm.sh, or use --helm FILE", environment, Program.TIMEOUT);
+        String source = options.sources.get(0);
+        boolean directory = Files.exists(Path.of(source, "Chart.yaml"));
+        boolean packaged = source.matches(".*\\.(tgz|tar\\.gz)");
+        if (!directory && !packaged && !source.startsWith(OCI)) {
+            archive = wrapManifests();
+        } else if (options.sources.size() > 1 || options.name != null || packaged && options.version != null) {
+            throw options.line.usageError(
+                    "a chart must be the only source, and has its own name. A chart archive also has its own version");
+        } else if (source.startsWith(OCI)) {
+            archive = pull(source, clients);
+        } else {
+            archive = directory ? packageDirectory(source) : options.line.input(source);
+        }
+        metadata = documents(
+                        helm("read", "Check the chart with helm lint", List.of("show", "chart", archive.toString())),
+                        source)
+                .get(0);
+        try {
+            ApplicationManifest.checkNameAndVersion(name(), version());
+        } catch (IllegalArgumentException e) {
+            throw CliException.preconditionFailed(
+                    "The chart has an " + e.getMessage(), "Use a lower-case name, and a version such as 1.0.0");
+        }
+    }
+
+    String name() {
+        return metadata.path("name").asText();
+    }
+
+    String version() {
+        return metadata.path("version").asText();
+    }
+
+    private Path pull(String source, Function<String, RegistryClient> clients) throws IOException {
+        String reference = source.substring(OCI.length()) + (options.version == null ? "" : ":" + options.version);
+        if (!reference.matches(".+/[^/:]+:[^/:]+")) {
+            throw options.line.usageError("specify the chart's version once, as in oci://example.com/charts/app:1.0.0");
+        }
+        String[] parts = PackApplication.split(PackApplication.normalize(reference.replace('+', '_')));
+        RegistryClient client = clients.apply(parts[0]);
+        JsonNode layers = client.manifest(parts[1]).json().path("layers");
+        for (int i = 0; i < layers.size(); i++) {
+            if (layers.get(i).path("mediaType").asText().equals(LAYER_TYPE)) {
+                return client.layer(reference, layers, i);
+            }
+        }
+        throw CliException.preconditionFailed(source + " is not a Helm chart", "To add an image, use --image");
+    }
+
+    private Path packageDirectory(String source) throws IOException {
+        Path directory = workspace.newDirectory();
+        List<String> arguments = new ArrayList<>(List.of("package", source, "--destination", directory.toString()));
+        if (options.version != null) {
+            arguments.add("--version=" + options.version);
+        }
+        helm("package", "Fix the chart. If dependencies are missing, run: helm dependency build " + source, arguments);
+        return write(read(list(directory).get(0), ".*"));
+    }
+
+    private Path wrapManifests() throws IOException {
+        List<Path> manifests = new ArrayList<>();
+        for (String source : options.sources) {
+            Path path = Path.of(source);
+            List<Path> files = Files.isDirectory(path) ? list(path) : List.of(options.line.input(source));
+            for (Path file : files) {
+                String name = String.valueOf(file.getFileName());
+                if (name.matches("kustomization\\.ya?ml|Kustomization")) {
+                    throw CliException.usage(
+                            source + " is a Kustomize configuration",
+                            "Run \"kubectl kustomize " + file.toAbsolutePath().getParent()
+                                    + " > app.yaml\", and pack app.yaml");
+                } else if (file.equals(path) || Files.isRegularFile(file) && name.matches(".*\\.(ya?ml|json)")) {
+                    manifests.add(file);
+                }
+            }
+        }
+        if (manifests.isEmpty()) {
+            throw CliException.notFound(
+                    "No Chart.yaml and no manifests in " + String.join(", ", options.sources), "Check the path");
+        }
+        String name = options.line.required(options.name, "--name NAME, which manifests need,");
+        String version = options.line.required(options.version, "--version VERSION, which manifests need,");
+        Map<String, byte[]> files = new TreeMap<>();
+        for (Path file : manifests) {
+            byte[] text = Files.readAllBytes(file);
+            if (!documents(new String(text, UTF_8), file.toString()).stream().allMatch(object -> object.has("kind"))) {
+                throw CliException.preconditionFailed(
+                        file + " contains a document that is not a Kubernetes object", "Pack only the manifests");
+            }
+            files.put("%s/manifests/%04d.yaml".formatted(name, files.size() + 1), text);
+        }
+        files.put(
+                name + "/Chart.yaml",
+                "apiVersion: v2\nname: \"%s\"\nversion: \"%s\"\n"
+                        .formatted(name, version)
+                        .getBytes(UTF_8));
+        files.put(name + "/templates/manifests.yaml", TEMPLATE.getBytes(UTF_8));
+        return write(files);
+    }
+
+    /** Returns the images in the rendered manifests, including hooks, and in the {@code helm.sh/images} annotations. */
+    List<String> images() throws IOException {
+        List<String> images = new ArrayList<>();
+        ObjectNode secrets = StrictJson.MAPPER.createObjectNode();
+        for (var file :
+                read(archive, METADATA + "|[^/]+/values\\.schema\\.json").entrySet()) {
+            if (!file.getKey().matches(METADATA)) {
+                addPlaceholders(schema(file.getValue()), secrets);
+                continue;
+            }
+            for (JsonNode chart : documents(new String(file.getValue(), UTF_8), file.getKey())) {
+                String annotation =
+                        chart.path("annotations").path("helm.sh/images").asText("");
+                documents(annotation, "helm.sh/images in " + file.getKey())
+                        .forEach(list -> images.addAll(list.findValuesAsText("image")));
+            }
+        }
+        // The site supplies the values, so the defaults need not satisfy the schema.
+        List<String> arguments =
+                new ArrayList<>(List.of("template", archive.toString(), "--skip-tests", "--skip-schema-validation"));
+        arguments.add("--values=" + Files.writeString(workspace.newFile(), secrets.toString()));
+        arguments.addAll(options.values);
+        String rendered =
+                helm("render", "Fix the chart, or supply the values that it needs with --set or -f", arguments);
+        try {
+            Manifests.forEachObject(new StringReader(rendered), object -> images.addAll(Manifests.images(object)));
+        } catch (YamlException e) {
+            throw CliException.preconditionFailed("The rendered chart is invalid: " + e.getMessage(), "Fix the chart");
+        }
+        return images;
+    }
+
+    private static JsonNode schema(byte[] json) throws CliException {
+        try {
+            return new ObjectMapper().readTree(json);
+        } catch (IOException e) {
+            throw CliException.preconditionFailed("values.schema.json is invalid: " + e.getMessage(), "Fix the chart");
+        }
+    }
+
+    /** Sets the secret values, which templates often require, and which only the site knows. */
+    private static void addPlaceholders(JsonNode schema, ObjectNode values) {
+        schema.path("properties").properties().forEach(property -> {
+            JsonNode field = property.getValue();
+            ObjectNode nested = values.objectNode();
+            addPlaceholders(field, nested);
+            if (!nested.isEmpty()) {
+                values.set(property.getKey(), nested);
+            } else if (field.path("type").asText("string").equals("string")
+                    && (field.path("x-generate").asBoolean()
+                            || field.path("writeOnly").asBoolean()
+                            || field.path("format").asText().equals("password"))) {
+                values.put(property.getKey(), "placeholderForASecretValue012345");
+            }
+        });
+    }
+
+    private String helm(String action, String fix, List<String> arguments) throws IOException {
+        Program.Result result = helm.run(arguments, "");
+        if (!result.succeeded()) {
+            String reason = result.errors().replaceFirst("\\s*Use --debug flag.*", "");
+            throw CliException.preconditionFailed("Helm cannot " + action + " the chart:\n" + reason, fix);
+        }
+        return result.output();
+    }
+
+    private static List<JsonNode> documents(String yaml, String source) throws CliException {
+        List<JsonNode> documents = new ArrayList<>();
+        try {
+            Manifests.forEachDocument(new StringReader(yaml), documents::add);
+        } catch (YamlException e) {
+            throw CliException.preconditionFailed(source + ": " + e.getMessage(), "Fix the file");
+        }
+        return documents;
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.sorted().toList();
+        }
+    }
+
+    /** Reads the matching files of an archive that Helm has accepted, which limits it to 100 MiB. */
+    private static Map<String, byte[]> read(Path archive, String regex) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
+        try (InputStream file = Files.newInputStream(archive);
+                InputStream in = new BoundedGzipInputStream(file)) {
+            TarReader tar = new TarReader(
+                    in, problem -> CliException.preconditionFailed("The chart " + problem, "Package the chart again"));
+            for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
+                if (next.get().type() == TarReader.Type.FILE
+                        && next.get().path().matches(regex)) {
+                    files.put(next.get().path(), tar.content().readAllBytes());
+                }
+            }
+        }
+        return files;
+    }
+
+    /** Writes an archive without the timestamps that {@code helm package} includes. */
+    private Path write(Map<String, byte[]> files) throws IOException {
+        Path file = workspace.newFile();
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+            TarWriter tar = new TarWriter(out);
+            for (Map.Entry<String, byte[]> entry : files.entrySet()) {
+                tar.addFile(entry.getKey(), entry.getValue());
+            }
+            tar.finish();
+        }
+        return file;
+    }
+}

@@ -1,0 +1,224 @@
+package org.bowline.cli.pack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bowline.base.application.ApplicationManifest;
+import org.bowline.base.application.Inventory;
+import org.bowline.base.application.LayerPatch;
+import org.bowline.base.application.PackageException;
+import org.bowline.base.application.PackageHeader;
+import org.bowline.base.application.PackageHeader.Blob;
+import org.bowline.base.application.PackageHeader.Form;
+import org.bowline.base.application.PackageReader;
+import org.bowline.base.archive.TarHeader;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.io.BulkInputStream;
+import org.bowline.base.json.StrictJson;
+import org.bowline.base.release.Envelope;
+import org.bowline.cli.CliException;
+
+/**
+ * An application package on the local disk. All methods block on disk I/O.
+ *
+ * @param path the package, or any part of a split package
+ */
+public record PackageFile(Path path) {
+    private static final Pattern PART = Pattern.compile("(.*\\.part)\\d+of([1-9]\\d{0,5})");
+
+    /** Returns whether a file appears to be a package or a part of one. */
+    public static boolean isPackage(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return PART.matcher(file.toString()).matches()
+                    || new String(in.readNBytes(PackageHeader.LAYOUT.length()), StandardCharsets.UTF_8)
+                            .equals(PackageHeader.LAYOUT);
+        }
+    }
+
+    /** Prints the package's contents, and returns its envelope. Verifies only the header. */
+    public Envelope describe(PrintStream out) throws IOException {
+        return read(reader -> {
+                    ApplicationManifest application = reader.application();
+                    PackageHeader.Contents contents = reader.header().contents();
+                    out.println("Application " + application.name() + " " + application.version());
+                    out.println("Chart       " + application.chart());
+                    application
+                            .images()
+                            .forEach(image -> out.println("Image       " + image.digest() + " " + image.reference()));
+                    out.printf(
+                            "Size        %d bytes at the site%n",
+                            contents.blobs().stream().mapToLong(Blob::size).sum());
+                    contents.bases().forEach(base -> out.println("Needs       " + base.name()));
+                    if (contents.blobs().stream().anyMatch(blob -> blob.form() != Form.INCLUDED)) {
+                        out.println("Update      omitted and patched layers can be verified only at the site");
+                    }
+                })
+                .envelope();
+    }
+
+    /** Verifies the digests of the included blobs, and that the package lists every blob that its manifests need. */
+    public void verify() throws IOException {
+        read(reader -> {
+            Set<String> listed = new HashSet<>();
+            Map<String, byte[]> manifests = new HashMap<>();
+            for (Blob blob : reader.header().contents().blobs()) {
+                listed.add(blob.digest().value());
+                try (InputStream content = open(reader, blob)) {
+                    if (RegistryClient.MANIFESTS.contains(blob.mediaType())) {
+                        manifests.put(blob.digest().value(), content.readNBytes(StrictJson.MAX_SIZE));
+                    }
+                    content.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+            reader.finish();
+            requireComplete(reader.application().chart().value(), manifests, listed);
+            for (ApplicationManifest.PackedImage image : reader.application().images()) {
+                requireComplete(image.digest().value(), manifests, listed);
+            }
+        });
+    }
+
+    private static void requireComplete(String digest, Map<String, byte[]> manifests, Set<String> listed)
+            throws IOException {
+        JsonNode manifest = StrictJson.MAPPER.readTree(manifests.getOrDefault(digest, new byte[0]));
+        boolean complete = listed.contains(manifest.at("/config/digest").asText())
+                && manifest.path("layers")
+                        .valueStream()
+                        .allMatch(layer -> listed.contains(layer.path("digest").asText()));
+        for (JsonNode entry : manifest.path("manifests")) {
+            if (listed.contains(entry.path("digest").asText())) { // other platforms are absent
+                requireComplete(entry.path("digest").asText(), manifests, listed);
+                complete = true;
+            }
+        }
+        if (!complete) {
+            throw new PackageException(PackageException.Problem.CORRUPT, "lacks a blob of " + digest);
+        }
+    }
+
+    /** Verifies the package, and writes it to the target file with a signed envelope. */
+    public void sign(UnaryOperator<Envelope> signer, Path target) throws IOException {
+        if (PART.matcher(target.toString()).matches()) {
+            throw CliException.usage(
+                    "A split package cannot be signed in place",
+                    "Write one signed file with -o, or use bowline pack with both --key and --split");
+        }
+        verify();
+        read(reader -> AtomicFiles.replace(target, out -> {
+            PackageHeader header = reader.header();
+            out.write(new PackageHeader(signer.apply(header.envelope()), header.contents()).toTar());
+            for (Blob blob : header.contents().blobs()) {
+                if (blob.form() != Form.OMITTED) {
+                    out.write(PackageHeader.tarHeader(blob.path(), reader.next(blob)));
+                    out.write(new byte[TarHeader.padding(reader.content().transferTo(out))]);
+                }
+            }
+            new TarWriter(out).finish();
+        }));
+    }
+
+    /** Adds what a site has once it has received this package. Also accepts an inventory file. */
+    void addTo(Inventory site) throws IOException {
+        if (isPackage(path)) {
+            read(reader -> {
+                String name =
+                        reader.application().name() + " " + reader.application().version();
+                for (Blob blob : reader.header().contents().blobs()) {
+                    try (InputStream content = open(reader, blob)) {
+                        site.add(name, blob.digest(), content);
+                        content.transferTo(OutputStream.nullOutputStream());
+                    }
+                }
+            });
+            return;
+        }
+        try (BufferedReader file = Files.newBufferedReader(path)) {
+            site.read(file);
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw CliException.preconditionFailed(
+                    path + " is neither a package nor a complete inventory: " + e.getMessage(),
+                    "Export the inventory again on the site's Applications page");
+        }
+    }
+
+    /** Returns the verified content of the next blob, or an empty stream if the package does not include it. */
+    private static InputStream open(PackageReader reader, Blob blob) throws IOException {
+        if (blob.form() != Form.OMITTED) {
+            reader.next(blob);
+        }
+        if (blob.form() == Form.PATCH) { // checks the structure and gzip's checksum, with zeros as the site's layers
+            try (InputStream patch = new LayerPatch(reader.content(), (layer, offset) -> new Zeros())) {
+                patch.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+        return blob.form() == Form.INCLUDED
+                ? PackageReader.verified(blob, reader.content())
+                : InputStream.nullInputStream();
+    }
+
+    private static final class Zeros extends BulkInputStream {
+        @Override
+        public int read(byte[] buffer, int offset, int length) {
+            return length;
+        }
+    }
+
+    private interface Reading {
+        void from(PackageReader reader) throws IOException;
+    }
+
+    private PackageHeader read(Reading reading) throws IOException {
+        List<InputStream> parts = new ArrayList<>();
+        try {
+            for (Path part : parts()) {
+                parts.add(Files.newInputStream(part));
+            }
+            PackageReader reader = new PackageReader(
+                    new BufferedInputStream(new SequenceInputStream(Collections.enumeration(parts)), 64 << 10));
+            reading.from(reader);
+            return reader.header();
+        } catch (PackageException e) {
+            throw CliException.preconditionFailed(
+                    path + " " + e.getMessage(), "Copy the file again, or rebuild it with bowline pack");
+        } finally {
+            for (InputStream part : parts) {
+                part.close();
+            }
+        }
+    }
+
+    private List<Path> parts() throws CliException {
+        Matcher name = PART.matcher(path.toString());
+        if (!name.matches()) {
+            return List.of(path);
+        }
+        List<Path> parts = new ArrayList<>();
+        for (int i = 1; i <= Integer.parseInt(name.group(2)); i++) {
+            Path part = Path.of(name.group(1) + i + "of" + name.group(2));
+            if (!Files.isRegularFile(part)) {
+                throw CliException.notFound("File not found: " + part, "Put all parts in the same directory");
+            }
+            parts.add(part);
+        }
+        return parts;
+    }
+}
