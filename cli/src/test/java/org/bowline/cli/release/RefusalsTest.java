@@ -51,7 +51,7 @@ class RefusalsTest {
         refused(Cli.run("sign", release), 2, "--key FILE is missing");
         refused(Cli.run("sign", "--key", key), 2, "RELEASE or PACKAGE is missing");
         refused(Cli.run("show"), 2, "RELEASE or PACKAGE is missing");
-        refused(Cli.run("show", release, release), 2, "only one release");
+        refused(Cli.run("show", release, release), 2, "only one file");
         refused(Cli.run("keygen"), 2, "PUBLISHER is missing");
         refused(Cli.run("frobnicate"), 2, "command \"frobnicate\"");
     }
