@@ -14,10 +14,17 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bowline.base.json.Json;
+import org.bowline.itests.kubernetes.Inputs;
 import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -249,6 +256,63 @@ class RegistrySlowIT {
                 () -> !follower.rest().get("/content").toString().contains(digest));
         assertThat(TestImages.digest(send("GET", "/v2/moving/manifests/latest").body()))
                 .isEqualTo(before);
+    }
+
+    /** Packages the example chart with Helm. */
+    private static byte[] chart(String version) throws IOException {
+        String source = Inputs.checkout("examples/charts/hello").toString();
+        ExternalProgram.capture(List.of("helm", "package", source, "--version", version, "-d", files.toString()));
+        return Files.readAllBytes(files.resolve("hello-" + version + ".tgz"));
+    }
+
+    private static Path pullChart(String... options) throws IOException {
+        Path target = Files.createTempDirectory(files, "pulled");
+        List<String> command = new ArrayList<>(
+                List.of("helm", "pull", "oci://" + address + "/charts/hello", "--plain-http", "-d", target.toString()));
+        command.addAll(List.of(options));
+        ExternalProgram.capture(command);
+        try (Stream<Path> pulled = Files.list(target)) {
+            return pulled.findAny().orElseThrow();
+        }
+    }
+
+    @Test
+    void helmPullsAnUploadedChartAndAChartFromAZarfPackage() throws Exception {
+        byte[] alone = chart("2.0.0");
+        byte[] packed = chart("1.0.0+zarf");
+        byte[] component = TestImages.tar(Map.of("web/charts/hello.tgz", packed));
+        upload("hello.tgz", alone);
+        upload("zarf.tar", TestImages.tar(Map.of("components/web.tar", component, "zarf.yaml", new byte[1])));
+
+        assertThat(pullChart()).hasBinaryContent(alone);
+        assertThat(pullChart("--version", "1.0.0+zarf")).hasBinaryContent(packed);
+    }
+
+    @Test
+    void cosignVerifiesAnImageFromAHaulerArchive() throws Exception {
+        KeyPair key = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        TestImages haul = new TestImages();
+        String name = "io.containerd.image.name";
+        String signed = haul.list(Map.of(name, "quay.io/signed:1", "kind", "dev.hauler/image"), haul.image("amd64"));
+        byte[] payload = Json.bytes(Map.of("critical", Map.of("image", Map.of("docker-manifest-digest", signed))));
+        Signature signer = Signature.getInstance("SHA256withECDSA");
+        signer.initSign(key.getPrivate());
+        signer.update(payload);
+        ObjectNode layer = haul.blob("application/vnd.dev.cosign.simplesigning.v1+json", payload);
+        layer.putObject("annotations").put("dev.cosignproject.cosign/signature", signer.sign());
+        ObjectNode config = haul.blob("application/vnd.oci.image.config.v1+json", Json.bytes(Map.of()));
+        haul.list(
+                Map.of(name, "quay.io/signed:1", "kind", "dev.hauler/sigs"),
+                haul.manifest(TestImages.MANIFEST, Map.of("config", config, "layers", List.of(layer))));
+        upload("haul.tar", haul.tar());
+        String encoded = Base64.getMimeEncoder().encodeToString(key.getPublic().getEncoded());
+        Path pem = Files.writeString(
+                files.resolve("cosign.pub"), "-----BEGIN PUBLIC KEY-----\n" + encoded + "\n-----END PUBLIC KEY-----\n");
+
+        String verified = ExternalProgram.capture(
+                List.of("cosign", "verify", "--key=" + pem, "--insecure-ignore-tlog", address + "/quay.io/signed:1"));
+
+        assertThat(verified).contains(signed);
     }
 
     @Test
