@@ -11,6 +11,7 @@ import {
   sentence,
   Table,
   useRole,
+  useStatus,
   type Tone,
 } from 'bowline';
 import type {
@@ -19,7 +20,7 @@ import type {
   KubernetesStatusNode as Node,
   KubernetesStatusWorkload as Workload,
 } from 'rest';
-import { isForming, useStatus } from './cluster';
+import { isForming } from './cluster';
 import { RecoverDialog } from './Recovery';
 
 const HEALTH: Record<Status['health'], [Tone, string]> = {
@@ -52,7 +53,7 @@ const COMPONENTS: Record<Node['components'][number]['state'], Tone> = {
 type Shade = (tone: Tone) => Tone;
 
 export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails; controlPlane: boolean }) {
-  const { status, failed, stale } = useStatus();
+  const { status, failed, stale } = useStatus<Status>('/kubernetes');
   const notAdmin = useRole('admin');
   const forming = isForming(cluster);
   const shade: Shade = (tone) => (stale ? 'calm' : forming && ['bad', 'warn'].includes(tone) ? 'busy' : tone);
@@ -197,7 +198,7 @@ function Workloads({ workloads, shade }: { workloads: Workload[]; shade: Shade }
 
 /** Shows the root cause and the applications that are down. Shows nothing while Kubernetes is known to be healthy. */
 export function Summary() {
-  const { status, failed, stale } = useStatus();
+  const { status, failed, stale } = useStatus<Status>('/kubernetes');
   const link = <Link href="/cluster">Open the Cluster page</Link>;
   if (stale) {
     return (

@@ -6,17 +6,19 @@ import type { UserRole } from './extension';
 import { groupRole, needsRole, self, useStore } from './store';
 
 export { Fragment, h } from 'preact';
-export { useEffect, useRef, useState } from 'preact/hooks';
+export { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 export { jsx, jsxs } from 'preact/jsx-runtime'; // called by compiled TSX
+export type { ComponentChildren } from 'preact';
 export type { Items } from './api';
 export type { Extension } from './extension';
 export { bytes, dateTime, many, sentence } from './format';
-export { useAction, useGet, usePolled } from './hooks';
+export { useAction, useGet, usePolled, useStatus } from './hooks';
 export { call, get, post, remove, url } from './http';
 export { useTopic } from './live';
+export { CancelOperation } from './pages/activity/CancelOperation';
 export { Button } from './parts/Button';
 export { Card } from './parts/Card';
-export { Chip, type Tone } from './parts/Chip';
+export { Bar, Chip, type Tone } from './parts/Chip';
 export { Copy } from './parts/Copy';
 export { Confirm, Dialog, DialogButton } from './parts/Dialog';
 export { Choice, Field } from './parts/Field';
@@ -29,6 +31,8 @@ export { Pick } from './parts/Pick';
 export { PlanConfirm } from './parts/PlanConfirm';
 export { useDryRun, whyNot } from './parts/Planned';
 export { Table } from './parts/Table';
+export { go, useQuery } from './router';
+export { upload } from './tus';
 
 /** The current state of this host and its group. */
 export function useAgent() {

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Problem } from './api';
 import { get, poll, problem } from './http';
+import { useStore } from './store';
 
 /**
  * Fetches a REST path when the component mounts or the path changes. Returns the response (null until it arrives), the
@@ -37,6 +38,22 @@ export function useGet<T>(path: string, everyMs?: number): [T | null, Problem | 
 
 /** Calls {@link useGet} every five seconds, for data that has no event topic. */
 export const usePolled = <T>(path: string) => useGet<T>(path, 5000);
+
+/** A request can block on a lost host, so a status expires after three polls without a response. */
+const MAX_AGE_MS = 15_000;
+
+/** Polls a status. If `stale` is true, the value is only the last known one, and must not be shown in green. */
+export function useStatus<T>(path: string) {
+  const [status, failed, reload] = usePolled<T>(path);
+  const { connected } = useStore();
+  const [expired, setExpired] = useState(false);
+  useEffect(() => {
+    setExpired(false);
+    const timer = setTimeout(() => setExpired(true), MAX_AGE_MS);
+    return () => clearTimeout(timer);
+  }, [status]);
+  return { status, failed, stale: failed !== null || !connected || expired, reload };
+}
 
 type RunningAction = [busy: boolean, failed: Problem | null, begin: () => void];
 

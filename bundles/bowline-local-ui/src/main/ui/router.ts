@@ -3,12 +3,18 @@ import { useStore, write } from './store';
 addEventListener('popstate', () => write({ path: location.pathname }));
 
 export function go(path: string) {
-  if (path !== location.pathname) history.pushState(null, '', path);
+  if (path !== location.pathname + location.search) history.pushState(null, '', path);
   write({ path: location.pathname });
   window.scrollTo(0, 0);
 }
 
 export const usePath = () => useStore().path;
+
+/** Returns a parameter of the page's query string, or null if it is absent. */
+export function useQuery(name: string) {
+  useStore(); // every navigation writes to the store
+  return new URLSearchParams(location.search).get(name);
+}
 
 /** Handles a plain click by navigating without a reload. Clicks with a modifier key behave as usual. */
 export function follow(event: MouseEvent, path: string) {
