@@ -1,0 +1,77 @@
+import { Chip, Link, sentence, Table, type Tone } from 'bowline';
+import type { ApplicationStatus as Application } from 'rest';
+import { isInstalled, pagePath } from './context';
+
+interface Props {
+  application: Application;
+  stale: boolean;
+}
+
+const HEALTH: Record<Application['health'], [Tone, string]> = {
+  healthy: ['good', 'Healthy'],
+  degraded: ['warn', 'Degraded'],
+  down: ['bad', 'Down'],
+  unknown: ['calm', 'Unknown'],
+  pending: ['busy', 'Pending'],
+  'not-installed': ['calm', 'Not installed'],
+};
+
+/** Whether the application's pods and workloads are only the last known ones. */
+export const isUnknown = ({ application, stale }: Props) => stale || application.health === 'unknown';
+
+export function Health({ application, stale }: Props) {
+  const [tone, text] = HEALTH[stale ? 'unknown' : application.health];
+  return <Chip tone={tone} text={text} />;
+}
+
+export function readiness(props: Props) {
+  const { ready, desired } = props.application;
+  return isUnknown(props) ? 'Unknown' : isInstalled(props.application) ? `${ready} of ${desired} ready` : 'None';
+}
+
+/** Only web addresses become links, because a chart can influence the URL. */
+export function Links({ application }: { application: Application }) {
+  const link = (url: string) => (
+    <a href={url} target="_blank" rel="noreferrer">
+      {url}
+    </a>
+  );
+  return (
+    <>
+      {application.links.map(({ service, url }) => (
+        <p>
+          {/^https?:\/\//.test(url) ? link(url) : <code>{url}</code>} <span class="hint">{service}</span>
+        </p>
+      ))}
+      {application.links.length === 0 && 'None'}
+    </>
+  );
+}
+
+export function ApplicationTable(props: { applications: Application[]; stale: boolean; compact?: boolean }) {
+  const { stale, compact } = props;
+  return (
+    <Table label="Applications" columns={['Application', 'Version', 'Health', 'Pods', 'Links']}>
+      {props.applications.map((one) => (
+        <tr key={one.id}>
+          <th scope="row">
+            <Link href={pagePath(one.id)}>{one.id}</Link>
+          </th>
+          <td data-label="Version">{one.version || 'None'}</td>
+          <td data-label="Health">
+            <span class="cell">
+              <Health application={one} stale={stale} />
+              {one.operation && !stale && <Chip tone="busy" icon="sync" text={one.activity} />}
+              {one.lastFailure && !one.operation && <Chip tone="warn" icon="warn" text="The last operation failed" />}
+              {!compact && one.problems.length > 0 && <span class="cell-why">{sentence(one.problems[0].reason)}</span>}
+            </span>
+          </td>
+          <td data-label="Pods">{readiness({ application: one, stale })}</td>
+          <td data-label="Links">
+            <Links application={one} />
+          </td>
+        </tr>
+      ))}
+    </Table>
+  );
+}

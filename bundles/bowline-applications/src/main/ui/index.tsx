@@ -1,0 +1,150 @@
+import {
+  Card,
+  Link,
+  Loading,
+  Notice,
+  PageHead,
+  ProblemNotice,
+  url,
+  Icon,
+  useStatus,
+  useAgent,
+  usePolled,
+  useQuery,
+  useRole,
+  useState,
+  useTopic,
+  type Extension,
+  type Items,
+  type ComponentChildren,
+} from 'bowline';
+import type { ApplicationStatus as Application, ClusterView, PackageRow as Package } from 'rest';
+import { isInstalled, qualifiedName, type Context } from './context';
+import { Details } from './Details';
+import { PackagesCard, UploadButton } from './Packages';
+import { ApplicationTable } from './Status';
+
+const NO_CLUSTER = 'Applications need a Kubernetes cluster. Create one on the Cluster page.';
+
+function ApplicationsPage() {
+  const { status: list, failed, stale, reload } = useStatus<Items<Application>>('/applications');
+  const [packages, packagesFailed, reloadPackages] = usePolled<Items<Package>>('/application-packages');
+  const [dialog, open] = useState<ComponentChildren>(null);
+  const clusters = useTopic<ClusterView>('cluster');
+  const noCluster = clusters !== null && clusters.cluster?.driver !== 'kubernetes';
+  const name = useQuery('name');
+  const notOperator = useRole('operator');
+  const page: Context = {
+    applications: list?.items ?? [],
+    packages: packages?.items ?? [],
+    stale,
+    blocked: useRole('deployer') ?? (noCluster ? NO_CLUSTER : failed && `${failed.title}. ${failed.fix}`),
+    reload: () => Promise.all([reload(), reloadPackages()]),
+    open,
+    close: () => open(null),
+  };
+  const shown = page.applications.find((one) => one.id === name || qualifiedName(one) === name);
+  const notices = (
+    <div class="fields" style={{ marginBottom: failed || stale || (name && !shown) ? '18px' : 0 }}>
+      <ProblemNotice problem={failed} />
+      {list && stale && <Notice kind="warn">The current state is unknown. This is the last known state.</Notice>}
+      {list && !stale && name && !shown && <Notice kind="info">The application {name} is not installed.</Notice>}
+    </div>
+  );
+  const overview = (
+    <>
+      <PageHead title="Applications">
+        {!notOperator && (
+          <a class="button" href={url('/application-packages/inventory')} download>
+            <Icon name="download" /> Download inventory
+          </a>
+        )}
+        <UploadButton page={page} reason={notOperator} />
+      </PageHead>
+      {notices}
+      {!list && !failed && <Loading text="Reading the status" />}
+      {page.applications.length > 0 && (
+        <Card title="Status">
+          <ApplicationTable applications={page.applications} stale={stale} />
+        </Card>
+      )}
+      {list?.items.length === 0 && !stale && <Empty noCluster={noCluster} />}
+      <PackagesCard page={page} loaded={packages !== null} failed={packagesFailed} />
+    </>
+  );
+  return (
+    <>
+      {shown ? <Details key={shown.id} page={page} application={shown} notices={notices} /> : overview}
+      {dialog}
+    </>
+  );
+}
+
+function Empty({ noCluster }: { noCluster: boolean }) {
+  return (
+    <section class="empty dashed" style={{ paddingBlock: '36px', marginBottom: '18px' }}>
+      <span class="emblem">
+        <Icon name="box" />
+      </span>
+      <h2>{noCluster ? 'No Kubernetes cluster' : 'No applications are installed'}</h2>
+      <p>{noCluster ? 'Applications need a Kubernetes cluster.' : 'Upload a package, and then install it.'}</p>
+      {noCluster && <Link href="/cluster">Open the Cluster page</Link>}
+    </section>
+  );
+}
+
+/** Only a control-plane node knows the status, so other hosts do not poll for it. */
+function OverviewCard() {
+  const cluster = useTopic<ClusterView>('cluster')?.cluster;
+  const { host } = useAgent();
+  const role = cluster?.nodes.find((node) => node.host === host?.id)?.role;
+  return cluster?.driver === 'kubernetes' && role === 'control-plane' ? <Summary /> : null;
+}
+
+function Summary() {
+  const { status: list, stale } = useStatus<Items<Application>>('/applications');
+  const installed = list?.items.filter(isInstalled) ?? [];
+  if (installed.length === 0) return null;
+  return (
+    <Card title="Applications" actions={<Link href="/applications">Open the Applications page</Link>}>
+      <ApplicationTable applications={installed} stale={stale} compact />
+    </Card>
+  );
+}
+
+const HELP = {
+  doc: 'applications',
+  about:
+    'A package is one file that contains a Helm chart and its images. Create it with “bowline pack”, upload it ' +
+    'here, and install it from a control-plane node. A failed upgrade is rolled back automatically. To make the ' +
+    'next package smaller, download the inventory and pass it to “bowline pack --have”.',
+  commands: {
+    'app:add FILE': 'Add a package from this host’s disk',
+    'app:packages': 'List the packages',
+    'app:install PACKAGE': 'Install an application',
+    'app:list': 'List the applications',
+    'app:status NAME': 'Show the problems, pods and links of an application',
+    'app:logs NAME': 'Show the logs of an application',
+    'app:upgrade NAME': 'Upgrade an application, or change its values',
+    'app:rollback NAME': 'Restore an earlier revision',
+    'app:uninstall NAME': 'Uninstall an application and keep its volumes',
+  },
+};
+
+export default {
+  pages: [
+    { order: 45, path: '/applications', title: 'Applications', icon: 'box', component: ApplicationsPage, help: HELP },
+  ],
+  cards: [{ page: '/', order: 20, component: OverviewCard }],
+  // The titles are nouns, because the Activity page also shows them for failed and refused actions.
+  auditTitles: {
+    'application.cancel': 'Cancellation of an application change',
+    'application.install': 'Application installation',
+    'application.inventory': 'Inventory download',
+    'application.package-add': 'Package upload',
+    'application.package-remove': 'Package removal',
+    'application.rollback': 'Application rollback',
+    'application.uninstall': 'Application removal',
+    'application.upgrade': 'Application upgrade',
+  },
+} satisfies Extension;
