@@ -114,6 +114,11 @@ final class LocalUi {
                         DISABLED, "true", new LocatorAssertions.HasAttributeOptions().setTimeout(limit.toMillis()));
     }
 
+    /** Finds elements by CSS selector. */
+    Locator find(String selector) {
+        return page.locator(selector);
+    }
+
     Locator button(String name) {
         return named(AriaRole.BUTTON, name);
     }
