@@ -9,7 +9,28 @@ import org.bowline.base.file.AtomicFiles;
 
 /** Safely deletes directories in which a cluster's processes may have mounted file systems. */
 public final class FileTree {
+    private static final String PARTIAL = "partial";
+
     private FileTree() {}
+
+    /**
+     * Creates an empty sibling of a directory that does not exist yet. Fill it, and then {@linkplain AtomicFiles#move
+     * move} it into place, so that a power cut cannot leave a partial directory. One parent has one such sibling.
+     */
+    public static Path stage(Path directory) throws IOException {
+        delete(directory.resolveSibling(PARTIAL));
+        return Files.createDirectories(directory.resolveSibling(PARTIAL));
+    }
+
+    /** Like {@link #deleteSiblings}, but renames each first, so that a partially deleted one is never used. */
+    public static void keepOnly(Path retained) throws IOException {
+        Path partial = retained.resolveSibling(PARTIAL);
+        delete(partial);
+        for (Path other : siblings(retained)) {
+            AtomicFiles.move(other, partial);
+            delete(partial);
+        }
+    }
 
     /**
      * Deletes a directory if it exists. Symbolic links are deleted, not followed.

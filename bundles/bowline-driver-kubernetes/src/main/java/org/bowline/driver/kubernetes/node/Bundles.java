@@ -50,9 +50,7 @@ public record Bundles(ContentStore store, NodePaths paths) {
         KubernetesManifest manifest = read(content);
         Path directory = directory(content);
         if (!Files.isDirectory(directory)) {
-            Path partial = directory.resolveSibling("partial");
-            FileTree.delete(partial);
-            Files.createDirectories(partial);
+            Path partial = FileTree.stage(directory);
             try (InputStream in = store.open(content, 0)) {
                 TarReader tar = new TarReader(in, Bundles::invalid);
                 for (var next = tar.next(); next.isPresent(); next = tar.next()) {
@@ -89,16 +87,6 @@ public record Bundles(ContentStore store, NodePaths paths) {
             Path link = paths.root().resolve("bin.new");
             Files.deleteIfExists(link);
             AtomicFiles.move(Files.createSymbolicLink(link, programs.directory()), paths.bin());
-        }
-    }
-
-    /** Deletes all other versions, renaming each first so that a partially deleted one is never run. */
-    void keepOnly(Programs programs) throws IOException {
-        Path partial = programs.directory().resolveSibling("partial");
-        FileTree.delete(partial);
-        for (Path other : FileTree.siblings(programs.directory())) {
-            AtomicFiles.move(other, partial);
-            FileTree.delete(partial);
         }
     }
 

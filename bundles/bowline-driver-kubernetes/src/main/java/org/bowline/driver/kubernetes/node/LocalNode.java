@@ -172,7 +172,7 @@ public final class LocalNode {
                 ? problem
                 : checkNode(spec, current.manifest().version());
         if (problem.isEmpty()) {
-            bundles.keepOnly(current);
+            FileTree.keepOnly(current.directory());
         }
         return problem;
     }

@@ -27,7 +27,6 @@ public final class ProviderStore {
     /** The name of the manifest, which must be the first entry in the archive. */
     static final String MANIFEST = "provider.yaml";
 
-    private static final String UNFINISHED = "unpacking";
     private static final int MAX_DETAIL = 1000; // characters; errors can quote arbitrarily long keys
     private static final long RESERVE = 16 << 20; // bytes
 
@@ -115,15 +114,10 @@ public final class ProviderStore {
         return last.get();
     }
 
-    /** Deletes all other unpacked providers, renaming each first so that a partially deleted one is never run. */
+    /** Deletes all other unpacked providers. */
     public synchronized void keepOnly(Unpacked current) throws IOException {
         last = Optional.of(current);
-        Path unfinished = folder.resolve(UNFINISHED);
-        FileTree.delete(unfinished);
-        for (Path other : FileTree.siblings(current.files())) {
-            AtomicFiles.move(other, unfinished);
-            FileTree.delete(unfinished);
-        }
+        FileTree.keepOnly(current.files());
     }
 
     /** Deletes all unpacked providers. */
@@ -148,9 +142,7 @@ public final class ProviderStore {
 
     /** Unpacks into a temporary directory and then renames it, so that a power cut cannot leave a partial provider. */
     private void unpack(Digest content, Path files) throws IOException {
-        Path unfinished = folder.resolve(UNFINISHED);
-        FileTree.delete(unfinished);
-        Files.createDirectories(unfinished);
+        Path unfinished = FileTree.stage(files);
         requireSpace(store.size(content).orElse(0L));
         MessageDigest hash = Sha256.digest();
         try (InputStream in = new DigestInputStream(store.open(content, 0), hash)) {
