@@ -45,7 +45,9 @@ public final class NodeNetwork {
     }
 
     /**
-     * Updates the routes, the rules and the virtual IP. Blocks for up to a few seconds.
+     * Updates the routes, the rules and the virtual IP. Blocks for up to a few seconds. The reconcile thread calls this
+     * because no daemon may start without the network. The network thread calls it too, because a failover must not
+     * wait while programs are unpacked or daemons are stopped.
      *
      * @throws NotReadyException if no interface has the node's address
      */

@@ -32,7 +32,6 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
-import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.network.PodNetwork;
@@ -142,9 +141,9 @@ public final class LocalNode {
         }
         Bundles.Programs current = install(spec);
         runtime.prepare();
-        Map<String, Object> values = NodeConfiguration.write(spec, paths, lan, current.manifest(), registry);
-        boolean containerd = daemon("containerd")
-                .run(current, values, Templates.render("containerd.toml", values), runtime::problem);
+        NodeConfiguration files = NodeConfiguration.write(spec, paths, lan, current.manifest(), registry);
+        Map<String, Object> values = files.values();
+        boolean containerd = daemon("containerd").run(current, values, files.containerd(), runtime::problem);
         credentials.update(spec);
         JsonClient client = connect(spec);
         if (spec.isControlPlane() && recovery.filter(member::needs).isPresent()) {
@@ -160,12 +159,7 @@ public final class LocalNode {
         }
         // After a recovery, the kubelet and kube-proxy must discard what they have cached.
         String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
-        run(
-                "kubelet",
-                containerd && noApi.isEmpty(),
-                values,
-                epoch + Templates.render("kubelet.yaml", values),
-                "http://127.0.0.1:10248/healthz");
+        run("kubelet", containerd && noApi.isEmpty(), values, epoch + files.kubelet(), "http://127.0.0.1:10248/healthz");
         run("kube-proxy", noApi.isEmpty(), values, epoch, "http://127.0.0.1:10256/livez");
         Optional<String> problem = noApi.or(() -> firstProblem(DAEMONS));
         problem = problem.isPresent()

@@ -16,15 +16,24 @@ import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.PodNetwork;
 
-/** Computes the variables of the daemons' templates, and writes the files that every node needs. */
-final class NodeConfiguration {
+/**
+ * The configuration of a node's daemons.
+ *
+ * @param values the variables of the daemons' templates
+ * @param containerd the text of containerd's configuration file
+ * @param kubelet the text of the kubelet's configuration file
+ */
+record NodeConfiguration(Map<String, Object> values, String containerd, String kubelet) {
     private static final int CAP_SYS_RESOURCE = 24; // see capabilities(7)
     private static final int OOM_SCORE = -999; // the kubelet's default; pods are killed before daemons
 
-    private NodeConfiguration() {}
-
-    /** @param registry the address of this host's registry */
-    static Map<String, Object> write(
+    /**
+     * Writes the files that every node needs, if they are missing or differ. Called in every round, because the inputs
+     * include the host's name servers and MTU.
+     *
+     * @param registry the address of this host's registry
+     */
+    static NodeConfiguration write(
             NodeSpec spec, NodePaths paths, Lan lan, KubernetesManifest manifest, String registry) throws IOException {
         boolean mayLowerOomScore = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .anyMatch(line -> line.startsWith("CapEff:")
@@ -63,12 +72,14 @@ final class NodeConfiguration {
                                 .get(0));
         values.put("disableAppArmor", HostPrograms.find("apparmor_parser").isEmpty());
         values.put("resolvConf", resolvers.isEmpty() ? "" : NodePaths.CONFIG.resolve("resolv.conf"));
+        String containerd = Templates.render("containerd.toml", values);
+        String kubelet = Templates.render("kubelet.yaml", values);
         NodePaths.writeConfig("resolv.conf", resolvers);
-        NodePaths.writeConfig("containerd.toml", Templates.render("containerd.toml", values));
-        NodePaths.writeConfig("kubelet.yaml", Templates.render("kubelet.yaml", values));
+        NodePaths.writeConfig("containerd.toml", containerd);
+        NodePaths.writeConfig("kubelet.yaml", kubelet);
         NodePaths.writeConfig("registries/_default/hosts.toml", Templates.render("hosts.toml", values));
         NodePaths.writeConfig("cni/10-bowline.conflist", Templates.render("cni.json", values));
-        return values;
+        return new NodeConfiguration(values, containerd, kubelet);
     }
 
     /** Returns the host's name servers that a pod can reach, in the format of resolv.conf. */
