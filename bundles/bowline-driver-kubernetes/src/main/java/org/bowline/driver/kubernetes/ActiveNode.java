@@ -81,7 +81,7 @@ final class ActiveNode {
 
     /** Returns whether this is the preferred node among those whose API server is ready. */
     private boolean isActing(NodeSpec now) {
-        return controlPlane.reports().running(now, "kube-apiserver").indexOf(now.self()) == 0;
+        return controlPlane.reports().snapshot().running(now, "kube-apiserver").indexOf(now.self()) == 0;
     }
 
     private Duration networkRound() {
@@ -108,7 +108,8 @@ final class ActiveNode {
         if (!acting) {
             controller.pause();
         }
-        if (housekeeping.isDue() && controlPlane.reports().of(now.self()).runs("kube-apiserver")) {
+        if (housekeeping.isDue()
+                && controlPlane.reports().snapshot().of(now.self()).runs("kube-apiserver")) {
             housekeeping.pauseFor(CONTROL_INTERVAL);
             attempt("take an etcd snapshot", node.snapshots()::takeIfDue);
             if (acting) {
@@ -136,7 +137,7 @@ final class ActiveNode {
 
     /** Returns an administrator's client. Fails at once, instead of after a timeout, if the API server is down. */
     JsonClient api() throws IOException {
-        NodeReports.Report report = controlPlane.reports().of(spec.self());
+        NodeReports.Report report = controlPlane.reports().snapshot().of(spec.self());
         if (!report.runs("kube-apiserver") || !report.etcd().hasQuorum()) {
             throw new RefusedException(Kubernetes.UNAVAILABLE, spec.self().name() + " has no working API server");
         }

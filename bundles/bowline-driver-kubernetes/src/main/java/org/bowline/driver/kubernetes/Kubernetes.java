@@ -25,6 +25,7 @@ import org.bowline.base.release.Pem;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.client.Rpc;
+import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.node.Recovery;
@@ -105,7 +106,7 @@ public final class Kubernetes {
     /** Returns the cluster's state. A node without a working API server asks another node. */
     public KubernetesStatus status() throws IOException {
         ActiveNode self = driver.active();
-        List<Peer> servers = self.controlPlane().reports().running(self.spec(), "kube-apiserver");
+        List<Peer> servers = self.controlPlane().reports().snapshot().running(self.spec(), "kube-apiserver");
         if (servers.isEmpty() || servers.contains(self.spec().self())) {
             return statusFromThisNode();
         }
@@ -122,7 +123,7 @@ public final class Kubernetes {
         ActiveNode self = driver.active();
         return new StatusReader(
                         self.spec(),
-                        self.controlPlane().reports(),
+                        self.controlPlane().reports().snapshot(),
                         group.view(),
                         self.network().lost())
                 .read(() -> self.api(), volumes.all());
@@ -238,6 +239,7 @@ public final class Kubernetes {
                                 + ". All later changes to Kubernetes objects are lost, including the revocation of kubeconfigs");
         steps.add("The other control-plane nodes set their etcd data aside and join again, now or when they return");
         steps.add("Volumes are not changed. Afterwards, replace or remove the nodes that are lost for good");
+        NodeReports.Snapshot reports = self.controlPlane().reports().snapshot();
         Optional<Reason> refused = Optional.empty();
         if (!snapshot.isEmpty()
                 && snapshots().stream().noneMatch(one -> one.name().equals(snapshot))) {
@@ -247,8 +249,8 @@ public final class Kubernetes {
         } else if (snapshot.isEmpty() && !statusFromThisNode().quorumLost()) {
             refused = Optional.of(new Reason(NO_RECOVERY, "etcd has not lost its quorum"));
         } else if (self.spec().controlPlane().stream()
-                .anyMatch(node -> !self.controlPlane().reports().isReachable(node)
-                        && !self.network().lost().contains(node))) {
+                .anyMatch(node ->
+                        !reports.isReachable(node) && !self.network().lost().contains(node))) {
             refused = Optional.of(
                     new Reason(
                             NO_RECOVERY,

@@ -268,7 +268,7 @@ public final class KubernetesDriver implements RoleDriver {
             throw new IOException("Waiting for another control-plane node to be running");
         }
         NodeSpec spec = self.spec();
-        NodeReports reports = controlPlane.reports();
+        NodeReports.Snapshot reports = controlPlane.reports().snapshot();
         JsonClient api = self.node().api();
         String path = KubernetesObjects.NODES + "/" + leaving.name();
         if (!self.network().lost().contains(leaving)) {

@@ -41,7 +41,7 @@ public record ControlPlaneClient(Peers peers, NodeReports reports) {
     public <T> T call(NodeSpec spec, Operation operation, Object argument, Class<T> type) throws NotReadyException {
         List<String> errors = new ArrayList<>();
         for (Peer node : spec.controlPlane()) {
-            if (!node.host().equals(spec.self().host()) && reports.isReachable(node)) {
+            if (!node.host().equals(spec.self().host()) && reports.snapshot().isReachable(node)) {
                 try {
                     return new Rpc(peers, PROTOCOL).call(node.host(), operation, argument, type);
                 } catch (IOException e) {

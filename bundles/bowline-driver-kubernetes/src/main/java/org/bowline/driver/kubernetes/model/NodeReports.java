@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
@@ -48,35 +49,43 @@ public record NodeReports(Presence presence) {
         presence.publish(VIRTUAL_IP, address.getBytes(StandardCharsets.US_ASCII));
     }
 
-    public Report of(Peer node) {
-        return reachable(node)
-                .flatMap(report -> report.text(KEY))
-                .flatMap(json -> Json.parse(json, Report.class))
-                .orElse(Report.NONE);
+    /** Returns the current reports. This copies the presence table, so use one snapshot for related lookups. */
+    public Snapshot snapshot() {
+        return new Snapshot(presence.reports());
     }
 
-    public boolean isReachable(Peer node) {
-        return reachable(node).isPresent();
-    }
+    /** The reports of all hosts at one moment. */
+    public record Snapshot(Map<HostId, PresenceReport> hosts) {
+        public Report of(Peer node) {
+            return reachable(node)
+                    .flatMap(report -> report.text(KEY))
+                    .flatMap(json -> Json.parse(json, Report.class))
+                    .orElse(Report.NONE);
+        }
 
-    /** Returns the control-plane nodes that report that they hold the virtual IP, in order of preference. */
-    public List<Peer> virtualIpHolders(NodeSpec spec) {
-        return spec.controlPlane().stream()
-                .filter(node -> spec.config().virtualIp().isPresent()
-                        && reachable(node)
-                                .flatMap(report -> report.text(VIRTUAL_IP))
-                                .equals(spec.config().virtualIp()))
-                .toList();
-    }
+        public boolean isReachable(Peer node) {
+            return reachable(node).isPresent();
+        }
 
-    /** Returns the control-plane nodes on which a daemon is running, in order of preference. */
-    public List<Peer> running(NodeSpec spec, String component) {
-        return spec.controlPlane().stream()
-                .filter(node -> of(node).runs(component))
-                .toList();
-    }
+        /** Returns the control-plane nodes that report that they hold the virtual IP, in order of preference. */
+        public List<Peer> virtualIpHolders(NodeSpec spec) {
+            return spec.controlPlane().stream()
+                    .filter(node -> spec.config().virtualIp().isPresent()
+                            && reachable(node)
+                                    .flatMap(report -> report.text(VIRTUAL_IP))
+                                    .equals(spec.config().virtualIp()))
+                    .toList();
+        }
 
-    private Optional<PresenceReport> reachable(Peer node) {
-        return Optional.ofNullable(presence.reports().get(node.host())).filter(PresenceReport::reachable);
+        /** Returns the control-plane nodes on which a daemon is running, in order of preference. */
+        public List<Peer> running(NodeSpec spec, String component) {
+            return spec.controlPlane().stream()
+                    .filter(node -> of(node).runs(component))
+                    .toList();
+        }
+
+        private Optional<PresenceReport> reachable(Peer node) {
+            return Optional.ofNullable(hosts.get(node.host())).filter(PresenceReport::reachable);
+        }
     }
 }

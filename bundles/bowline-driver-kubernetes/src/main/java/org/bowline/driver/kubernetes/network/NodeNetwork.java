@@ -33,11 +33,11 @@ public final class NodeNetwork {
 
     /** Probes the hosts whose agents are unreachable, which blocks for up to a second. */
     public void detectLostHosts(NodeSpec spec) throws IOException {
+        NodeReports.Snapshot now = reports.snapshot();
         List<Peer> suspects = (spec.isControlPlane() ? spec.nodes() : spec.controlPlane())
                 .stream()
-                        .filter(node -> !node.equals(spec.self())
-                                && Subnet.isAddress(node.address())
-                                && !reports.isReachable(node))
+                        .filter(node ->
+                                !node.equals(spec.self()) && Subnet.isAddress(node.address()) && !now.isReachable(node))
                         .toList();
         Set<String> silent =
                 HostProbe.silent(suspects.stream().map(Peer::address).toList());
@@ -58,7 +58,7 @@ public final class NodeNetwork {
         List<Peer> alive = spec.controlPlane().stream()
                 .filter(node -> !lost.contains(node))
                 .toList();
-        List<Peer> servers = Stream.of(reports.running(spec, "kube-apiserver"), alive, spec.controlPlane())
+        List<Peer> servers = Stream.of(reports.snapshot().running(spec, "kube-apiserver"), alive, spec.controlPlane())
                 .filter(nodes -> !nodes.isEmpty())
                 .findFirst()
                 .orElseThrow(() -> new NotReadyException("No control-plane node has an IPv4 address"));

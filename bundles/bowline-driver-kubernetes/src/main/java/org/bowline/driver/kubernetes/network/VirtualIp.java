@@ -39,7 +39,8 @@ final class VirtualIp {
         Optional<String> desired = spec.config()
                 .virtualIp()
                 .filter(ip -> spec.isControlPlane() && lan.subnet().contains(ip));
-        List<Peer> holders = reports.virtualIpHolders(spec);
+        NodeReports.Snapshot nodes = reports.snapshot();
+        List<Peer> holders = nodes.virtualIpHolders(spec);
         List<Peer> rivals =
                 holders.stream().filter(node -> !node.equals(spec.self())).toList();
         List<Peer> order = spec.controlPlane();
@@ -54,7 +55,7 @@ final class VirtualIp {
         boolean held = Lan.of(address).isPresent();
         if (!held
                 && rivals.isEmpty()
-                && isPreferred(spec)
+                && isPreferred(spec, nodes)
                 && !HostProbe.silent(List.of(address)).isEmpty()) {
             NodePaths.writeConfig(ADDED.getFileName().toString(), address);
             HostPrograms.run("ip", "address", "add", address + "/32", "dev", lan.device());
@@ -63,8 +64,7 @@ final class VirtualIp {
             announcementsLeft = ANNOUNCEMENTS;
         }
         reports.publishVirtualIp(held ? address : "");
-        List<?> now =
-                List.of(rivals, order.stream().filter(reports::isReachable).toList());
+        List<?> now = List.of(rivals, order.stream().filter(nodes::isReachable).toList());
         if (!now.equals(neighbours)) { // clients may have learned the address from another holder
             announcementsLeft = ANNOUNCEMENTS;
             neighbours = now;
@@ -76,10 +76,10 @@ final class VirtualIp {
     }
 
     /** Prefers a node that can forward Services, but accepts any reachable node. */
-    private boolean isPreferred(NodeSpec spec) {
+    private static boolean isPreferred(NodeSpec spec, NodeReports.Snapshot nodes) {
         return Stream.concat(
-                        reports.running(spec, "kube-proxy").stream(),
-                        spec.controlPlane().stream().filter(reports::isReachable))
+                        nodes.running(spec, "kube-proxy").stream(),
+                        spec.controlPlane().stream().filter(nodes::isReachable))
                 .findFirst()
                 .equals(Optional.of(spec.self()));
     }

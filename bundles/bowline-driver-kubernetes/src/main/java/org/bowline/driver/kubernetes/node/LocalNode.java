@@ -159,7 +159,12 @@ public final class LocalNode {
         }
         // After a recovery, the kubelet and kube-proxy must discard what they have cached.
         String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
-        run("kubelet", containerd && noApi.isEmpty(), values, epoch + files.kubelet(), "http://127.0.0.1:10248/healthz");
+        run(
+                "kubelet",
+                containerd && noApi.isEmpty(),
+                values,
+                epoch + files.kubelet(),
+                "http://127.0.0.1:10248/healthz");
         run("kube-proxy", noApi.isEmpty(), values, epoch, "http://127.0.0.1:10256/livez");
         Optional<String> problem = noApi.or(() -> firstProblem(DAEMONS));
         problem = problem.isPresent()
@@ -182,12 +187,10 @@ public final class LocalNode {
                 connect(spec);
                 if (etcd().state().hasQuorum()) {
                     int members = spec.controlPlane().size();
-                    if (members > 2
-                            && 2
-                                            * reports.running(spec, "etcd").stream()
-                                                    .filter(other -> !other.equals(spec.self()))
-                                                    .count()
-                                    <= members) {
+                    long others = reports.snapshot().running(spec, "etcd").stream()
+                            .filter(other -> !other.equals(spec.self()))
+                            .count();
+                    if (members > 2 && 2 * others <= members) {
                         throw new NotReadyException(
                                 "The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
                     }

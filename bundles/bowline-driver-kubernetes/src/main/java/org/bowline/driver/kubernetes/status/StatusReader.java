@@ -39,7 +39,7 @@ public final class StatusReader {
             Set.of(ComponentState.STARTING, ComponentState.RUNNING, ComponentState.UNHEALTHY);
 
     private final NodeSpec spec;
-    private final NodeReports reports;
+    private final NodeReports.Snapshot reports;
     private final GroupView group;
     private final List<Peer> lost;
     private final List<Problem> problems = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class StatusReader {
         JsonClient get() throws IOException;
     }
 
-    public StatusReader(NodeSpec spec, NodeReports reports, GroupView group, List<Peer> lost) {
+    public StatusReader(NodeSpec spec, NodeReports.Snapshot reports, GroupView group, List<Peer> lost) {
         this.spec = spec;
         this.reports = reports;
         this.group = group;
