@@ -15,7 +15,7 @@ import org.bowline.base.archive.TarReader;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.image.ImageArchive;
 import org.bowline.content.image.ImageDetector;
-import org.bowline.content.image.KubernetesBundle;
+import org.bowline.content.image.KubernetesBundleVerifier;
 import org.bowline.content.image.LimitedInput;
 import org.bowline.content.image.OuterCompression;
 import org.bowline.content.store.DiskContentStore;
@@ -199,7 +199,7 @@ final class ContentInspector {
             String name, byte[] head, long size, ImageArchive.Source bytes, Optional<FolderUpload.File> decompressed)
             throws IOException {
         if (FileTypeDetector.isKubernetesBundle(head)) {
-            List<Image> images = KubernetesBundle.verify(name, size, bytes);
+            List<Image> images = KubernetesBundleVerifier.verify(name, size, bytes);
             return new Identified(name, size, Kind.KUBERNETES, images, "", decompressed);
         }
         List<String> skipped = new ArrayList<>();

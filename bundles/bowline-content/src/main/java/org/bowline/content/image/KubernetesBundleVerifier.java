@@ -9,8 +9,8 @@ import org.bowline.api.content.Image;
 import org.bowline.base.kubernetes.KubernetesManifest;
 
 /** Checks an uploaded Kubernetes bundle, so that a damaged one is refused before a cluster depends on it. */
-public final class KubernetesBundle {
-    private KubernetesBundle() {}
+public final class KubernetesBundleVerifier {
+    private KubernetesBundleVerifier() {}
 
     /**
      * Verifies the hashes of all programs and images. Blocks on disk I/O.
