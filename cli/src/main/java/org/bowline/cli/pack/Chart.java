@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -83,12 +84,13 @@ final class Chart {
             ApplicationManifest.checkNameAndVersion(name(), version());
         } catch (IllegalArgumentException e) {
             throw CliException.preconditionFailed(
-                    "The chart has an " + e.getMessage(), "Use a lower-case name, and a version such as 1.0.0");
+                    "The chart has an " + e.getMessage(), "Use letters and digits, and a version such as 1.0.0");
         }
     }
 
+    /** Returns the name in lower case. Helm allows capitals, but image names do not. */
     String name() {
-        return metadata.path("name").asText();
+        return metadata.path("name").asText().toLowerCase(Locale.ROOT);
     }
 
     String version() {

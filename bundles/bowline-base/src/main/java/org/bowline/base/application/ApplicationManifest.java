@@ -24,7 +24,7 @@ import org.bowline.base.release.Envelope;
  *
  * <p>{@link PackageHeader} describes the order of the archive's members.
  *
- * @param name the chart's name
+ * @param name the chart's name, in lower case
  * @param version the chart's version
  * @param chart the digest of the chart's OCI manifest
  * @param images the images that the application uses
