@@ -1,7 +1,6 @@
 package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.ExternalProgram;
@@ -153,11 +153,6 @@ class KubernetesIT extends KubernetesScenario {
         }
     }
 
-    private void awaitFailure(String arguments, String error) {
-        eventually(() ->
-                assertThatIOException().isThrownBy(() -> kubectl(arguments)).withMessageContaining(error));
-    }
-
     @Test
     @Order(6)
     void secretsAreEncryptedInEtcd() throws IOException {
@@ -192,22 +187,11 @@ class KubernetesIT extends KubernetesScenario {
         assertThat(worker.base().resolve("data/kubernetes/node/keys.json")).doesNotExist();
     }
 
-    /** Returns the arguments of kubectl that list a resource with other credentials. */
-    private String read(Path kubeconfig, Agent server, String resource) {
-        return "--kubeconfig=%s --server=https://%s:6443 get --raw /api/v1/%s"
-                .formatted(kubeconfig, site.host(server).address(), resource);
-    }
-
     @Test
     @Order(8)
     void administratorsHaveAccessUntilItIsRevoked() throws IOException {
         Agent holder = virtualIpHolder();
-        assertThat(site.on(
-                                holder,
-                                "HOME=/run %s/bin/bowline --base %s kubectl get nodes -o name"
-                                        .formatted(holder.home(), holder.base()))
-                        .lines())
-                .hasSize(NODES);
+        assertThat(shell(holder, "kubectl get nodes -o name").lines()).hasSize(NODES);
         Rest atVirtualIp =
                 new Rest("https://" + site.virtualIp() + ":" + holder.files().ui(), holder.token());
         assertThat(atVirtualIp.get("/kubernetes").path("virtualIpHolder").asText())
@@ -224,6 +208,28 @@ class KubernetesIT extends KubernetesScenario {
 
     @Test
     @Order(9)
+    void theShellManagesKubeconfigsAndSnapshots() throws IOException {
+        Agent server = edge(2);
+        assertThat(shell(server, "kubernetes:status")).contains(worker.name(), site.virtualIp());
+
+        Path kubeconfig = save("tablet.conf", shell(server, "kubernetes:kubeconfig-create tablet"));
+        eventually(
+                () -> assertThat(kubectl(read(kubeconfig, server, "secrets"))).contains("SecretList"));
+        assertThat(shell(server, "kubernetes:kubeconfigs")).contains("tablet");
+        shell(server, "kubernetes:kubeconfig-revoke tablet");
+        awaitFailure(read(kubeconfig, server, "secrets"), "Forbidden");
+
+        String snapshot = Json.MAPPER
+                .readTree(shell(server, "kubernetes:snapshot-create -o json"))
+                .required("name")
+                .asText();
+        assertThat(shell(server, "kubernetes:snapshots")).contains(snapshot);
+        assertThat(shell(server, "kubernetes:recover --dry-run --snapshot " + snapshot))
+                .contains(snapshot);
+    }
+
+    @Test
+    @Order(10)
     void renamingAHostDoesNotAffectItsNode() throws IOException {
         List<String> before = processes();
 
@@ -239,7 +245,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void aFlushedFirewallIsRepaired() throws IOException {
         for (Agent agent : site.agents()) {
             site.on(agent, "nft flush ruleset");
@@ -257,7 +263,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void killingEveryAgentDoesNotAffectKubernetes() throws Exception {
         List<String> before = processes();
 
@@ -274,7 +280,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void anUpgradeLosesNoRequestAndCannotBeReversed() throws Exception {
         withoutFailedRequests(() -> {
             submit("POST", "/cluster/upgrade", upgradeTo(newBundle));
@@ -293,7 +299,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(13)
+    @Order(14)
     void theApplicationSurvivesTheLossOfTheVirtualIpHolder() throws IOException {
         Agent holder = virtualIpHolder();
         assertThat(nodesServingHello()).contains(holder.name());
@@ -308,19 +314,8 @@ class KubernetesIT extends KubernetesScenario {
         eventually(this::virtualIpHolder);
     }
 
-    /** Returns the node of each ready pod. */
-    private List<String> nodesServingHello() throws IOException {
-        return get("pods -l app=hello")
-                .path("items")
-                .valueStream()
-                .filter(pod -> pod.at("/status/containerStatuses/0/ready").asBoolean())
-                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
-                .map(pod -> pod.at("/spec/nodeName").asText())
-                .toList();
-    }
-
     @Test
-    @Order(14)
+    @Order(15)
     void theStatusNamesALostWorkerAndItsWorkload() throws IOException {
         eventually(() -> assertThat(listedVolume().path("bytes").asLong()).isGreaterThan(3 << 20));
         kubeletConfig = save("kubelet.conf", site.on(worker, "cat " + CONFIG + "kubelet.conf"));
@@ -345,7 +340,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(15)
+    @Order(16)
     void aRemovedWorkerLosesItsAccessButKeepsItsData() throws IOException {
         String node = "/cluster/nodes/" + workerId;
         assertThat(rest().delete(node + "?dryRun=true").toString()).contains(CLAIM, "3.1 MiB");
@@ -368,7 +363,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(16)
+    @Order(17)
     void deletingTheClusterLeavesOnlyTheVolume() throws IOException {
         submit("DELETE", "/cluster", Map.of());
 
@@ -381,14 +376,15 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(17)
+    @Order(18)
     void aVolumeIsErasedOnlyWithTheRightConfirmation() throws IOException {
         String path = "/kubernetes/volumes/" + volume + "?confirm=";
         assertThat(rest().send("DELETE", path + "yes", BodyPublishers.noBody()).refusal())
                 .isEqualTo("not-confirmed");
         assertDataIsOnTheWorker();
 
-        rest().delete(path + CLAIM);
+        assertThat(shell(edge(1), "kubernetes:volumes")).contains(volume, CLAIM);
+        shell(edge(1), "kubernetes:volume-delete --confirm " + CLAIM + " " + volume);
 
         assertThat(site.on(worker, "ls /var/lib/bowline-volumes")).isEmpty();
         eventually(() ->

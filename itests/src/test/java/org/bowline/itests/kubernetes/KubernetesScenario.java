@@ -1,6 +1,7 @@
 package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -150,9 +151,36 @@ abstract class KubernetesScenario {
                 .isEmpty();
     }
 
+    /** Runs {@code bin/bowline} on a host and returns its standard output; fails if the exit code is not zero. */
+    String shell(Agent agent, String arguments) throws IOException {
+        return site.on(agent, "HOME=/run %s/bin/bowline --base %s %s".formatted(agent.home(), agent.base(), arguments));
+    }
+
     /** Runs kubectl with arguments that are separated by spaces. */
     String kubectl(String arguments) throws IOException {
         return site.kubectl(arguments.split(" "));
+    }
+
+    void awaitFailure(String arguments, String error) {
+        eventually(() ->
+                assertThatIOException().isThrownBy(() -> kubectl(arguments)).withMessageContaining(error));
+    }
+
+    /** Returns the arguments of kubectl that list a resource with other credentials. */
+    String read(Path kubeconfig, Agent server, String resource) {
+        return "--kubeconfig=%s --server=https://%s:6443 get --raw /api/v1/%s"
+                .formatted(kubeconfig, site.host(server).address(), resource);
+    }
+
+    /** Returns the node of each ready pod. */
+    List<String> nodesServingHello() throws IOException {
+        return get("pods -l app=hello")
+                .path("items")
+                .valueStream()
+                .filter(pod -> pod.at("/status/containerStatuses/0/ready").asBoolean())
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .map(pod -> pod.at("/spec/nodeName").asText())
+                .toList();
     }
 
     JsonNode get(String arguments) throws IOException {
