@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
+import org.bowline.itests.FakeSystemd;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
@@ -23,14 +25,22 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     private static final int NODES = 4;
     private static final String RECOVER = "/kubernetes/recover";
 
+    private final List<FakeSystemd> systemds = new ArrayList<>();
     private Releases releases;
     private String virtualIp;
 
     @BeforeAll
     void start(@TempDir Path files) throws IOException {
         releases = new Releases(TestAgents.home(), files);
-        site = TestAgents.kubernetesSite(NODES + 1, agent -> releases.trust(agent.base()));
+        site = TestAgents.kubernetesSite(NODES + 1, agent -> releases.trust(agent.base()), this::simulateSystemd);
         virtualIp = site.virtualIp();
+    }
+
+    /** Lets the agent manage a directory instead of the operating system, so it cannot power off this machine. */
+    private void simulateSystemd(Agent agent) throws IOException {
+        Path root = agent.base().resolve("root");
+        systemds.add(new FakeSystemd(root));
+        agent.files().with("system: {apply: true, root: " + root + "}").write(agent.base());
     }
 
     @Test
@@ -147,7 +157,17 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
 
     @Test
     @Order(7)
-    void theClusterReturnsAfterAllHostsGetNewAddresses() throws IOException {
+    void theClusterReturnsWithNewAddressesAfterASiteShutdown() throws IOException {
+        shell(edge(1), "site:poweroff -y");
+
+        for (FakeSystemd systemd : systemds) {
+            assertThat(systemd.calls()).singleElement().asString().endsWith("systemctl poweroff");
+        }
+        assertThat(Daemons.on(site.agents())).isEmpty();
+        assertThat(site.virtualIpHolders()).isEmpty();
+        for (Agent agent : site.agents()) {
+            assertThat(site.on(agent, "ps -e -o comm=")).doesNotContain("containerd", "pause", "coredns");
+        }
         powerOffAll();
         for (int i = 1; i <= site.agents().size(); i++) {
             site.changeAddress(edge(i), site.lab().address(50 + i));
