@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -61,6 +62,12 @@ record NodeConfiguration(Map<String, Object> values, String containerd, String k
         values.putAll(Map.of(
                 "podSubnet", spec.config().podSubnet(spec.self()), "bridge", PodNetwork.BRIDGE, "mtu", lan.mtu()));
         values.putAll(Map.of("pauseImage", manifest.pauseImage(), "registry", registry));
+        values.put(
+                "leaderElection",
+                spec.nodes().stream()
+                                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
+                                .count()
+                        > 1);
         values.put("systemd", ContainerRuntime.hasSystemd());
         values.put("cgroupDriver", ContainerRuntime.hasSystemd() ? "systemd" : "cgroupfs");
         values.put("restrictOomScore", !mayLowerOomScore);
