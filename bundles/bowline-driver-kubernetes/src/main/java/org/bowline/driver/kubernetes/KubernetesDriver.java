@@ -311,6 +311,10 @@ public final class KubernetesDriver implements RoleDriver {
         }
     }
 
+    NodePaths paths() {
+        return bundles.paths();
+    }
+
     /** Returns the group's cluster if it runs Kubernetes. */
     Optional<Cluster> cluster() {
         return group.slice(Cluster.SLICE, Cluster.class)

@@ -90,7 +90,9 @@ public final class KubernetesVolumes {
                             KubernetesObjects.VOLUMES,
                             volume -> phases.put(
                                     KubernetesObjects.name(volume),
-                                    volume.at("/status/phase").asText().equals("Released") ? "released" : "bound"));
+                                    volume.at("/status/phase").asText().matches("Released|Available")
+                                            ? "released"
+                                            : "bound"));
             return phases;
         } catch (IOException e) {
             return Map.of(); // the status explains why the API is unavailable

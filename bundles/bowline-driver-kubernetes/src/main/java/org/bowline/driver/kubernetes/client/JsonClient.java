@@ -32,24 +32,20 @@ import javax.net.ssl.TrustManagerFactory;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Pem;
 import org.bowline.base.thread.ThreadPools;
+import org.bowline.driver.kubernetes.api.KubernetesClient;
 import org.bowline.driver.kubernetes.model.NodePaths;
 
 /**
  * A small client for the JSON APIs of Kubernetes and etcd, which authenticates with one of this node's certificates.
  * Thread-safe. Requests block for up to 15 s, and throw an {@link IOException} with the server's message if they fail.
  */
-public final class JsonClient {
+public final class JsonClient implements KubernetesClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
     private static final int PAGE_SIZE = 100; // objects; a page must fit easily in the agent's heap
 
     private final String base;
     private final HttpClient http;
-
-    /** Receives the items of a list. */
-    public interface ItemConsumer {
-        void accept(JsonNode item) throws IOException;
-    }
 
     /**
      * @param base the URL that paths are relative to
@@ -115,17 +111,38 @@ public final class JsonClient {
         }
     }
 
-    /** Returns an object, or a missing node if it does not exist. */
+    @Override
     public JsonNode get(String path) throws IOException {
         return parse(send(request(path)), 404);
     }
 
-    /** Reads a Kubernetes list page by page. */
+    @Override
+    public String text(String path) throws IOException {
+        HttpResponse<byte[]> response = send(request(path));
+        if (response.statusCode() != 200) {
+            throw failure(response);
+        }
+        return new String(response.body(), StandardCharsets.UTF_8);
+    }
+
+    @Override
     public void forEach(String path, ItemConsumer consumer) throws IOException {
+        forEach(path, "application/json", consumer);
+    }
+
+    @Override
+    public void forEachMetadata(String path, ItemConsumer consumer) throws IOException {
+        forEach(path, "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1", consumer);
+    }
+
+    private void forEach(String path, String mediaType, ItemConsumer consumer) throws IOException {
         String next = "";
         do {
             String query = "limit=" + PAGE_SIZE + "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8);
-            JsonNode page = parse(send(request(path + (path.contains("?") ? "&" : "?") + query)), 0);
+            JsonNode page = parse(
+                    send(request(path + (path.contains("?") ? "&" : "?") + query)
+                            .header("Accept", mediaType)),
+                    0);
             for (JsonNode item : page.path("items")) {
                 consumer.accept(item);
             }
@@ -133,7 +150,7 @@ public final class JsonClient {
         } while (!next.isEmpty());
     }
 
-    /** Posts a value as JSON. Returns a missing node if a Kubernetes object with that name already exists. */
+    @Override
     public JsonNode post(String path, Object body) throws IOException {
         return parse(
                 send(request(path).header("Content-Type", "application/json").POST(json(body))), 409);
@@ -144,7 +161,7 @@ public final class JsonClient {
         return parse(send(request(path).timeout(PROBE_TIMEOUT).POST(json(Map.of()))), 0);
     }
 
-    /** Applies a strategic merge patch. Has no effect if the object does not exist. */
+    @Override
     public void patch(String path, Object patch) throws IOException {
         parse(
                 send(request(path)
@@ -153,7 +170,7 @@ public final class JsonClient {
                 404);
     }
 
-    /** Deletes an object. Has no effect if it does not exist. */
+    @Override
     public void delete(String path) throws IOException {
         parse(send(request(path).DELETE()), 404);
     }
@@ -196,9 +213,13 @@ public final class JsonClient {
         if (status / 100 == 2) {
             return Json.MAPPER.readTree(response.body());
         }
-        throw new IOException(Json.parse(new String(response.body(), StandardCharsets.UTF_8), JsonNode.class)
+        throw failure(response);
+    }
+
+    private static IOException failure(HttpResponse<byte[]> response) {
+        return new IOException(Json.parse(new String(response.body(), StandardCharsets.UTF_8), JsonNode.class)
                 .map(error -> error.path("message").asText())
                 .filter(message -> !message.isEmpty())
-                .orElse(response.uri() + " responded with status " + status));
+                .orElse(response.uri() + " responded with status " + response.statusCode()));
     }
 }

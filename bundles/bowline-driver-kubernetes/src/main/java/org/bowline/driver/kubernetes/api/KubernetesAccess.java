@@ -1,0 +1,75 @@
+package org.bowline.driver.kubernetes.api;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.identity.HostId;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * Gives other modules administrative access to the Kubernetes cluster.
+ *
+ * <p>Thread-safe. Only {@link #eraseVolume} blocks. Methods that throw do so with a
+ * {@link org.bowline.api.RefusedException}: {@code NO_CLUSTER}, {@code STARTING}, {@code USE_THE_LEADER} unless this
+ * host is a control-plane node, or {@code kubernetes-unavailable}.
+ */
+@ProviderType
+public interface KubernetesAccess {
+    /** Returns the id of the group's cluster, or empty if the group has no Kubernetes cluster. */
+    Optional<String> clusterId();
+
+    /** Returns a client for this node's API server. Fails at once if that server is down. */
+    KubernetesClient client() throws IOException;
+
+    /** Returns the path of the bundle's {@code helm} program. */
+    Path helm();
+
+    /** Returns the path of a kubeconfig for this node's API server, which exists whenever {@link #client} succeeds. */
+    Path kubeconfig();
+
+    /** Returns the nodes, in the same order on every host. */
+    List<Node> nodes() throws IOException;
+
+    /** Returns the volumes that this cluster has created, including those on unreachable or removed nodes. */
+    List<Volume> volumes();
+
+    /**
+     * Erases a volume whose claim has been deleted, and records that in the audit log. Blocks on the volume's host.
+     *
+     * @throws org.bowline.api.RefusedException also {@code volume-in-use} or {@code volume-not-erased}
+     */
+    void eraseVolume(Volume volume, Actor actor) throws IOException;
+
+    /**
+     * A node of the cluster.
+     *
+     * @param name the node's name in Kubernetes
+     * @param lost whether neither the host's agent nor its kernel responds
+     * @param servesApi whether the node is reachable and its API server is running
+     * @param runsWorkloads whether ordinary pods can be scheduled on the node
+     */
+    record Node(
+            String name,
+            HostId host,
+            String hostName,
+            String address,
+            boolean lost,
+            boolean servesApi,
+            boolean runsWorkloads) {}
+
+    /**
+     * A local volume.
+     *
+     * @param name the name of its PersistentVolume
+     * @param claim the claim that it was created for, as {@code namespace/name}
+     * @param bytes the approximate size of its files
+     */
+    record Volume(String name, String claim, HostId host, String hostName, long bytes) {
+        /** Returns the claim's name without its namespace. */
+        public String claimName() {
+            return claim.substring(claim.indexOf('/') + 1);
+        }
+    }
+}
