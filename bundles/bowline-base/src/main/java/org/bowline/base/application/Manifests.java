@@ -28,10 +28,12 @@ public final class Manifests {
     private static final int MAX_DOCUMENT = 4 << 20; // characters; etcd stores objects of up to 1.5 MiB
     private static final int MAX_NODES = 300_000; // per document, with aliases expanded; about 30 MiB of heap
     private static final int MAX_DEPTH = 200;
+    private static final int MAX_CHARACTERS = 24 << 20; // all values and their paths, with aliases expanded
     private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers");
     private static final Set<String> TRUE = Set.of("true", "yes", "on");
 
     private int nodes;
+    private long characters;
 
     private Manifests() {}
 
@@ -48,14 +50,16 @@ public final class Manifests {
         options.setMergeOnCompose(true);
         try {
             for (Node document : new Yaml(new SafeConstructor(options)).composeAll(yaml)) {
-                JsonNode json = new Manifests().toJson(document, 0);
+                JsonNode json = new Manifests().toJson(document, 0, 0);
                 if (!json.isNull()) {
                     consumer.accept(json);
                 }
             }
         } catch (MarkedYAMLException e) { // omit the cause: it quotes the text, which may contain secrets
             int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
-            throw new YamlException(line, "invalid YAML: " + e.getProblem());
+            throw new YamlException(
+                    line,
+                    "invalid YAML: " + e.getProblem().replaceFirst("(undefined alias|tag handle|character).*", "$1"));
         } catch (YAMLException e) {
             throw new YamlException(0, "invalid YAML: " + e.getMessage());
         }
@@ -98,8 +102,10 @@ public final class Manifests {
                 + (parts.length == 2 ? "@" + parts[1] : ":" + Image.tag(full).orElse("latest"));
     }
 
-    private JsonNode toJson(Node node, int depth) {
-        if (++nodes > MAX_NODES || depth > MAX_DEPTH) {
+    private JsonNode toJson(Node node, int depth, int pathLength) {
+        characters += pathLength
+                + (node instanceof ScalarNode scalar ? scalar.getValue().length() : 0);
+        if (++nodes > MAX_NODES || characters > MAX_CHARACTERS || depth > MAX_DEPTH) {
             throw new YamlException(node.getStartMark().getLine(), "the document is too large or too deeply nested");
         }
         if (node instanceof MappingNode mapping) {
@@ -108,13 +114,18 @@ public final class Manifests {
                 if (!(field.getKeyNode() instanceof ScalarNode key)) {
                     throw new YamlException(field.getKeyNode().getStartMark().getLine(), "a key is not a scalar");
                 }
-                object.set(key.getValue(), toJson(field.getValueNode(), depth + 1));
+                object.set(
+                        key.getValue(),
+                        toJson(
+                                field.getValueNode(),
+                                depth + 1,
+                                pathLength + key.getValue().length()));
             }
             return object;
         }
         if (node instanceof SequenceNode sequence) {
             ArrayNode array = JsonNodeFactory.instance.arrayNode();
-            sequence.getValue().forEach(item -> array.add(toJson(item, depth + 1)));
+            sequence.getValue().forEach(item -> array.add(toJson(item, depth + 1, pathLength)));
             return array;
         }
         return scalar(node.getTag(), ((ScalarNode) node).getValue());
