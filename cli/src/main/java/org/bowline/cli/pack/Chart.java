@@ -12,6 +12,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -268,8 +269,11 @@ final class Chart {
         Path file = workspace.newFile();
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             TarWriter tar = new TarWriter(out);
-            for (Map.Entry<String, byte[]> entry : files.entrySet()) {
-                tar.addFile(entry.getKey(), entry.getValue());
+            // As in Helm's own archives, Chart.yaml comes first, which is how an uploaded chart is recognised.
+            for (String path : files.keySet().stream()
+                    .sorted(Comparator.comparing(one -> !one.matches("[^/]+/Chart\\.yaml")))
+                    .toList()) {
+                tar.addFile(path, files.get(path));
             }
             tar.finish();
         }

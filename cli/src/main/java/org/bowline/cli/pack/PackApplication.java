@@ -151,7 +151,11 @@ final class PackApplication {
         }
         List<String> keys = header.envelope().keys();
         out.println(keys.isEmpty() ? "The package is not signed." : "The package is signed by " + keys.get(0) + ".");
-        out.println("Upload it on the Applications page, or with: bowline app:add "
-                + files.stream().map(Path::toString).collect(Collectors.joining(" ")));
+        out.println("Upload it on the Applications page, or with: "
+                + (files.size() == 1
+                        ? "bowline app:add @" + files.get(0)
+                        : files.stream()
+                                .map(Path::toString)
+                                .collect(Collectors.joining(" ", "cat ", " | bowline app:add"))));
     }
 }
