@@ -119,7 +119,7 @@ const HELP = {
     'here, and install it from a control-plane node. A failed upgrade is rolled back automatically. To make the ' +
     'next package smaller, download the inventory and pass it to “bowline pack --have”.',
   commands: {
-    'app:add FILE': 'Add a package from this host’s disk',
+    'app:add @FILE': 'Upload a package',
     'app:packages': 'List the packages',
     'app:install PACKAGE': 'Install an application',
     'app:list': 'List the applications',

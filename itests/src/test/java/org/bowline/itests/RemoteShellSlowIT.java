@@ -185,6 +185,9 @@ class RemoteShellSlowIT {
                 .isTrue();
         laptop.on(4, "alpha", "kubernetes:volume-delete", "missing", "--confirm", "shop/data");
         assertThat(laptop.on(5, "alpha", "kubernetes:status").errors()).contains("no Kubernetes cluster");
+        assertThat(sameAsRest("app:list", "/applications").path("items")).isEmpty();
+        assertThat(sameAsRest("app:packages", "/application-packages").path("items"))
+                .isEmpty();
         laptop.json(0, "alpha", "cluster:delete --wait 300 -y");
     }
 
@@ -263,8 +266,8 @@ class RemoteShellSlowIT {
         List<String> printing = Stream.of(Shell.run(alpha, script).output().split("DESCRIPTION"))
                 .filter(Pattern.compile("--output\\s[^-]*json").asPredicate())
                 .map(help -> help.strip().split("\\s")[0])
-                // The other kubernetes:* commands print nothing without a Kubernetes cluster.
-                .filter(command -> !command.startsWith("kubernetes:") || command.equals("kubernetes:volumes"))
+                // The other kubernetes:* and app:* commands print nothing without a Kubernetes cluster.
+                .filter(command -> !command.matches("(kubernetes|app):(?!volumes|list|packages).*"))
                 .toList();
 
         assertThat(laptop.validated()).as("commands of the tour").containsExactlyInAnyOrderElementsOf(printing);

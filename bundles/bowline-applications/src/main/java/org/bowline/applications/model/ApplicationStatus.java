@@ -39,6 +39,37 @@ public record ApplicationStatus(
         List<Pod> pods,
         List<Volume> volumes) {
 
+    public ReleaseName release() {
+        return new ReleaseName(namespace, name);
+    }
+
+    /** Returns a copy that no longer claims that anything is ready. */
+    public ApplicationStatus unknown(String why) {
+        if (health == Health.NOT_INSTALLED) {
+            return this;
+        }
+        List<Problem> cause = List.of(new Problem(why, "Check the Cluster page or kubernetes:status."));
+        return new ApplicationStatus(
+                id,
+                name,
+                namespace,
+                chart,
+                version,
+                appVersion,
+                Math.max(0, revision),
+                Health.UNKNOWN,
+                0,
+                desired,
+                cause,
+                operation,
+                activity,
+                lastFailure,
+                links,
+                List.of(),
+                List.of(),
+                volumes);
+    }
+
     /** Whether the application is serving. */
     public enum Health {
         @JsonProperty("healthy")
@@ -66,7 +97,7 @@ public record ApplicationStatus(
     /** @param service the Service's name and port, such as {@code web:80} */
     public record Link(String service, String url) {}
 
-    /** A Deployment, StatefulSet or DaemonSet. */
+    /** A Deployment, a StatefulSet, a DaemonSet, or another object that owns long-running pods. */
     public record Workload(String kind, String namespace, String name, int ready, int desired) {}
 
     /**

@@ -28,6 +28,7 @@ record ShellHelp(Session session, ModuleCommands commands, ShellClient client) i
             Map.entry("content", "Content"),
             Map.entry("cluster", "Cluster"),
             Map.entry("kubernetes", "Kubernetes"),
+            Map.entry("app", "Applications"),
             Map.entry("site", "Settings"),
             Map.entry("user", "Users and API tokens"),
             Map.entry("update", "Updates"),

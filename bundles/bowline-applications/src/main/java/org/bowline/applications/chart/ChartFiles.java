@@ -1,0 +1,48 @@
+package org.bowline.applications.chart;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import org.bowline.api.RefusedException;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.base.archive.TarReader;
+
+/**
+ * A chart archive, and the two files in it that describe the values.
+ *
+ * @param archive the gzip-compressed tar archive; do not modify it
+ * @param values the text of {@code values.yaml}; empty if there is none
+ * @param schema the text of {@code values.schema.json}; empty if there is none
+ */
+public record ChartFiles(byte[] archive, String values, String schema) {
+    private static final int MAX_FILE = 2 << 20; // bytes
+    private static final long MAX_UNPACKED = 100L << 20; // bytes; Helm's limit
+
+    /** @throws RefusedException {@code application-chart-invalid} */
+    static ChartFiles read(byte[] archive) throws IOException {
+        Map<String, String> files = new HashMap<>();
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(archive))) {
+            TarReader tar = new TarReader(in, problem -> new IOException("the archive " + problem));
+            for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
+                TarReader.Entry entry = next.get();
+                String name = entry.path().substring(entry.path().indexOf('/') + 1);
+                boolean wanted = name.equals("values.yaml") || name.equals("values.schema.json");
+                if (entry.offset() + entry.size() > MAX_UNPACKED || wanted && entry.size() > MAX_FILE) {
+                    throw new IOException("it is too large when unpacked");
+                }
+                if (wanted) {
+                    files.put(name, new String(tar.content().readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+        } catch (IOException e) {
+            throw new RefusedException(
+                    ApplicationRefusals.CHART_INVALID, "The chart cannot be read: " + e.getMessage(), e);
+        }
+        return new ChartFiles(
+                archive, files.getOrDefault("values.yaml", ""), files.getOrDefault("values.schema.json", ""));
+    }
+}

@@ -1,0 +1,241 @@
+package org.bowline.applications.chart;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.bowline.api.DisplayName;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Images;
+import org.bowline.api.identity.Host;
+import org.bowline.api.update.Updates;
+import org.bowline.api.update.UpdatesView;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.PackageRow;
+import org.bowline.applications.model.PackageRow.Signature;
+import org.bowline.base.application.ApplicationManifest;
+import org.bowline.base.hash.Sha256;
+import org.bowline.base.json.StrictJson;
+import org.bowline.base.release.Envelope;
+import org.bowline.base.release.PublisherKey;
+import org.bowline.base.release.ReleaseFormatException;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The charts in the content on this host. Thread-safe. Calls block on disk I/O. */
+@Component(service = Packages.class)
+public final class Packages {
+    private static final Logger LOG = LoggerFactory.getLogger(Packages.class);
+    private static final String HELM_CONFIG = "application/vnd.cncf.helm.config.v1+json";
+    private static final String HELM_LAYER = "application/vnd.cncf.helm.chart.content.v1.tar+gzip";
+    private static final int MAX_JSON = 256 << 10; // bytes
+    private static final int MAX_CHART =
+            8 << 20; // bytes; a release must fit in a Secret of 1 MiB, but subcharts are not stored
+    private static final int MAX_TEXT = 200; // characters
+
+    private final Images images;
+    private final Updates updates;
+    private final Path publishers;
+    private final Map<Digest, List<ChartPackage>> byItem = new ConcurrentHashMap<>();
+
+    @Activate
+    public Packages(@Reference Images images, @Reference Updates updates, @Reference Host host) {
+        this.images = images;
+        this.updates = updates;
+        publishers = host.etc().resolve("publishers");
+    }
+
+    /** Returns all charts, most recently uploaded first. Items that are still syncing to this host are omitted. */
+    public List<ChartPackage> all() {
+        List<CatalogItem> archives = images.archives();
+        byItem.keySet().retainAll(archives.stream().map(CatalogItem::digest).collect(Collectors.toSet()));
+        Map<Digest, ChartPackage> found = new LinkedHashMap<>();
+        for (CatalogItem archive : archives) {
+            try {
+                if (!byItem.containsKey(archive.digest())) {
+                    byItem.put(archive.digest(), scan(archive));
+                }
+            } catch (IOException e) {
+                LOG.debug("Cannot search {} for charts yet: {}", archive.name(), e.toString());
+            }
+            byItem.getOrDefault(archive.digest(), List.of()).forEach(one -> found.putIfAbsent(one.id(), one));
+        }
+        return List.copyOf(found.values());
+    }
+
+    /**
+     * @param source an id, {@code NAME} or {@code NAME:VERSION}
+     * @throws RefusedException {@code NOT_FOUND}
+     */
+    public ChartPackage find(String source) throws RefusedException {
+        return all().stream()
+                .filter(one -> source.startsWith(Digest.PREFIX)
+                        ? source.equals(one.id().value())
+                        : List.of(one.name(), one.name() + ":" + one.version()).contains(source))
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.NOT_FOUND,
+                        "This host has no package " + DisplayName.sanitise(source, MAX_TEXT) + "; see app:packages"));
+    }
+
+    /** @throws RefusedException {@code application-chart-invalid} or {@code CONTENT_NOT_HERE} */
+    public ChartFiles files(ChartPackage source) throws IOException {
+        return ChartFiles.read(read(source.item(), source.layer().value(), MAX_CHART));
+    }
+
+    /**
+     * Returns the chart archive with exactly this digest, so that no later upload can replace a chart that was planned.
+     *
+     * @throws RefusedException {@code CONTENT_NOT_HERE}
+     */
+    public byte[] archive(Digest layer) throws IOException {
+        ChartPackage source = all().stream()
+                .filter(one -> one.layer().equals(layer))
+                .findFirst()
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.CONTENT_NOT_HERE, "This host does not have the chart " + layer));
+        return read(source.item(), layer.value(), MAX_CHART);
+    }
+
+    /** Checks the signatures against this host's trusted publishers, and returns the result for display. */
+    public PackageRow row(ChartPackage source) throws IOException {
+        CatalogItem item = source.item();
+        return new PackageRow(
+                source.id(),
+                source.name(),
+                source.version(),
+                source.appVersion(),
+                source.description(),
+                item.name(),
+                item.digest(),
+                item.size(),
+                item.addedAt(),
+                signature(source));
+    }
+
+    private Signature signature(ChartPackage source) throws IOException {
+        List<String> keys = source.envelope().map(Envelope::keys).orElse(List.of());
+        if (keys.isEmpty()) {
+            return new Signature(Signature.Status.UNSIGNED, List.of(), "Not signed");
+        }
+        if (!source.manifest().map(ApplicationManifest::chart).equals(Optional.of(source.chart()))) {
+            return new Signature(Signature.Status.INVALID, List.of(), "The chart is not the one that was signed");
+        }
+        List<String> signers = new ArrayList<>();
+        for (UpdatesView.Publisher publisher : updates.view().publishers()) {
+            PublisherKey key = PublisherKey.read(publishers.resolve(publisher.name() + ".pem"));
+            if (source.envelope().orElseThrow().signedBy(key)) {
+                signers.add(publisher.name());
+            } else if (keys.contains(key.id())) {
+                return new Signature(
+                        Signature.Status.INVALID, List.of(), "The signature of " + publisher.name() + " is not valid");
+            }
+        }
+        return signers.isEmpty()
+                ? new Signature(
+                        Signature.Status.UNTRUSTED,
+                        List.of(),
+                        "Signed with the key " + keys.get(0).substring(0, 12) + ", which this host does not trust")
+                : new Signature(Signature.Status.TRUSTED, signers, "Signed by " + String.join(", ", signers));
+    }
+
+    private List<ChartPackage> scan(CatalogItem archive) throws IOException {
+        Map<Digest, JsonNode> charts = new LinkedHashMap<>();
+        List<ChartPackage> found = new ArrayList<>();
+        Optional<Digest> application = Optional.empty();
+        Optional<Envelope> envelope = Optional.empty();
+        try {
+            for (Image artifact : archive.images()) {
+                if (!artifact.platforms().isEmpty() || artifact.names().stream().allMatch(Packages::isAttachment)) {
+                    continue;
+                }
+                JsonNode manifest = json(archive, artifact.digest().value());
+                if (manifest.at("/config/mediaType").asText().equals(HELM_CONFIG)) {
+                    charts.put(artifact.digest(), manifest);
+                } else if (manifest.path("artifactType").asText().equals(ApplicationManifest.TYPE)) {
+                    application = Optional.of(artifact.digest());
+                    envelope = Optional.of(Envelope.parse(
+                            read(archive, manifest.at("/layers/0/digest").asText(), MAX_JSON)));
+                }
+            }
+            for (Map.Entry<Digest, JsonNode> chart : charts.entrySet()) {
+                boolean described = envelope.isPresent()
+                        && ApplicationManifest.of(envelope.get()).chart().equals(chart.getKey());
+                found.add(chart(described ? application.orElseThrow() : chart.getKey(), archive, chart, envelope));
+            }
+        } catch (JsonProcessingException | ReleaseFormatException | IllegalArgumentException e) {
+            LOG.warn("Ignoring the malformed charts in {}: {}", archive.name(), e.toString());
+        }
+        return found;
+    }
+
+    /** Returns whether a name is that of a cosign signature or attestation. */
+    private static boolean isAttachment(String name) {
+        return Image.tag(name).orElse("").startsWith("sha256-");
+    }
+
+    private ChartPackage chart(
+            Digest id, CatalogItem archive, Map.Entry<Digest, JsonNode> chart, Optional<Envelope> envelope)
+            throws IOException {
+        JsonNode config = json(archive, chart.getValue().at("/config/digest").asText());
+        UnaryOperator<String> field = name -> config.path(name).asText("").isBlank()
+                ? ""
+                : DisplayName.sanitise(config.path(name).asText().strip().replace('\n', ' '), MAX_TEXT);
+        Digest layer = chart.getValue()
+                .path("layers")
+                .valueStream()
+                .filter(one -> one.path("mediaType").asText().equals(HELM_LAYER))
+                .map(one -> new Digest(one.path("digest").asText()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("a chart has no content layer"));
+        return new ChartPackage(
+                id,
+                archive,
+                chart.getKey(),
+                layer,
+                field.apply("name"),
+                field.apply("version"),
+                field.apply("appVersion"),
+                field.apply("description"),
+                envelope,
+                envelope.isPresent() ? Optional.of(ApplicationManifest.of(envelope.get())) : Optional.empty());
+    }
+
+    private JsonNode json(CatalogItem archive, String digest) throws IOException {
+        return StrictJson.MAPPER.readTree(read(archive, digest, MAX_JSON));
+    }
+
+    /** Verifies the digest, because a joining host can contribute an archive that no leader has checked. */
+    private byte[] read(CatalogItem archive, String digest, int maxBytes) throws IOException {
+        Images.Blob blob = images.blobs(archive).get(new Digest(digest));
+        if (blob == null || blob.size() > maxBytes) {
+            throw new RefusedException(
+                    ApplicationRefusals.CHART_INVALID,
+                    "%s in %s is missing or larger than %d KiB".formatted(digest, archive.name(), maxBytes >> 10));
+        }
+        try (InputStream in = images.open(archive, blob, 0)) {
+            byte[] bytes = in.readAllBytes();
+            if (!Sha256.hex(bytes).equals(blob.digest().hex())) {
+                throw new RefusedException(
+                        ApplicationRefusals.TAMPERED, archive.name() + " has a corrupt blob " + digest);
+            }
+            return bytes;
+        }
+    }
+}

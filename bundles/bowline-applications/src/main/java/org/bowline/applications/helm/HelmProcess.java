@@ -1,0 +1,112 @@
+package org.bowline.applications.helm;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.bowline.api.DisplayName;
+import org.bowline.applications.values.Redactor;
+import org.bowline.base.thread.NamedThreads;
+
+/**
+ * One run of Helm with bounded time, memory and output. A chart is a program, and may loop forever or produce
+ * gigabytes. The process is killed if the agent dies, so that it cannot race with the node that takes over.
+ */
+final class HelmProcess {
+    private static final long MAX_MEMORY = 1L << 30; // bytes; large public charts need about 200 MiB
+    private static final int MAX_OUTPUT = 8 << 20; // bytes
+    private static final int MAX_ERRORS = 64 << 10; // bytes
+    private static final int MAX_MESSAGE = 1000; // characters
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Executor THREADS =
+            task -> new NamedThreads("bowline-helm-io").newThread(task).start();
+
+    private HelmProcess() {}
+
+    /**
+     * @param input the standard input, which keeps secrets out of the arguments and off the disk
+     * @return the standard output
+     * @throws HelmException if Helm fails; other exceptions come from the watcher
+     */
+    static byte[] run(ProcessBuilder helm, byte[] input, Duration limit, Helm.Watcher watcher, Redactor redactor)
+            throws IOException {
+        // The signal is sent when the starting thread exits, so this thread must wait for the process.
+        helm.command().addAll(0, List.of("prlimit", "--data=" + MAX_MEMORY, "setpriv", "--pdeathsig", "KILL"));
+        long deadline = System.nanoTime() + limit.toNanos();
+        Process process = helm.start();
+        try {
+            Future<byte[]> output = read(process, process.getInputStream(), MAX_OUTPUT);
+            Future<byte[]> errors = read(process, process.getErrorStream(), MAX_ERRORS);
+            Future<Boolean> written = start(() -> {
+                try (OutputStream in = process.getOutputStream()) {
+                    in.write(input);
+                }
+                return true;
+            });
+            while (!process.waitFor(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new HelmException("Helm did not finish within " + limit.toSeconds() + " s");
+                }
+                watcher.check();
+            }
+            if (output.get().length > MAX_OUTPUT) {
+                throw new HelmException("The chart produces more than " + (MAX_OUTPUT >> 20) + " MiB");
+            }
+            if (process.exitValue() != 0) {
+                throw new HelmException(message(redactor.apply(new String(errors.get(), StandardCharsets.UTF_8))));
+            }
+            written.get();
+            return output.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for Helm");
+        } catch (ExecutionException e) {
+            throw new IOException("cannot communicate with Helm", e.getCause());
+        } finally {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    /** Reads one byte more than the limit at most. Excess errors are discarded, and excess output kills Helm. */
+    private static Future<byte[]> read(Process process, InputStream in, int limit) {
+        return start(() -> {
+            byte[] bytes = in.readNBytes(limit + 1);
+            if (bytes.length > MAX_OUTPUT) {
+                process.toHandle().destroyForcibly();
+            }
+            in.transferTo(OutputStream.nullOutputStream());
+            return bytes;
+        });
+    }
+
+    private static <T> Future<T> start(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        THREADS.execute(task);
+        return task;
+    }
+
+    private static String message(String errors) {
+        if (errors.contains("fatal error: ")
+                && errors.matches("(?s).*(out of memory|cannot allocate memory|stack overflow).*")) {
+            return "The chart needs more than " + (MAX_MEMORY >> 20) + " MiB of memory";
+        }
+        int start = ("\n" + errors).indexOf("\nError: ");
+        String text = (start < 0 ? errors : errors.substring(start + "Error: ".length()))
+                .replaceAll(
+                        "'(?:[^'\\\\]|\\\\.)*+' (does not match|is not valid)", "the value $1") // it may be a secret
+                .replace("Use --debug flag to render out invalid YAML", "")
+                .replaceFirst("^(INSTALLATION|UPGRADE) FAILED: ", "")
+                .replaceAll("\\s+", " ")
+                .strip();
+        return text.isEmpty() ? "Helm exited without a message" : DisplayName.sanitise(text, MAX_MESSAGE);
+    }
+}

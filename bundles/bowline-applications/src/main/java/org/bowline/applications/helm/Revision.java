@@ -1,0 +1,30 @@
+package org.bowline.applications.helm;
+
+import java.util.stream.Stream;
+import org.bowline.applications.values.Values;
+
+/**
+ * One revision of a Helm release, without its status.
+ *
+ * @param chart the chart's name
+ * @param description Helm's description, such as "Rollback to 2"
+ * @param values the values that the user set
+ * @param rendered the objects, including hooks other than tests
+ */
+public record Revision(
+        int number,
+        String chart,
+        String version,
+        String appVersion,
+        String description,
+        Values values,
+        Rendered rendered) {
+
+    /** Stands for the revision of an application that is not installed. */
+    public static final Revision NONE = new Revision(0, "", "", "", "", Values.NONE, Rendered.NONE);
+
+    /** Returns the credentials in the values and in the rendered Secrets. */
+    public Stream<String> secrets() {
+        return Stream.concat(values.secrets().values().stream(), rendered.secrets().stream());
+    }
+}

@@ -1,0 +1,62 @@
+package org.bowline.applications.model;
+
+import org.bowline.api.RefusalType;
+
+/** The refusals of this module. */
+public final class ApplicationRefusals {
+    public static final RefusalType EXISTS = RefusalType.of(
+            "application-exists", 409, "The application is already installed", "Upgrade it, or choose another name.");
+    public static final RefusalType BUSY = RefusalType.of(
+            "application-busy",
+            409,
+            "Another operation is changing the application",
+            "Wait until it has finished, and review the plan again.");
+    public static final RefusalType NOT_INSTALLED =
+            RefusalType.of("application-not-installed", 409, "The application is not installed", "Install it first.");
+    public static final RefusalType NO_REVISION = RefusalType.of(
+            "application-revision-unknown",
+            409,
+            "The application cannot be rolled back to that revision",
+            "Choose an earlier successful revision from the application's history.");
+    public static final RefusalType UNTRUSTED = RefusalType.of(
+            "application-untrusted",
+            409,
+            "This site installs only applications that a trusted publisher has signed",
+            "Sign the package with bowline sign, and install the publisher's key in etc/publishers on every host.");
+    public static final RefusalType TAMPERED = RefusalType.of(
+            "application-tampered",
+            409,
+            "The package does not match its signature",
+            "Remove the package, and get a new copy from its publisher.");
+    public static final RefusalType CHART_INVALID = RefusalType.of(
+            "application-chart-invalid",
+            400,
+            "The chart cannot be rendered",
+            "Correct the values, or ask the publisher for a corrected chart.");
+    public static final RefusalType VALUES_INVALID = RefusalType.of(
+            "application-values-invalid", 400, "The values are not valid", "Correct the values and try again.");
+    public static final RefusalType IMAGES_MISSING = RefusalType.of(
+            "application-images-missing",
+            409,
+            "The site does not have all of the application's images",
+            "Upload the images, or pack the application again with these values or with --image.");
+    public static final RefusalType DISK_FULL = RefusalType.of(
+            "application-disk-full",
+            409,
+            "A node does not have enough disk space for the images",
+            "Free disk space on that host, for example by removing content that you no longer need.");
+    public static final RefusalType VOLUME_UNKNOWN = RefusalType.of(
+            "application-volume-unknown", 400, "No such volume", "Type the name exactly as the plan shows it.");
+    public static final RefusalType FAILED = RefusalType.of(
+            "application-failed",
+            409,
+            "The operation failed",
+            "Check the application's events, and the saved output with app:logs --failure.");
+    public static final RefusalType LOG_UNAVAILABLE = RefusalType.of(
+            "application-log-unavailable",
+            409,
+            "The log is not available",
+            "Check that the container has started and that its host is reachable.");
+
+    private ApplicationRefusals() {}
+}

@@ -1,0 +1,194 @@
+package org.bowline.applications.shell;
+
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Digest;
+import org.bowline.applications.Applications;
+import org.bowline.applications.PackageLibrary;
+import org.bowline.applications.chart.Packages;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.model.DeployRequest;
+import org.bowline.applications.model.PackageRow;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.ApplicationSlice;
+import org.bowline.applications.status.StatusMonitor;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.DetailCommand;
+import org.bowline.spi.shell.RequiresRole;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that change applications and packages. */
+public final class ChangeCommands {
+    private ChangeCommands() {}
+
+    /** {@code app:install} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "app", name = "install", description = "Installs an application, and waits until it is ready.")
+    public static final class Install extends DeployCommand {
+        @Option(name = "--name", description = "The name of the Helm release. Defaults to the chart's name.")
+        @Nullable
+        String name;
+
+        @Option(name = "--namespace", description = "The namespace. Defaults to the name.")
+        @Nullable
+        String namespace;
+
+        @Argument(name = "package", multiValued = true, description = "NAME or NAME:VERSION, from app:packages.")
+        @Completion(ShowCommands.PackageName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            DeployRequest request = request(
+                    out, required(words, "package"), Optional.ofNullable(name), Optional.ofNullable(namespace), false);
+            return execute(out, dryRun -> service(Applications.class).install(request, dryRun, out.actor()));
+        }
+    }
+
+    /** {@code app:upgrade} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(
+            scope = "app",
+            name = "upgrade",
+            description = "Changes an application's version or values. A failed upgrade is rolled back.")
+    public static final class Upgrade extends DeployCommand {
+        @Option(
+                name = "--to",
+                description = "The version, or a package as NAME:VERSION. By default, only the values change.")
+        @Nullable
+        String version;
+
+        @Option(name = "--reset-values", description = "Discards the current values, except for secrets.")
+        boolean reset;
+
+        @Argument(name = "application", multiValued = true, description = "The application's name.")
+        @Completion(ShowCommands.ApplicationName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            ApplicationStatus status = service(StatusMonitor.class).find(required(words, "application"));
+            if (status.health() == ApplicationStatus.Health.NOT_INSTALLED) {
+                throw new RefusedException(ApplicationRefusals.NOT_INSTALLED, status.id() + " is not installed");
+            }
+            String to = version != null ? version : installedPackage(status);
+            DeployRequest request = request(
+                    out, to.contains(":") ? to : status.chart() + ":" + to, Optional.empty(), Optional.empty(), reset);
+            return execute(
+                    out, dryRun -> service(Applications.class).upgrade(status.release(), request, dryRun, out.actor()));
+        }
+
+        /** Prefers the very package that was installed to a later upload of the same version. */
+        private String installedPackage(ApplicationStatus status) throws RefusedException {
+            List<Digest> installed =
+                    service(ApplicationSlice.class).get(status.release()).packages();
+            return service(Packages.class).all().stream()
+                    .filter(one ->
+                            installed.indexOf(one.id()) == 0 && one.version().equals(status.version()))
+                    .map(one -> one.id().value())
+                    .findFirst()
+                    .orElse(status.version());
+        }
+    }
+
+    /** {@code app:rollback} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(
+            scope = "app",
+            name = "rollback",
+            description = "Restores an application's earlier version and values, but not its data.")
+    public static final class Rollback extends OperationCommand {
+        @Option(
+                name = "--revision",
+                description = "The revision, from app:history. Defaults to the previous successful one.")
+        @Nullable
+        String revision;
+
+        @Option(name = "--timeout", description = "The seconds to wait for the pods to become ready.")
+        String timeout = "300";
+
+        @Argument(name = "application", multiValued = true, description = "The application's name.")
+        @Completion(ShowCommands.ApplicationName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Optional<Integer> target = revision == null
+                    ? Optional.empty()
+                    : Optional.of(number("--revision", revision, 1, Integer.MAX_VALUE));
+            Optional<Integer> seconds = Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE));
+            ReleaseName release = application(required(words, "application"));
+            return execute(
+                    out, dryRun -> service(Applications.class).rollback(release, target, seconds, dryRun, out.actor()));
+        }
+    }
+
+    /** {@code app:uninstall} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(
+            scope = "app",
+            name = "uninstall",
+            description = "Uninstalls an application, and keeps its volumes unless you name them.")
+    public static final class Uninstall extends OperationCommand {
+        @Option(
+                name = "--delete-volume",
+                multiValued = true,
+                description = "Erases the data of this claim, from app:status. This cannot be undone.")
+        @Nullable
+        List<String> volumes;
+
+        @Argument(name = "application", multiValued = true, description = "The application's name.")
+        @Completion(ShowCommands.ApplicationName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            ReleaseName release = application(required(words, "application"));
+            return execute(
+                    out,
+                    dryRun -> service(Applications.class)
+                            .uninstall(release, DeployCommand.orNone(volumes), dryRun, out.actor()));
+        }
+    }
+
+    /** {@code app:add} */
+    @Service
+    @RequiresRole(Role.OPERATOR)
+    @Command(scope = "app", name = "add", description = "Uploads a package or an update from bowline pack.")
+    public static final class AddPackage extends DetailCommand {
+        @Argument(
+                name = "file",
+                multiValued = true,
+                description =
+                        "The package, as @FILE. Omit it to read standard input, such as the concatenated parts of a package.")
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String word = out.isInteractive() ? required(words, "file") : argument(words, "file");
+            try (InputStream in = word == null ? System.in : open(word)) {
+                PackageRow row = service(PackageLibrary.class).add(in, out.actor());
+                print(
+                        out,
+                        row,
+                        () -> out.line(
+                                "Added %s %s. %s.",
+                                row.name(), row.version(), row.signature().text()));
+            }
+            return OK;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package org.bowline.applications.shell;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.karaf.shell.api.action.Option;
+import org.bowline.applications.Applications;
+import org.bowline.applications.chart.Packages;
+import org.bowline.applications.model.DeployRequest;
+import org.bowline.applications.values.Values;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
+import org.jspecify.annotations.Nullable;
+
+/** The options that {@code app:install} and {@code app:upgrade} share. */
+public abstract class DeployCommand extends OperationCommand {
+    @Option(
+            name = "-f",
+            aliases = "--values",
+            description = "A YAML file with values, as @FILE, or - for standard input.")
+    @Nullable
+    String valuesFile;
+
+    @Option(
+            name = "--set",
+            multiValued = true,
+            description = "Sets a value that is not secret, as PATH=VALUE. PATH=null removes it.")
+    @Nullable
+    List<String> assignments;
+
+    @Option(name = "--secret", multiValued = true, description = "Prompts for the secret value at this path.")
+    @Nullable
+    List<String> prompted;
+
+    @Option(
+            name = "--generate",
+            multiValued = true,
+            description = "Sets the secret value at this path to a random password.")
+    @Nullable
+    List<String> generated;
+
+    @Option(name = "--timeout", description = "The seconds to wait for the pods to become ready before rolling back.")
+    String timeout = "300";
+
+    final DeployRequest request(
+            CommandOutput out, String named, Optional<String> name, Optional<String> namespace, boolean replace)
+            throws IOException, UsageException {
+        String source =
+                service(Packages.class).find(named).id().value(); // a later upload must not replace what is confirmed
+        Map<String, JsonNode> single = new LinkedHashMap<>();
+        for (String path : orNone(prompted)) { // before the file, which the client may send in place of the terminal
+            single.put(pointer(path), TextNode.valueOf(out.promptSecret(path + ": ")));
+        }
+        for (String assignment : orNone(assignments)) {
+            String[] parts = assignment.split("=", 2);
+            if (parts.length < 2) {
+                throw new UsageException("--set needs PATH=VALUE.");
+            }
+            String pointer = pointer(parts[0]);
+            List<String> secrets =
+                    service(Applications.class).form(source, Optional.empty()).secrets();
+            if (secrets.contains(pointer) && !parts[1].equals("null")) {
+                throw new UsageException(parts[0]
+                        + " is secret, and other users can see command lines. Use --secret, --generate or --values.");
+            }
+            boolean typed = parts[1].matches("true|false|null|-?(0|[1-9]\\d{0,17})|\\[.*]|\\{.*}|\".*\"");
+            single.put(pointer, typed ? Values.parse("value: " + parts[1]).get("value") : TextNode.valueOf(parts[1]));
+        }
+        ObjectNode values = Values.parse(readFile());
+        for (Map.Entry<String, JsonNode> value : single.entrySet()) {
+            Values.put(values, value.getKey(), value.getValue());
+        }
+        return new DeployRequest(
+                source,
+                name,
+                namespace,
+                Optional.of(values.toString()),
+                replace,
+                Optional.of(
+                        orNone(generated).stream().map(DeployCommand::pointer).toList()),
+                Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE)));
+    }
+
+    private String readFile() throws IOException, UsageException {
+        if (valuesFile == null) {
+            return "";
+        }
+        try (InputStream in = valuesFile.equals("-") ? System.in : open(valuesFile)) {
+            byte[] bytes = in.readNBytes(ApiJson.MAX_BODY + 1);
+            if (bytes.length > ApiJson.MAX_BODY) {
+                throw new UsageException(
+                        "The values are larger than 64 KiB. Include only those that differ from the chart's defaults.");
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
+
+    private static String pointer(String path) {
+        return "/" + path.replace("~", "~0").replace("/", "~1").replace('.', '/');
+    }
+
+    static List<String> orNone(@Nullable List<String> option) {
+        return Objects.requireNonNullElse(option, List.of());
+    }
+}

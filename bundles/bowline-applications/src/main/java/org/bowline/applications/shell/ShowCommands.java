@@ -1,0 +1,296 @@
+package org.bowline.applications.shell;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.api.console.CommandLine;
+import org.bowline.applications.Applications;
+import org.bowline.applications.PackageLibrary;
+import org.bowline.applications.chart.Packages;
+import org.bowline.applications.model.ApplicationEvent;
+import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.model.ApplicationStatus.Health;
+import org.bowline.applications.model.ApplicationStatus.Pod;
+import org.bowline.applications.model.HistoryEntry;
+import org.bowline.applications.model.PackageRow;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.status.PodLogs;
+import org.bowline.applications.status.StatusMonitor;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.ColouredText;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.LogCommand;
+import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.WordCompleter;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that show applications and packages. */
+public final class ShowCommands {
+    private ShowCommands() {}
+
+    private static ColouredText health(ApplicationStatus status) {
+        Health health = status.health();
+        return ColouredText.state(
+                CommandOutput.text(health),
+                health == Health.HEALTHY,
+                health == Health.PENDING || health == Health.NOT_INSTALLED);
+    }
+
+    /** {@code app:list} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(scope = "app", name = "list", description = "Lists the applications.")
+    public static final class ListApplications extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<ApplicationStatus> table = new Table<ApplicationStatus>()
+                    .column("name", ApplicationStatus::id)
+                    .wide("namespace", ApplicationStatus::namespace)
+                    .column("version", ApplicationStatus::version)
+                    .column("health", ShowCommands::health)
+                    .column("ready", one -> one.ready() + "/" + one.desired())
+                    .column(
+                            "url",
+                            one -> one.links().stream()
+                                    .map(ApplicationStatus.Link::url)
+                                    .findFirst()
+                                    .orElse(""))
+                    .column(
+                            "note",
+                            one -> one.problems().isEmpty() || !one.activity().isEmpty()
+                                    ? one.activity()
+                                    : one.problems().get(0).reason());
+            print(
+                    out,
+                    table,
+                    service(StatusMonitor.class).current(),
+                    "There are no applications. Install one with app:install.");
+            return OK;
+        }
+    }
+
+    /** {@code app:status} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(
+            scope = "app",
+            name = "status",
+            description = "Shows an application's problems, pods and volumes. Exits with code 9 unless it is healthy.")
+    public static final class ShowStatus extends ListingCommand {
+        @Argument(name = "application", multiValued = true, description = "The application's name.")
+        @Completion(ApplicationName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            ApplicationStatus status = service(StatusMonitor.class).find(required(words, "application"));
+            if (isHumanReadable()) {
+                printSummary(out, status);
+            }
+            Table<Pod> table = new Table<Pod>()
+                    .column("pod", Pod::name)
+                    .column("host", Pod::hostName)
+                    .column(
+                            "status",
+                            pod -> ColouredText.state(
+                                    pod.status(), pod.ready(), pod.status().equals("Completed")))
+                    .column("ready", Pod::ready)
+                    .column("restarts", Pod::restarts)
+                    .column("containers", pod -> String.join(", ", pod.containers()));
+            print(out, status, table, status.pods(), "No pods are known.");
+            return status.health() == Health.HEALTHY ? OK : PARTIAL_FAILURE;
+        }
+
+        private static void printSummary(CommandOutput out, ApplicationStatus status) {
+            out.line(
+                    "%s: %s, %d of %d pods are ready.",
+                    (status.id() + " " + status.version()).strip(),
+                    CommandOutput.text(status.health()),
+                    status.ready(),
+                    status.desired());
+            status.problems()
+                    .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.reason(), problem.fix())));
+            if (!status.activity().isEmpty()) {
+                out.line("%s (operation %s).", status.activity(), status.operation());
+            } else if (!status.lastFailure().isEmpty()) {
+                out.line("The last operation failed: %s.", status.lastFailure());
+            }
+            status.links().forEach(link -> out.line("Service %s: %s", link.service(), link.url()));
+            status.volumes()
+                    .forEach(one -> out.line(
+                            "Volume %s: %s on %s", one.claim(), CommandOutput.size(one.bytes()), one.hostName()));
+            out.line("");
+        }
+    }
+
+    /** {@code app:history} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(scope = "app", name = "history", description = "Lists an application's finished operations, newest first.")
+    public static final class ShowHistory extends ListingCommand {
+        @Argument(name = "application", multiValued = true, description = "The application's name.")
+        @Completion(ApplicationName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<HistoryEntry> table = new Table<HistoryEntry>()
+                    .column("revision", one -> one.revision() == 0 ? "" : one.revision())
+                    .column("action", HistoryEntry::action)
+                    .column("version", HistoryEntry::version)
+                    .column("user", HistoryEntry::user)
+                    .column("ended", HistoryEntry::endedAt)
+                    .column("result", one -> one.failure().isEmpty() ? "succeeded" : "failed: " + one.failure());
+            ReleaseName release = service(StatusMonitor.class)
+                    .find(required(words, "application"))
+                    .release();
+            print(out, table, service(Applications.class).history(release), "No operation has finished yet.");
+            return OK;
+        }
+    }
+
+    /** {@code app:events} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(scope = "app", name = "events", description = "Lists an application's Kubernetes events, newest first.")
+    public static final class ShowEvents extends ListingCommand {
+        @Argument(name = "application", multiValued = true, description = "The application's name.")
+        @Completion(ApplicationName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<ApplicationEvent> table = new Table<ApplicationEvent>()
+                    .column("time", ApplicationEvent::time)
+                    .column("type", one -> one.warning() ? "Warning" : "Normal")
+                    .column("object", ApplicationEvent::object)
+                    .wide("reason", ApplicationEvent::reason)
+                    .wide("count", ApplicationEvent::count)
+                    .column("message", ApplicationEvent::message);
+            ApplicationStatus status = service(StatusMonitor.class).find(required(words, "application"));
+            print(
+                    out,
+                    table,
+                    service(PodLogs.class).events(status),
+                    "There are no events. Kubernetes keeps them for an hour.");
+            return OK;
+        }
+    }
+
+    /** {@code app:logs} */
+    @Service
+    @RequiresRole(Role.OPERATOR)
+    @Command(scope = "app", name = "logs", description = "Prints the log of one of an application's containers.")
+    public static final class ShowLog extends LogCommand {
+        @Option(
+                name = "--pod",
+                description = "The pod, or the start of its name. Defaults to the first pod that is not ready.",
+                valueToShowInHelp = "")
+        String pod = "";
+
+        @Option(
+                name = "--container",
+                description = "The container. Defaults to the pod's first container.",
+                valueToShowInHelp = "")
+        String container = "";
+
+        @Option(name = "--previous", description = "Prints the log of the container's previous run.")
+        boolean previous;
+
+        @Option(
+                name = "--failure",
+                description = "Prints the saved output of the pods that made the last operation fail.")
+        boolean failure;
+
+        @Argument(name = "application", multiValued = true, description = "The application's name.")
+        @Completion(ApplicationName.class)
+        List<String> words;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            ApplicationStatus status = service(StatusMonitor.class).find(required(words, "application"));
+            if (failure) {
+                service(Applications.class).failureLog(status.release()).lines().forEach(line -> out.line("%s", line));
+                return OK;
+            }
+            String name = status.pods().stream()
+                    .filter(one -> one.name().startsWith(pod))
+                    .min(Comparator.comparing((Pod one) -> !one.name().equals(pod))
+                            .thenComparing(Pod::ready))
+                    .map(Pod::name)
+                    .orElse(pod);
+            PodLogs.Source source = PodLogs.Source.find(status, name, container, previous);
+            out.progress("Log of %s, container %s", name, source.container());
+            print(out, (lines, after) -> service(PodLogs.class).read(status.release(), source, lines, after));
+            return OK;
+        }
+    }
+
+    /** {@code app:packages} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(scope = "app", name = "packages", description = "Lists the installable packages and charts, newest first.")
+    public static final class ListPackages extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<PackageRow> table = new Table<PackageRow>()
+                    .column("name", PackageRow::name)
+                    .column("version", PackageRow::version)
+                    .column("signature", one -> one.signature().text())
+                    .column("file", PackageRow::file)
+                    .column("size", one -> CommandOutput.size(one.bytes()))
+                    .wide("id", PackageRow::id);
+            print(
+                    out,
+                    table,
+                    service(PackageLibrary.class).list(),
+                    "There are no packages. Create one with bowline pack, and upload it with app:add.");
+            return OK;
+        }
+    }
+
+    /** {@code app:inventory} */
+    @Service
+    @RequiresRole(Role.OPERATOR)
+    @Command(
+            scope = "app",
+            name = "inventory",
+            description = "Exports the list of layers that the site has, for bowline pack --have.")
+    public static final class ExportInventory extends BowlineCommand {
+        @Option(name = "-o", aliases = "--output", description = "The file to write. Defaults to standard output.")
+        @Nullable
+        String file;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            write(out, file, bytes -> service(PackageLibrary.class).writeInventory(bytes, out.actor()));
+            return OK;
+        }
+    }
+
+    /** Completes the names of applications, without asking the API server. */
+    @Service
+    public static final class ApplicationName extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return query(StatusMonitor.class, StatusMonitor::latest).map(ApplicationStatus::id);
+        }
+    }
+
+    /** Completes packages as {@code NAME:VERSION}. */
+    @Service
+    public static final class PackageName extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return query(Packages.class, Packages::all).map(one -> one.name() + ":" + one.version());
+        }
+    }
+}

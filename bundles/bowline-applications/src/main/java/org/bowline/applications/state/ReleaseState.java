@@ -1,0 +1,124 @@
+package org.bowline.applications.state;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.applications.helm.Releases;
+import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.Action;
+import org.bowline.applications.model.HistoryEntry;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.values.Values;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+
+/**
+ * Helm's and Bowline's records of one release, read at the same time.
+ *
+ * @param revisions Helm's revisions, newest first; empty if the application is not installed
+ */
+public record ReleaseState(Application application, List<Releases.Stored> revisions) {
+    /** Blocks on the API server. */
+    public static ReleaseState read(ReleaseName release, ApplicationSlice slice, Releases releases) throws IOException {
+        Application application = slice.get(release); // first, so that a change in between fails the commit
+        return new ReleaseState(application, releases.of(release));
+    }
+
+    public Optional<Releases.Stored> current() {
+        return Releases.current(revisions);
+    }
+
+    /** Returns the number of the newest revision, or 0. */
+    public int newest() {
+        return revisions.isEmpty() ? 0 : revisions.get(0).number();
+    }
+
+    /** Returns the number of the deployed revision, or 0. */
+    public int deployed() {
+        return current()
+                .filter(Releases.Stored::isDeployed)
+                .map(Releases.Stored::number)
+                .orElse(0);
+    }
+
+    /**
+     * Returns the revisions that a rollback can restore, newest first. Helm's status is not sufficient, because a
+     * rollback marks the failed revision as superseded.
+     */
+    public List<Releases.Stored> restorable() {
+        List<Releases.Stored> successful = revisions.stream()
+                .filter(one -> application
+                        .creatorOf(one.number())
+                        .map(creator -> creator.failure().isEmpty()
+                                && creator.revisions().get(0) == one.number())
+                        .orElse(one.isDeployed() || one.status().equals("superseded")))
+                .toList();
+        return successful.stream().skip(deployed() == 0 ? 0 : 1).toList();
+    }
+
+    /**
+     * Returns the values of the current revision or, if there is none, those that were kept for the next installation.
+     */
+    public Values values(Releases releases, KubernetesAccess kubernetes) throws IOException {
+        if (current().isPresent()) {
+            return releases.read(current().get()).values();
+        }
+        Optional<Application.Finished> last =
+                application.last().filter(one -> !application.isGone(kubernetes.volumes()));
+        return last.isEmpty()
+                ? Values.NONE
+                : OperationData.read(kubernetes.client(), last.get().request().id())
+                        .map(OperationData::toValues)
+                        .orElse(Values.NONE);
+    }
+
+    /** Returns Bowline's operations and the revisions that other Helm clients created, newest first. */
+    public List<HistoryEntry> history(Releases releases) throws IOException {
+        List<Integer> restorable =
+                restorable().stream().map(Releases.Stored::number).toList();
+        List<HistoryEntry> entries = new ArrayList<>();
+        for (Application.Finished one : application.history()) {
+            Request request = one.request();
+            // After a failure, the newest revision is that of the automatic rollback.
+            int revision = one.revisions().isEmpty()
+                    ? 0
+                    : one.revisions()
+                            .get(one.failure().isEmpty() ? 0 : one.revisions().size() - 1);
+            entries.add(new HistoryEntry(
+                    request.id(),
+                    request.action(),
+                    revision,
+                    request.version(),
+                    request.actor().name(),
+                    request.startedAt(),
+                    one.endedAt(),
+                    one.failure(),
+                    restorable.contains(revision)));
+        }
+        Application.Running running = application.running();
+        for (Releases.Stored stored : revisions) {
+            if (application.creatorOf(stored.number()).isEmpty()
+                    && (running == null || stored.number() <= running.request().base())) {
+                entries.add(external(stored, releases.read(stored), restorable.contains(stored.number())));
+            }
+        }
+        entries.sort(Comparator.comparing(HistoryEntry::startedAt).reversed());
+        return entries;
+    }
+
+    private static HistoryEntry external(Releases.Stored stored, Revision revision, boolean restorable) {
+        Action action = revision.description().startsWith("Rollback") ? Action.ROLLBACK : Action.UPGRADE;
+        boolean succeeded = stored.isDeployed() || stored.status().equals("superseded");
+        return new HistoryEntry(
+                "",
+                stored.number() == 1 ? Action.INSTALL : action,
+                stored.number(),
+                revision.version(),
+                "helm",
+                stored.createdAt(),
+                stored.createdAt(),
+                succeeded ? "" : "Helm reports the status " + stored.status(),
+                restorable);
+    }
+}

@@ -1,0 +1,53 @@
+package org.bowline.applications.state;
+
+import java.time.Instant;
+import java.util.List;
+import org.bowline.api.Actor;
+import org.bowline.api.content.Digest;
+import org.bowline.applications.model.Action;
+import org.bowline.applications.model.ReleaseName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation that a user has requested. Every host can read it, so its values are stored in an {@link OperationData}.
+ *
+ * @param version the chart version that the operation installs or uninstalls
+ * @param source the id of the package, or null when uninstalling or for a revision that Bowline did not install
+ * @param chart the digest of the chart archive that an installation or upgrade applies; otherwise null
+ * @param signed whether a trusted publisher signed the chart and all images
+ * @param base the release's newest Helm revision before the operation, or 0
+ * @param fallback the revision to roll back to if the operation fails, or 0 if no revision was deployed
+ * @param target the revision that a rollback applies, or 0
+ * @param hooks whether an uninstallation runs the chart's hooks
+ * @param erase the names of the volumes to erase after uninstalling
+ */
+public record Request(
+        String id,
+        Action action,
+        String version,
+        @Nullable Digest source,
+        @Nullable Digest chart,
+        boolean signed,
+        int base,
+        int fallback,
+        int target,
+        boolean hooks,
+        List<String> erase,
+        int timeoutSeconds,
+        Actor actor,
+        Instant startedAt) {
+
+    public Request {
+        erase = List.copyOf(erase);
+    }
+
+    /** Returns a title such as "Upgrade shop to 1.2.0". */
+    public String title(ReleaseName release) {
+        return switch (action) {
+            case INSTALL -> "Install %s %s".formatted(release.name(), version);
+            case UPGRADE -> "Upgrade %s to %s".formatted(release.name(), version);
+            case ROLLBACK -> "Roll back %s to %s".formatted(release.name(), version);
+            case UNINSTALL -> "Uninstall " + release.name();
+        };
+    }
+}

@@ -1,0 +1,110 @@
+package org.bowline.applications.status;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.model.ApplicationStatus.Health;
+import org.bowline.base.json.Json;
+import org.bowline.spi.metrics.MetricSource;
+import org.bowline.spi.metrics.Metrics;
+import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.spi.monitoring.SupportSource;
+import org.bowline.spi.shell.CommandOutput;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Reports the applications to health checks, alerts, metrics and support bundles. Thread-safe. */
+@Component(service = {SiteCheck.class, MetricSource.class, SupportSource.class})
+public final class ApplicationReports implements SiteCheck, MetricSource, SupportSource {
+    private static final int LOG_LINES = 200; // for each container
+    private static final int MAX_PODS = 30; // for each application
+
+    private final StatusMonitor monitor;
+    private final PodLogs logs;
+
+    @Activate
+    public ApplicationReports(@Reference StatusMonitor monitor, @Reference PodLogs logs) {
+        this.monitor = monitor;
+        this.logs = logs;
+    }
+
+    @Override
+    public List<Problem> problems() {
+        return monitor.latest().stream()
+                .filter(one ->
+                        Set.of(Health.DOWN, Health.UNKNOWN, Health.DEGRADED).contains(one.health()))
+                .map(ApplicationReports::problem)
+                .sorted(Comparator.comparing(Problem::outage).reversed())
+                .toList();
+    }
+
+    private static Problem problem(ApplicationStatus status) {
+        ApplicationStatus.Problem cause = status.problems().get(0);
+        String state = status.health() == Health.UNKNOWN ? "in an unknown state" : CommandOutput.text(status.health());
+        return new Problem(
+                "application/" + status.id(),
+                "The application %s is %s. %s".formatted(status.id(), state, cause.reason()),
+                cause.fix(),
+                "/applications?name=" + status.id(),
+                status.health() != Health.DEGRADED);
+    }
+
+    @Override
+    public void collect(Metrics metrics) {
+        for (ApplicationStatus status : monitor.latest()) {
+            if (status.health() != Health.NOT_INSTALLED) {
+                String[] labels = {"application", status.name(), "namespace", status.namespace()};
+                boolean up = status.health() == Health.HEALTHY || status.health() == Health.DEGRADED;
+                metrics.gauge(
+                        "bowline_application_up",
+                        "Whether every workload is known to have a ready pod.",
+                        up ? 1 : 0,
+                        labels);
+                metrics.gauge(
+                        "bowline_application_ready_pods",
+                        "The pods that are known to be ready.",
+                        status.ready(),
+                        labels);
+                metrics.gauge(
+                        "bowline_application_desired_pods",
+                        "The pods that should be running.",
+                        status.desired(),
+                        labels);
+                metrics.gauge(
+                        "bowline_application_last_operation_failed",
+                        "Whether the last installation, upgrade or rollback failed.",
+                        status.lastFailure().isEmpty() ? 0 : 1,
+                        labels);
+            }
+        }
+    }
+
+    @Override
+    public void collect(Sink files) throws IOException {
+        List<ApplicationStatus> all = monitor.latest();
+        for (ApplicationStatus status : all) {
+            files.add(folder(status) + "status.json", json(status));
+        }
+        for (ApplicationStatus status : all) {
+            files.add(folder(status) + "events.json", json(logs.events(status)));
+            List<ApplicationStatus.Pod> pods = status.pods().stream()
+                    .sorted(Comparator.comparing(ApplicationStatus.Pod::ready))
+                    .limit(MAX_PODS)
+                    .toList();
+            files.add(
+                    folder(status) + "pods.log",
+                    String.join("\n", logs.summary(status.release(), pods, LOG_LINES)) + "\n");
+        }
+    }
+
+    private static String folder(ApplicationStatus status) {
+        return "applications/" + status.namespace() + "/" + status.name() + "/";
+    }
+
+    private static String json(Object value) throws IOException {
+        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value);
+    }
+}

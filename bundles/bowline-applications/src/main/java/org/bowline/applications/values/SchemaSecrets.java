@@ -1,0 +1,72 @@
+package org.bowline.applications.values;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.bowline.base.json.Json;
+
+/**
+ * The secret values that a chart's {@code values.schema.json} declares, as JSON pointers. Helm does the validation.
+ *
+ * @param all the values with {@code writeOnly: true}, {@code format: password} or {@code x-generate: true}
+ * @param generated the values with {@code x-generate: true}
+ */
+public record SchemaSecrets(Set<String> all, Set<String> generated) {
+    private static final int MAX_VISITS = 50_000; // references can be recursive, or multiply exponentially
+    private static final int MAX_DEPTH = 12;
+    private static final int MAX_POINTER = 200; // characters
+
+    private record Visit(String pointer, JsonNode schema, int depth) {}
+
+    /** @param text the schema; if it is empty or malformed, no secrets are declared */
+    public static SchemaSecrets of(String text) {
+        JsonNode root = Json.parse(text, JsonNode.class).orElse(MissingNode.getInstance());
+        Set<String> all = new TreeSet<>();
+        Set<String> generated = new TreeSet<>();
+        Deque<Visit> queue = new ArrayDeque<>(List.of(new Visit("", root, 0)));
+        for (int visits = 1; !queue.isEmpty(); ) {
+            Visit visit = queue.remove();
+            JsonNode schema = visit.schema();
+            boolean generate =
+                    schema.path("x-generate").asBoolean() && !visit.pointer().isEmpty();
+            if (generate) {
+                generated.add(visit.pointer());
+            }
+            if (generate
+                    || schema.path("writeOnly").asBoolean()
+                    || schema.path("format").asText().equals("password")) {
+                all.add(visit.pointer());
+            }
+            if (visits < MAX_VISITS
+                    && visit.depth() < MAX_DEPTH
+                    && visit.pointer().length() < MAX_POINTER) {
+                List<Visit> children = children(root, visit);
+                visits += children.size();
+                queue.addAll(children);
+            }
+        }
+        return new SchemaSecrets(all, generated);
+    }
+
+    private static List<Visit> children(JsonNode root, Visit visit) {
+        List<Visit> children = new ArrayList<>();
+        JsonNode schema = visit.schema();
+        int depth = visit.depth() + 1;
+        schema.path("properties")
+                .forEachEntry(
+                        (key, child) -> children.add(new Visit(Values.child(visit.pointer(), key), child, depth)));
+        for (String combination : List.of("allOf", "anyOf", "oneOf")) {
+            schema.path(combination).forEach(part -> children.add(new Visit(visit.pointer(), part, depth)));
+        }
+        String reference = schema.path("$ref").asText();
+        if (reference.startsWith("#/")) {
+            children.add(new Visit(visit.pointer(), root.at(reference.substring(1)), depth));
+        }
+        return children;
+    }
+}

@@ -1,0 +1,274 @@
+package org.bowline.applications.values;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.StringReader;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.DisplayName;
+import org.bowline.api.RefusedException;
+import org.bowline.api.settings.Settings;
+import org.bowline.applications.model.ApplicationPlan.Difference;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.DeployRequest;
+import org.bowline.base.application.Manifests;
+import org.bowline.base.json.Json;
+import org.bowline.base.yaml.YamlException;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * The values that a user has set for a release, and the knowledge of which of them are secret. Immutable.
+ *
+ * <p>A value is secret if the chart's schema marks it, or if its name or its text looks like a credential, because most
+ * charts have no schema.
+ */
+public final class Values {
+    public static final Values NONE = new Values(Json.MAPPER.createObjectNode(), Set.of());
+
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "(?i)(?!existing|use(?!r)|create|.*pull).*(passw(or)?d|pass|passphrase|pwd|secret|token|credential|cookie|(api|access|secret|private|licen[sc]e|encryption|signing)[_.-]?key|^key|tls\\.key)s?");
+    private static final Pattern SECRET_TEXT = Pattern.compile("PRIVATE KEY-----|://[^/\\s:@]*+:[^/\\s@]++@");
+    private static final Set<String> SELECTORS = Set.of("tolerations", "matchExpressions", "secretKeyRef", "items");
+    private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+    private static final int GENERATED_LENGTH = 32; // about 190 bits
+    private static final int MAX_SHOWN = 200; // characters of a value in a plan
+
+    private final ObjectNode tree;
+    private final Set<String> declared;
+
+    /** @param declared JSON pointers to the values that a schema marks as secret */
+    public Values(ObjectNode tree, Set<String> declared) {
+        this.tree = tree.deepCopy();
+        this.declared = Set.copyOf(declared);
+    }
+
+    /**
+     * Parses YAML or JSON.
+     *
+     * @throws RefusedException {@code application-values-invalid}
+     */
+    public static ObjectNode parse(String yaml) throws RefusedException {
+        List<JsonNode> documents = new ArrayList<>();
+        try {
+            Manifests.forEachDocument(new StringReader(yaml), documents::add);
+        } catch (YamlException e) {
+            throw invalid("The values cannot be parsed: " + e.getMessage());
+        }
+        if (documents.size() > 1 || !documents.stream().allMatch(JsonNode::isObject)) {
+            throw invalid("The values must be a single YAML mapping");
+        }
+        return documents.isEmpty() ? Json.MAPPER.createObjectNode() : (ObjectNode) documents.get(0);
+    }
+
+    /** Returns whether a key suggests that its value is a credential. */
+    public static boolean isSecretName(String key) {
+        return SECRET_NAME.matcher(key).matches();
+    }
+
+    /** Returns a copy that also treats the given values as secret. */
+    public Values declaring(Collection<String> secrets) {
+        return new Values(
+                tree, Stream.concat(declared.stream(), secrets.stream()).collect(Collectors.toSet()));
+    }
+
+    /** Applies a user's input; see {@link DeployRequest}. */
+    public Values with(ObjectNode input, boolean replace) throws RefusedException {
+        ObjectNode next = replace ? input.deepCopy() : merge(tree.deepCopy(), input.deepCopy());
+        for (Map.Entry<String, JsonNode> leaf : leaves(next).entrySet()) {
+            if (leaf.getValue().asText().equals(Settings.MASK)) {
+                JsonNode current = tree.at(leaf.getKey());
+                if (!current.isValueNode()) {
+                    throw invalid(path(leaf.getKey()) + " is " + Settings.MASK + ", but it has no value to keep");
+                }
+                put(next, leaf.getKey(), current);
+            }
+        }
+        for (String secret : replace ? secrets().keySet() : Set.<String>of()) {
+            if (next.at(secret).isMissingNode() && !secret.matches(".*/\\d+(/.*)?")) { // list items may have moved
+                put(next, secret, tree.at(secret));
+            }
+        }
+        return new Values(next, declared);
+    }
+
+    private static ObjectNode merge(ObjectNode target, ObjectNode patch) {
+        patch.forEachEntry((key, value) -> {
+            if (value.isNull() && target.has(key)) {
+                target.remove(key);
+            } else if (value instanceof ObjectNode nested && target.get(key) instanceof ObjectNode existing) {
+                merge(existing, nested);
+            } else {
+                target.set(key, value); // Helm uses a null to remove one of the chart's defaults
+            }
+        });
+        return target;
+    }
+
+    /** Returns whether the value at a JSON pointer is set and not empty. */
+    public boolean has(String pointer) {
+        return !tree.at(pointer).asText("").isEmpty();
+    }
+
+    /** Returns a copy with a random password at each JSON pointer. */
+    public Values generating(Collection<String> pointers) throws RefusedException {
+        ObjectNode next = tree.deepCopy();
+        SecureRandom random = new SecureRandom();
+        for (String pointer : pointers) {
+            if (!pointer.matches("(/[^/]+)+") || !isSecret(pointer, TextNode.valueOf("generated"))) {
+                throw invalid("Only a secret value can be generated, and " + path(pointer) + " is not one");
+            }
+            StringBuilder password = new StringBuilder();
+            random.ints(GENERATED_LENGTH, 0, ALPHABET.length()).forEach(at -> password.append(ALPHABET.charAt(at)));
+            put(next, pointer, TextNode.valueOf(password.toString()));
+        }
+        return new Values(next, declared);
+    }
+
+    /** Returns the text of each secret value, by JSON pointer. */
+    public Map<String, String> secrets() {
+        Map<String, String> secrets = new TreeMap<>();
+        leaves(tree).forEach((pointer, value) -> {
+            if ((value.isTextual() || value.isNumber()) && !value.asText().isEmpty() && isSecret(pointer, value)) {
+                secrets.put(pointer, value.asText());
+            }
+        });
+        return secrets;
+    }
+
+    private boolean isSecret(String pointer, JsonNode value) {
+        List<String> keys = List.of(pointer.substring(1).split("/", -1));
+        boolean variable = pointer.endsWith("/value") // an environment variable
+                && isSecretName(tree.at(pointer.replaceFirst("value$", "name")).asText());
+        return variable
+                || declared.stream().anyMatch(secret -> (pointer + "/").startsWith(secret + "/"))
+                || keys.stream().anyMatch(Values::isSecretName) && keys.stream().noneMatch(SELECTORS::contains)
+                || SECRET_TEXT.matcher(value.asText()).find();
+    }
+
+    /** Returns a copy of the values, including the secrets. */
+    public ObjectNode unmasked() {
+        return tree.deepCopy();
+    }
+
+    /** Returns JSON pointers to the strings that are secret, or would be if they were not empty. */
+    public List<String> secretPointers() {
+        return leaves(tree).entrySet().stream()
+                .filter(leaf -> leaf.getValue().isTextual() && isSecret(leaf.getKey(), leaf.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the values with {@link Settings#MASK} in place of each secret. */
+    public ObjectNode masked() {
+        ObjectNode masked = tree.deepCopy();
+        secrets().keySet().forEach(pointer -> {
+            JsonPointer path = JsonPointer.compile(pointer);
+            set(masked.at(path.head()), path.last(), TextNode.valueOf(Settings.MASK));
+        });
+        return masked;
+    }
+
+    /** Like {@link #masked}, but as YAML. */
+    public String maskedYaml() {
+        DumperOptions options = new DumperOptions();
+        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        return tree.isEmpty() ? "" : new Yaml(options).dump(Json.MAPPER.convertValue(masked(), Map.class));
+    }
+
+    /** Returns the values that differ in the other set, with secrets masked. */
+    public List<Difference> changesTo(Values other) {
+        Map<String, JsonNode> before = leaves(tree);
+        Map<String, JsonNode> after = leaves(other.tree);
+        Set<String> secrets = new HashSet<>(declaring(other.declared).secrets().keySet());
+        secrets.addAll(other.declaring(declared).secrets().keySet());
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(pointer -> !String.valueOf(before.get(pointer)).equals(String.valueOf(after.get(pointer))))
+                .map(pointer -> new Difference(
+                        path(pointer),
+                        shown(before.get(pointer), secrets.contains(pointer)),
+                        shown(after.get(pointer), secrets.contains(pointer))))
+                .toList();
+    }
+
+    private static String shown(@Nullable JsonNode value, boolean secret) {
+        if (value == null) {
+            return "";
+        }
+        return secret ? Settings.MASK : DisplayName.sanitise(value.toString(), MAX_SHOWN);
+    }
+
+    /** Converts a JSON pointer to Helm's notation, such as {@code database.password}. */
+    public static String path(String pointer) {
+        return pointer.replaceFirst("^/", "")
+                .replace('/', '.')
+                .replace("~1", "/")
+                .replace("~0", "~");
+    }
+
+    static String child(String pointer, String key) {
+        return pointer + "/" + key.replace("~", "~0").replace("/", "~1");
+    }
+
+    private static Map<String, JsonNode> leaves(JsonNode root) {
+        Map<String, JsonNode> leaves = new LinkedHashMap<>();
+        root.forEachEntry((key, value) -> collect(child("", key), value, leaves));
+        return leaves;
+    }
+
+    private static void collect(String pointer, JsonNode node, Map<String, JsonNode> leaves) {
+        if (node.isObject()) {
+            node.forEachEntry((key, value) -> collect(child(pointer, key), value, leaves));
+        } else if (node.isArray() && !node.isEmpty()) {
+            for (int index = 0; index < node.size(); index++) {
+                collect(pointer + "/" + index, node.get(index), leaves);
+            }
+        } else {
+            leaves.put(pointer, node);
+        }
+    }
+
+    /** Sets a value, and creates the mappings that lead to it. */
+    public static void put(ObjectNode root, String pointer, JsonNode value) throws RefusedException {
+        JsonNode parent = root;
+        JsonPointer rest = JsonPointer.compile(pointer);
+        for (; !rest.tail().matches(); rest = rest.tail()) {
+            if (parent instanceof ObjectNode mapping && !mapping.hasNonNull(rest.getMatchingProperty())) {
+                mapping.putObject(rest.getMatchingProperty());
+            }
+            parent = parent.isArray() ? parent.path(rest.getMatchingIndex()) : parent.path(rest.getMatchingProperty());
+        }
+        if (!parent.isObject() && !parent.has(rest.getMatchingIndex())) {
+            throw invalid(path(pointer) + " cannot be set, because its parent is not a mapping");
+        }
+        set(parent, rest, value);
+    }
+
+    private static void set(JsonNode parent, JsonPointer last, JsonNode value) {
+        if (parent instanceof ArrayNode list) {
+            list.set(last.getMatchingIndex(), value);
+        } else {
+            ((ObjectNode) parent).set(last.getMatchingProperty(), value);
+        }
+    }
+
+    private static RefusedException invalid(String detail) {
+        return new RefusedException(ApplicationRefusals.VALUES_INVALID, detail);
+    }
+}

@@ -1,0 +1,188 @@
+package org.bowline.applications.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.Actor;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Images;
+import org.bowline.api.content.Kind;
+import org.bowline.api.update.Updates;
+import org.bowline.api.update.UpdatesView;
+import org.bowline.applications.model.PackageRow.Signature.Status;
+import org.bowline.base.application.ApplicationManifest;
+import org.bowline.base.json.Json;
+import org.bowline.base.release.Envelope;
+import org.bowline.base.release.PublisherKey;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
+import org.bowline.testkit.TestImages;
+import org.bowline.testkit.TestServices;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PackagesTest {
+    private final Map<Digest, byte[]> blobs = new HashMap<>();
+    private final List<CatalogItem> archives = new ArrayList<>();
+    private KeyPair acme;
+    private Packages packages;
+
+    @BeforeEach
+    void trustAcme(@TempDir Path base) throws Exception {
+        acme = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        PublisherKey key = new PublisherKey(acme.getPublic());
+        Files.writeString(
+                Files.createDirectories(base.resolve("etc/publishers")).resolve("acme.pem"), key.pem());
+        var view = new UpdatesView(
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                List.of(new UpdatesView.Publisher("acme", key.id())),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
+        Images images = TestServices.proxy(Images.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "archives" -> List.copyOf(archives);
+            case "open" -> new ByteArrayInputStream(blobs.get(((Images.Blob) arguments[1]).digest()));
+            default ->
+                blobs.keySet().stream()
+                        .collect(Collectors.toMap(
+                                digest -> digest, digest -> new Images.Blob(digest, 1, Optional.empty())));
+        });
+        packages = new Packages(
+                images,
+                TestServices.proxy(Updates.class, (proxy, method, arguments) -> view),
+                TestHost.linkable("edge-1", base.resolve("data")));
+    }
+
+    @Test
+    void aTrustedSignerIsNamed() throws Exception {
+        Digest chart = chart("shop", "original");
+        upload(chart, application(manifest(chart), manifest(chart), acme));
+
+        assertThat(packages.row(packages.find("shop:1.0.0")).signature().signers())
+                .containsExactly("acme");
+    }
+
+    @Test
+    void anotherKeyIsNotTrusted() throws Exception {
+        Digest chart = chart("shop", "original");
+        upload(
+                chart,
+                application(
+                        manifest(chart),
+                        manifest(chart),
+                        KeyPairGenerator.getInstance("Ed25519").generateKeyPair()));
+
+        assertThat(status("shop")).isEqualTo(Status.UNTRUSTED);
+    }
+
+    @Test
+    void aManifestThatWasChangedAfterSigningIsInvalid() throws Exception {
+        Digest forged = chart("shop", "forged");
+        upload(forged, application(manifest(forged), manifest(chart("shop", "original")), acme));
+
+        assertThat(status("shop")).isEqualTo(Status.INVALID);
+    }
+
+    @Test
+    void laterUploadsCannotTakeThePlaceOfASignedPackage() throws Exception {
+        Digest chart = chart("shop", "original");
+        Digest signed = application(manifest(chart), manifest(chart), acme);
+        upload(chart, signed);
+
+        upload(chart("shop", "forged"), signed);
+        upload(chart(signed.value(), "forged"));
+
+        assertThat(status("shop")).isEqualTo(Status.INVALID);
+        assertThat(status(signed.value())).isEqualTo(Status.TRUSTED);
+        assertThat(packages.archive(packages.find(signed.value()).layer()))
+                .asString()
+                .isEqualTo("original");
+    }
+
+    private Status status(String source) throws IOException {
+        return packages.row(packages.find(source)).signature().status();
+    }
+
+    private static ApplicationManifest manifest(Digest chart) {
+        return new ApplicationManifest("shop", "1.0.0", chart, List.of());
+    }
+
+    private Digest chart(String name, String content) {
+        return blob(Json.bytes(Map.of(
+                "config",
+                Map.of(
+                        "mediaType",
+                        "application/vnd.cncf.helm.config.v1+json",
+                        "digest",
+                        blob(Json.bytes(Map.of("name", name, "version", "1.0.0")))),
+                "layers",
+                List.of(Map.of(
+                        "mediaType",
+                        "application/vnd.cncf.helm.chart.content.v1.tar+gzip",
+                        "digest",
+                        blob(content.getBytes(StandardCharsets.UTF_8)))))));
+    }
+
+    /** Returns an artifact that contains one manifest, and the signature of another. */
+    private Digest application(ApplicationManifest contained, ApplicationManifest signed, KeyPair key)
+            throws Exception {
+        Signature signer = Signature.getInstance("Ed25519");
+        signer.initSign(key.getPrivate());
+        signer.update(signed.toEnvelope().toSign());
+        var signature = new Envelope.Signature(new PublisherKey(key.getPublic()).id(), signer.sign());
+        Envelope envelope =
+                new Envelope(ApplicationManifest.TYPE, contained.toEnvelope().payload(), List.of(signature));
+        return blob(Json.bytes(Map.of(
+                "artifactType", ApplicationManifest.TYPE, "layers", List.of(Map.of("digest", blob(envelope.json()))))));
+    }
+
+    private Digest blob(byte[] bytes) {
+        Digest digest = new Digest(TestImages.digest(bytes));
+        blobs.put(digest, bytes);
+        return digest;
+    }
+
+    private void upload(Digest... artifacts) {
+        Digest item = blob(Json.bytes(artifacts));
+        List<Image> images = Stream.of(artifacts)
+                .map(one -> new Image(List.of("example.com/shop:1"), one, List.of(), 1, false))
+                .toList();
+        archives.add(
+                0,
+                new CatalogItem(
+                        item,
+                        "shop.tar",
+                        1,
+                        1,
+                        Kind.ARTIFACT,
+                        item,
+                        Actor.SYSTEM,
+                        new TestIdentity().id(),
+                        Instant.EPOCH,
+                        List.of(),
+                        images,
+                        0,
+                        ""));
+    }
+}

@@ -1,0 +1,97 @@
+package org.bowline.applications.values;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.bowline.api.RefusedException;
+import org.bowline.api.settings.Settings;
+import org.bowline.applications.model.ApplicationPlan.Difference;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.junit.jupiter.api.Test;
+
+class ValuesTest {
+    private static Values values(String yaml, String... declared) throws RefusedException {
+        return new Values(Values.parse(yaml), Set.of(declared));
+    }
+
+    @Test
+    void secretsAreRecognisedBySchemaNameAndText() throws IOException {
+        Values values = values("""
+                licence: a
+                auth: {rootPassword: b, existingSecret: name, usePassword: true, username: c}
+                env: [{name: API_TOKEN, value: d}, {name: COLOUR, value: red}]
+                url: postgres://user:e@db/shop
+                tolerations: [{key: spot}]
+                imagePullSecrets: [{name: hub}]
+                """, "/licence");
+
+        assertThat(values.secrets()).containsOnlyKeys("/licence", "/auth/rootPassword", "/env/0/value", "/url");
+        assertThat(values.masked().at("/env/0/value").asText()).isEqualTo(Settings.MASK);
+    }
+
+    @Test
+    void mergingKeepsWhatIsNotMentioned() throws IOException {
+        Values next =
+                values("{a: {b: 1, c: 2}, password: old}").with(Values.parse("{a: {c: null, d: 3}, e: null}"), false);
+
+        assertThat(next.unmasked()).isEqualTo(Values.parse("{a: {b: 1, d: 3}, password: old, e: null}"));
+    }
+
+    @Test
+    void replacingKeepsMaskedAndUnmentionedSecrets() throws IOException {
+        Values current = values("{a: 1, db: {password: one}, token: two}");
+
+        Values next = current.with(Values.parse("token: '********'"), true);
+
+        assertThat(next.unmasked()).isEqualTo(Values.parse("{db: {password: one}, token: two}"));
+        assertThat(current.with(Values.parse(current.maskedYaml()), true).unmasked())
+                .isEqualTo(current.unmasked());
+    }
+
+    @Test
+    void theMaskIsNeverStoredAsAValue() {
+        assertThatThrownBy(() -> Values.NONE.with(Values.parse("password: '********'"), false))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        e -> assertThat(e.refusal()).isEqualTo(ApplicationRefusals.VALUES_INVALID));
+    }
+
+    @Test
+    void changesDoNotRevealAValueThatEitherVersionDeclaresSecret() throws IOException {
+        assertThat(values("{code: one, size: 1}", "/code").changesTo(values("{code: two, size: 2}")))
+                .containsExactly(
+                        new Difference("code", Settings.MASK, Settings.MASK), new Difference("size", "1", "2"));
+    }
+
+    @Test
+    void onlySecretsCanBeGenerated() throws IOException {
+        Values generated = Values.NONE.generating(List.of("/a/password", "/b/password"));
+
+        assertThat(generated.secrets().values())
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .allMatch(one -> one.matches("\\w{32}"));
+        assertThatThrownBy(() -> Values.NONE.generating(List.of("/title"))).isInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    void aRecursiveSchemaIsFollowedToALimit() {
+        SchemaSecrets secrets = SchemaSecrets.of("""
+                {"properties": {"db": {"$ref": "#/$defs/db"}},
+                 "$defs": {"db": {"properties": {"pin": {"x-generate": true}, "a": {"$ref": "#/$defs/db"}, "b": {"$ref": "#/$defs/db"}}}}}
+                """);
+
+        assertThat(secrets.generated()).contains("/db/pin", "/db/a/b/pin");
+    }
+
+    @Test
+    void secretsAreRedactedInEveryCommonForm() {
+        Redactor redactor = new Redactor(List.of("line \"one\"\nline two"));
+
+        assertThat(redactor.apply("a line two b \"line \\\"one\\\"\\nline two\" bGluZSAib25lIgpsaW5lIHR3bw=="))
+                .isEqualTo("a ******** b \"********\" ********");
+    }
+}
