@@ -15,8 +15,8 @@
   <properties>
     <exam.repository>${project.build.directory}/exam-repository</exam.repository>
     <bowline.home>${project.build.directory}/home/bowline-agent-${project.version}</bowline.home>
-    <!-- Only the profile browser compiles and runs these: they need a large library. -->
-    <tests.left.out>**/browser/**</tests.left.out>
+    <!-- Only the profiles browser and kubernetes compile these: they need a large library. -->
+    <tests.left.out>%regex[.*[/\\](browser[/\\].*|ApplicationsIT.*)]</tests.left.out>
     <tests.slow>**/*SlowIT.java</tests.slow>
     <tests.long>**/*LongIT.java</tests.long>
     <tests.root>**/netns/*IT.java</tests.root>
@@ -461,8 +461,21 @@
         <tests.at.once>1</tests.at.once>
         <!-- A bundle has hundreds of megabytes, so TLS and hashing need the second compiler. -->
         <agent.jvm.options>-XX:TieredStopAtLevel=4 -Xms96m ${agent.timers}</agent.jvm.options>
+        <tests.left.out>none</tests.left.out>
         <tests.run>**/kubernetes/*IT.java</tests.run>
       </properties>
+      <dependencies>
+        <dependency>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>playwright</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId>
+          <artifactId>playwright</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- Tests with the previous release, which is built from its commit. Needs git and its history. -->

@@ -68,13 +68,18 @@ public final class TestAgents {
 
     /** Starts linked agents on hosts that can run Kubernetes. The first one is the leader. Requires root. */
     public static KubernetesSite kubernetesSite(int hosts, Site.Setup... setups) throws IOException {
+        return kubernetesSite(hosts, "", setups);
+    }
+
+    /** @param adminHash hash of the admin's password; empty if no admin is provisioned */
+    public static KubernetesSite kubernetesSite(int hosts, String adminHash, Site.Setup... setups) throws IOException {
         KubernetesSite site = new KubernetesSite(home());
         try {
             site.beforeFirstStart(WarmStart::prepare);
             for (Site.Setup setup : setups) {
                 site.beforeFirstStart(setup);
             }
-            site.startLinked(hosts, "");
+            site.startLinked(hosts, adminHash);
             return site;
         } catch (IOException e) {
             System.err.println(site.diagnostics());

@@ -37,6 +37,15 @@ public final class Inputs {
         return built("bin/" + name);
     }
 
+    /** One of the outputs of {@code itests/application-packages}, such as {@code guestbook-1.0.0.tar}. */
+    public static synchronized Path application(String name) throws IOException {
+        Path directory = program("helm").getParent().getParent();
+        if (Files.notExists(directory.resolve(name))) {
+            ExternalProgram.run(checkout("itests/application-packages").toString(), directory.toString());
+        }
+        return directory.resolve(name);
+    }
+
     /** Resolves a path relative to the root of the source tree. */
     public static Path checkout(String path) {
         return Path.of(System.getProperty("bowline.checkout"), path)

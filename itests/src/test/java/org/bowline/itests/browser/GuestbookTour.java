@@ -1,0 +1,73 @@
+package org.bowline.itests.browser;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.bowline.itests.Agent;
+
+/** The example application's life in a browser. The Kubernetes tests run it, because they have a cluster. */
+public final class GuestbookTour implements AutoCloseable {
+    private static final String NAME = "guestbook";
+
+    private final Chromium chromium = new Chromium();
+    private final LocalUi ui;
+    private final ApplicationsPage page;
+
+    public GuestbookTour(Agent agent, String password) {
+        ui = chromium.signedIn(agent, "/applications", password);
+        page = new ApplicationsPage(ui);
+    }
+
+    /** Returns the application's link. */
+    public String install(Path file, String title) {
+        page.upload(file);
+        page.install(NAME, "1.0.0", Map.of("title", title), "Signed by acme", "database.password");
+        page.awaitHealthy(NAME, "1.0.0");
+        ui.look("applications");
+        page.seeLog(NAME, "web", "Listening");
+        ui.look("application");
+        return page.links(NAME).get(0);
+    }
+
+    public void upgrade(Path file) {
+        page.upload(file);
+        page.upgrade(
+                NAME,
+                "1.1.0",
+                Map.of(),
+                Duration.ofMinutes(3),
+                "example.com/guestbook/web",
+                "Deployment guestbook-web");
+        page.awaitHealthy(NAME, "1.1.0");
+    }
+
+    /** Returns the explanation of the failure. */
+    public String upgradeToBrokenVersion(Path file) {
+        page.upload(file);
+        page.upgrade(NAME, "1.2.0", Map.of(), Duration.ofSeconds(20));
+        String failure = page.awaitFailure(NAME);
+        ui.look("application-failed");
+        page.seeFailureLog(NAME, "Fatal: cannot read");
+        page.awaitHealthy(NAME, "1.1.0");
+        return failure;
+    }
+
+    public void uninstall() {
+        page.uninstall(NAME);
+    }
+
+    /** Waits until both the Overview and the Applications page name the cause of an outage. */
+    public void seeOutage(String cause) {
+        ui.menu("Overview");
+        ui.see("The application guestbook is down", cause);
+        ui.look("overview-outage");
+        page.awaitStatus(NAME, "Down", cause);
+        page.open(NAME);
+        ui.look("application-down");
+    }
+
+    @Override
+    public void close() {
+        chromium.close();
+    }
+}

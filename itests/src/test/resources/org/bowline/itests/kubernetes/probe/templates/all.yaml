@@ -1,0 +1,52 @@
+{{- if eq .Values.mode "endless" }}{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}{{ end }}
+{{- if eq .Values.mode "huge" }}{{ range until 100000 }}{{ repeat 100000 "x" }}{{ end }}{{ end }}
+apiVersion: v1
+kind: Secret
+metadata: {name: probe}
+stringData: {licence: {{ toJson .Values.licence }}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: notes}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: probe}
+spec:
+  selector: {matchLabels: {app: probe}}
+  template:
+    metadata: {labels: {app: probe}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: main
+          image: {{ .Values.image }}
+          command: [/bin/busybox, sh, -c]
+          args:
+            {{- if eq .Values.mode "crash" }}
+            - exit 3
+            {{- else }}
+            - echo started >>/data/log; echo "start $(/bin/busybox wc -l </data/log) with $LICENCE"; exec /bin/busybox sleep 9999
+            {{- end }}
+          env: [{name: LICENCE, valueFrom: {secretKeyRef: {name: probe, key: licence}}}]
+          readinessProbe: {exec: {command: [/bin/busybox, "true"]}, initialDelaySeconds: 1, periodSeconds: 2, timeoutSeconds: 10}
+          volumeMounts: [{name: data, mountPath: /data}]
+      volumes: [{name: data, persistentVolumeClaim: {claimName: notes}}]
+{{- if eq .Values.mode "failing-hook" }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: migrate
+  annotations: {helm.sh/hook: pre-upgrade}
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: migrate
+          image: {{ .Values.image }}
+          command: [/bin/busybox, sh, -c, "echo cannot migrate; exit 1"]
+{{- end }}

@@ -1,0 +1,3 @@
+mode: normal
+image: example.com/busybox:1
+licence: none
