@@ -150,7 +150,7 @@ class ArchitectureTest {
     }
 
     private static boolean mayUse(String module, String owner) {
-        return module.replaceFirst("^(transport)-.*", "$1").equals(owner)
+        return module.replaceFirst("^(transport|driver)-.*", "$1").equals(owner)
                 || layer(owner) < layer(module)
                 || ALLOWED.containsKey(module + " -> " + owner);
     }
