@@ -85,8 +85,8 @@ public class ModuleReplacementSlowIT {
     @Test
     public void eachFeatureIsRemovedAndRestoredAlone() throws Exception {
         for (String feature : modules()) {
-            if (feature.equals("bowline-registry")) {
-                continue; // the drivers import its API, so it can be replaced but not uninstalled
+            if (feature.equals("bowline-registry") || feature.equals("bowline-driver-kubernetes")) {
+                continue; // another module imports its API, so it can be replaced but not uninstalled
             }
             Map<String, String> others = othersThan(feature);
 
