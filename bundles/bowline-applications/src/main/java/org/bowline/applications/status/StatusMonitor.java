@@ -166,15 +166,15 @@ public final class StatusMonitor {
             String id = id(release, known.keySet());
             List<Releases.Stored> revisions = installed.getOrDefault(release, List.of());
             try {
-                ReleaseView view = new ReleaseView(
+                StatusBuilder builder = new StatusBuilder(
                         cluster,
                         application,
                         read(Releases.current(revisions)),
                         read(revisions.stream().findFirst()),
                         ownsNamespace);
-                all.add(view.status(id));
+                all.add(builder.status(id));
                 if (application.running() != null) {
-                    stuckPods.put(release, view.stuckPods());
+                    stuckPods.put(release, builder.stuckPods());
                 }
             } catch (IOException e) { // one unreadable release must not hide the others
                 all.add(placeholder(application, id).unknown(String.valueOf(e.getMessage())));
@@ -205,7 +205,7 @@ public final class StatusMonitor {
     private static ApplicationStatus placeholder(Application application, String id) {
         ClusterSnapshot empty = new ClusterSnapshot(List.of(), List.of(), Map.of(), List.of());
         Revision unknown = new Revision(-1, "", "", "", "", Values.NONE, Rendered.NONE);
-        return new ReleaseView(empty, application, unknown, unknown, false).status(id);
+        return new StatusBuilder(empty, application, unknown, unknown, false).status(id);
     }
 
     private static String id(ReleaseName release, Collection<ReleaseName> all) {

@@ -21,7 +21,7 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 
-class ReleaseViewTest {
+class StatusBuilderTest {
     private static final String READY = "{phase: Running, conditions: [{type: Ready, status: 'True'}]}";
     private static final String STARTING = "{phase: Running}";
     private static final String CRASHING =
@@ -57,7 +57,7 @@ class ReleaseViewTest {
                         """.formatted(kind, owner, node, status)), nodes));
     }
 
-    private ReleaseView view() throws IOException {
+    private StatusBuilder builder() throws IOException {
         JsonNode workload = Values.parse(
                 "{spec: {replicas: 1, updateStrategy: {type: RollingUpdate}}, status: {currentRevision: old, updateRevision: new}}");
         ClusterSnapshot cluster = new ClusterSnapshot(
@@ -65,7 +65,7 @@ class ReleaseViewTest {
                 List.of(new Volume("pvc-1", "shop/data-db-0", lostHost, "b", 1)),
                 Map.of("Deployment shop/web", workload, "StatefulSet shop/db", workload),
                 pods);
-        return new ReleaseView(
+        return new StatusBuilder(
                 cluster, Application.of("cluster", new ReleaseName("shop", "shop")), REVISION, REVISION, true);
     }
 
@@ -74,7 +74,7 @@ class ReleaseViewTest {
         pod("Deployment", "web", "a", CRASHING);
         pod("StatefulSet", "db", "b", READY);
 
-        ApplicationStatus status = view().status("shop");
+        ApplicationStatus status = builder().status("shop");
 
         assertThat(status.health()).isEqualTo(Health.DOWN);
         assertThat(status.ready()).isZero();
@@ -87,7 +87,7 @@ class ReleaseViewTest {
         pod("Deployment", "web", "a", READY);
         pod("Deployment", "web", "a", "{phase: Failed, containerStatuses: [{state: {terminated: {exitCode: 137}}}]}");
 
-        assertThat(view().status("shop").health()).isEqualTo(Health.HEALTHY);
+        assertThat(builder().status("shop").health()).isEqualTo(Health.HEALTHY);
     }
 
     @Test
@@ -96,16 +96,16 @@ class ReleaseViewTest {
         pod("Deployment", "web", "a", READY);
         pod("Cluster", "queue", "a", CRASHING);
 
-        assertThat(view().status("shop").health()).isEqualTo(Health.DOWN);
+        assertThat(builder().status("shop").health()).isEqualTo(Health.DOWN);
     }
 
     @Test
     void anOutdatedPodIsStuckOnlyIfItIsBroken() throws IOException {
         pod("StatefulSet", "db", "a", STARTING);
-        assertThat(view().stuckPods()).isEmpty();
+        assertThat(builder().stuckPods()).isEmpty();
 
         pods.clear();
         pod("StatefulSet", "db", "a", CRASHING);
-        assertThat(view().stuckPods()).containsExactly("/api/v1/namespaces/shop/pods/db-0");
+        assertThat(builder().stuckPods()).containsExactly("/api/v1/namespaces/shop/pods/db-0");
     }
 }

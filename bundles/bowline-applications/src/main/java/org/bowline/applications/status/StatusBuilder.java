@@ -36,7 +36,7 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
  * @param ownsNamespace whether the namespace is the application's own, so that all pods in it belong to the
  *     application. That includes the pods that an operator creates
  */
-record ReleaseView(
+record StatusBuilder(
         ClusterSnapshot cluster, Application application, Revision current, Revision newest, boolean ownsNamespace) {
     private static final int MAX_PROBLEMS = 5;
 
