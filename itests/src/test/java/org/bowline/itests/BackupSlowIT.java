@@ -111,7 +111,7 @@ class BackupSlowIT {
     @Test
     @Order(1)
     void anInterruptedBackupIsReportedAsFailed() throws Exception {
-        Path folder = Files.createDirectories(a.base().resolve("data/store/chunks/ff"));
+        Path folder = a.base().resolve("data/store/refs");
         Path loop = Files.createSymbolicLink(folder.resolve("f".repeat(64)), Path.of("f".repeat(64)));
 
         try (InputStream in = a.rest().open("/host/backup")) {

@@ -76,7 +76,7 @@ class ChainKillLongIT {
     }
 
     private static long stored(Agent agent) {
-        return size(agent.base().resolve("data/store/chunks").toFile());
+        return size(agent.base().resolve("data/store/packs").toFile());
     }
 
     /** Tolerates files being created and deleted concurrently. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.bowline.base.archive.TarHeader;
+import org.bowline.base.json.Json;
 import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -277,7 +278,7 @@ class ContentIT {
         assertThat(a.rest().get("/content").findValuesAsText("name")).doesNotContain("bad.tar");
     }
 
-    /** The archive's only chunk is replaced with a named pipe, which blocks the parser until the JVM aborts. */
+    /** The archive's manifest is replaced with a named pipe, which blocks the parser until the JVM aborts. */
     @Test
     @Order(10)
     void contentThatWasBeingParsedDuringACrashIsQuarantinedAndCanBeRemoved() throws Exception {
@@ -288,15 +289,21 @@ class ContentIT {
         String hex = digest.substring("sha256:".length());
         Path store = b.base().resolve("data/store");
         Site.await("beta has the archive", TIMEOUT, () -> Files.exists(store.resolve("refs/" + hex)));
-        Path chunk = store.resolve("chunks/" + hex.substring(0, 2) + "/" + hex);
-        ExternalProgram.run("sh", "-c", "mkfifo \"$0.pipe\" && mv \"$0.pipe\" \"$0\"", chunk.toString());
+        Path manifest = store.resolve("objects")
+                .resolve(Json.MAPPER
+                        .readTree(store.resolve("refs/" + hex).toFile())
+                        .at("/item/manifest")
+                        .asText()
+                        .substring("sha256:".length()));
+        byte[] original = Files.readAllBytes(manifest);
+        ExternalProgram.run("sh", "-c", "mkfifo \"$0.pipe\" && mv \"$0.pipe\" \"$0\"", manifest.toString());
         new Thread(new FutureTask<>(() -> b.rest().get("/images/" + digest))).start(); // blocks until the crash
         Site.await("beta parses the archive", TIMEOUT, () -> Files.exists(store.resolve("parsing/" + hex)));
 
         ExternalProgram.run("sh", "-c", "kill -ABRT " + b.pid());
         Site.await("beta has crashed", TIMEOUT, () -> !b.alive());
-        Files.delete(chunk);
-        Files.copy(archive, chunk);
+        Files.delete(manifest);
+        Files.write(manifest, original);
         b.start().awaitReady();
 
         Site.await(
@@ -325,7 +332,7 @@ class ContentIT {
 
     private static long heldOnDisk(Agent agent) throws IOException {
         long bytes = 0;
-        Path chunks = agent.base().resolve("data/store/chunks");
+        Path chunks = agent.base().resolve("data/store/packs");
         if (Files.exists(chunks)) {
             try (var all = Files.walk(chunks, 2)) {
                 bytes = all.mapToLong(path -> path.toFile().length()).sum();

@@ -7,14 +7,16 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.content.chunk.Chunk;
+import org.bowline.content.chunk.ChunkList;
+import org.bowline.content.store.PackDamage;
 import org.junit.jupiter.api.Test;
 
 /** Content that is corrupted or lost on disk is repaired, and no other host is blamed for it. */
@@ -43,16 +45,13 @@ class DamageTest extends ContentSiteFixture {
     void chunksMissingAfterARestoreAreFetchedWithoutWaitingForARead() throws Exception {
         CatalogItem item = onBoth();
         b.stop();
-        Path chunk;
-        try (Stream<Path> files = Files.walk(b.data.resolve("store/chunks"))) {
-            chunk = files.filter(Files::isRegularFile).findFirst().orElseThrow();
-        }
-        Files.delete(chunk);
+        AtomicFiles.deleteTree(b.data.resolve("store/packs"));
         Files.createFile(b.data.resolve("store/restored"));
 
         b.start();
 
-        await().until(() -> Files.exists(chunk) && b.holds(item));
+        await().until(() -> b.store.space().used() > bytes.length && b.holds(item));
+        assertThat(b.bytes(item.digest())).isEqualTo(bytes);
     }
 
     private CatalogItem onBoth() throws Exception {
@@ -92,22 +91,25 @@ class DamageTest extends ContentSiteFixture {
         String id = a.uploads.create("bundle", OptionalLong.empty(), Site.ADMIN).id();
         a.uploads.append(id, 0, new ByteArrayInputStream(bytes));
 
-        loseAChunk();
+        loseAChunk(id);
         assertThatThrownBy(() -> a.uploads.finish(id, Optional.empty()))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.UPLOAD_OFFSET));
         send(id);
 
-        loseAChunk();
+        loseAChunk(id);
         a.restart();
         send(id);
         CatalogItem item = a.uploads.finish(id, Optional.of(Site.digest(bytes)));
         assertThat(a.bytes(item.digest())).isEqualTo(bytes);
     }
 
-    private void loseAChunk() throws IOException {
-        try (var files = Files.walk(a.data.resolve("store/chunks"))) {
-            Files.delete(files.filter(Files::isRegularFile).findFirst().orElseThrow());
+    private void loseAChunk(String id) throws IOException {
+        try (ChunkList list = ChunkList.headerless(a.data.resolve("store/uploads/" + id + "/chunks"))) {
+            list.next();
+            Chunk second = list.next().orElseThrow();
+            PackDamage.flipBit(a.store, second, 0);
+            assertThat(a.store.chunks().read(second.digest())).isEmpty();
         }
     }
 

@@ -41,6 +41,7 @@ import org.bowline.content.chunk.Manifest;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.bowline.content.store.ManifestFiles;
+import org.bowline.content.store.PackDamage;
 import org.bowline.content.sync.ContentSync;
 import org.bowline.content.upload.DiskUploads;
 import org.bowline.content.wire.ContentServer;
@@ -181,9 +182,14 @@ final class Site implements AutoCloseable {
             List<Path> parts = list(root);
             parts.sort(
                     Comparator.comparing(part -> !part.getFileName().toString().startsWith("refs")));
-            for (Path part : parts) {
-                copy(part, image.resolve(part.getFileName()));
-            }
+            List<Path> packs;
+            do { // compaction may move chunks into a pack that has already been copied
+                packs = list(root.resolve("packs"));
+                for (Path part : parts) {
+                    AtomicFiles.deleteTree(image.resolve(part.getFileName()));
+                    copy(part, image.resolve(part.getFileName()));
+                }
+            } while (!packs.stream().allMatch(Files::exists));
             stop();
             AtomicFiles.deleteTree(root);
             Files.move(image, root);
@@ -290,8 +296,7 @@ final class Site implements AutoCloseable {
         }
 
         private void damage(Chunk chunk) throws IOException {
-            String name = chunk.digest().hex();
-            damage("chunks/" + name.substring(0, 2) + "/" + name);
+            PackDamage.flipBit(store, chunk, 0);
         }
 
         void damageManifest(CatalogItem item) throws IOException {

@@ -2,15 +2,19 @@ package org.bowline.registry;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Images;
+import org.bowline.base.io.BulkInputStream;
 import org.bowline.base.jetty.ConnectionLimiter;
 import org.bowline.base.json.Json;
 import org.eclipse.jetty.http.ByteRange;
@@ -28,13 +32,14 @@ final class RegistryHandler extends Handler.Abstract {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryHandler.class);
     private static final Pattern ROUTE = Pattern.compile("/v2/(.+)/(manifests|blobs|referrers|tags)/([^/]+)");
-    private static final int BUFFER = 64 << 10; // bytes
+    private static final int BUFFER = 256 << 10; // bytes; fits in the processor's cache
 
     private final Images images;
     private final BlobLookup lookup;
     private final RegistryAccess access;
     private final ConnectionLimiter connections;
     private final Referrers referrers;
+    private final Queue<ByteBuffer> buffers = new ConcurrentLinkedQueue<>(); // direct; at most one per thread
 
     RegistryHandler(Images images, BlobLookup lookup, RegistryAccess access, ConnectionLimiter connections) {
         this.connections = connections;
@@ -192,15 +197,18 @@ final class RegistryHandler extends Handler.Abstract {
         if (response.getRequest().getMethod().equals("HEAD")) {
             return;
         }
-        try (InputStream in = images.open(found.archive(), found.blob(), from)) {
-            byte[] buffer = new byte[(int) Math.min(BUFFER, length)];
-            for (long left = length; left > 0; left -= buffer.length) {
-                int count = (int) Math.min(buffer.length, left);
-                if (in.readNBytes(buffer, 0, count) < count) {
+        ByteBuffer buffer = Objects.requireNonNullElseGet(buffers.poll(), () -> ByteBuffer.allocateDirect(BUFFER));
+        try (ReadableByteChannel in = BulkInputStream.channel(images.open(found.archive(), found.blob(), from))) {
+            for (long left = length; left > 0; ) {
+                int count = in.read(buffer.clear().limit((int) Math.min(BUFFER, left)));
+                if (count < 0) {
                     throw new EOFException(found.blob().digest() + " is truncated");
                 }
-                Content.Sink.write(response, count == left, ByteBuffer.wrap(buffer, 0, count));
+                left -= count;
+                Content.Sink.write(response, left == 0, buffer.flip());
             }
+        } finally {
+            buffers.add(buffer);
         }
     }
 }

@@ -14,9 +14,7 @@ public record Digest(@JsonValue String value) implements Comparable<Digest> {
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Digest {
-        if (value.length() != PREFIX.length() + 64
-                || !value.startsWith(PREFIX)
-                || !value.chars().skip(PREFIX.length()).allMatch(Digest::isHexDigit)) {
+        if (value.length() != PREFIX.length() + 64 || !value.startsWith(PREFIX) || !endsInHexDigits(value)) {
             throw new IllegalArgumentException("invalid digest: " + value);
         }
     }
@@ -26,8 +24,15 @@ public record Digest(@JsonValue String value) implements Comparable<Digest> {
         return value.substring(PREFIX.length());
     }
 
-    private static boolean isHexDigit(int c) {
-        return c >= '0' && c <= '9' || c >= 'a' && c <= 'f';
+    /** Avoids streams, because this runs for every chunk in the store. */
+    private static boolean endsInHexDigits(String value) {
+        for (int i = PREFIX.length(); i < value.length(); i++) {
+            char c = value.charAt(i);
+            if (!(c >= '0' && c <= '9' || c >= 'a' && c <= 'f')) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

@@ -2,16 +2,20 @@ package org.bowline.content.image;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
 import org.bowline.base.io.BulkInputStream;
 
 /** Reads at most a given number of bytes from a stream. Closing it closes the underlying stream. */
-public final class LimitedInput extends BulkInputStream {
+public final class LimitedInput extends BulkInputStream implements ReadableByteChannel {
 
     private final InputStream in;
+    private final ReadableByteChannel channel;
     private long left;
 
     public LimitedInput(InputStream in, long length) {
         this.in = in;
+        this.channel = BulkInputStream.channel(in);
         this.left = length;
     }
 
@@ -26,6 +30,22 @@ public final class LimitedInput extends BulkInputStream {
     }
 
     @Override
+    public int read(ByteBuffer into) throws IOException {
+        if (left == 0) {
+            return -1;
+        }
+        int count = channel.read(into.slice(into.position(), (int) Math.min(into.remaining(), left)));
+        into.position(into.position() + Math.max(0, count));
+        left -= Math.max(0, count);
+        return count;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    @Override
     public long skip(long count) throws IOException {
         long skipped = in.skip(Math.min(count, left));
         left -= skipped;
@@ -34,6 +54,6 @@ public final class LimitedInput extends BulkInputStream {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        channel.close();
     }
 }

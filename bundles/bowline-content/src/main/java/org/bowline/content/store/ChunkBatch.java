@@ -1,32 +1,22 @@
 package org.bowline.content.store;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
-import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 
 /**
- * Chunks that a writer has stored but not yet recorded elsewhere. The garbage collector does not delete them. They are
- * flushed to disk together, which is much faster than flushing them one by one. Thread-safe.
+ * Chunks that a writer has stored but not yet recorded elsewhere. The garbage collector does not delete them.
+ * Thread-safe.
  */
 public final class ChunkBatch implements AutoCloseable {
-    private final StoreLayout layout;
-    private final ParallelForce force;
-    private final Set<Digest> unforced;
+    private final ChunkPacks packs;
     private final Consumer<ChunkBatch> closed;
-
     private final List<Chunk> chunks = new ArrayList<>(); // guarded by this
 
-    /** @param unforced a thread-safe set of the chunks that have not been flushed to disk yet */
-    ChunkBatch(StoreLayout layout, Set<Digest> unforced, ParallelForce force, Consumer<ChunkBatch> closed) {
-        this.layout = layout;
-        this.unforced = unforced;
-        this.force = force;
+    ChunkBatch(ChunkPacks packs, Consumer<ChunkBatch> closed) {
+        this.packs = packs;
         this.closed = closed;
     }
 
@@ -40,23 +30,16 @@ public final class ChunkBatch implements AutoCloseable {
     }
 
     /**
-     * Flushes the first {@code count} chunks to disk.
+     * Blocks until the first {@code count} chunks are on disk.
      *
      * @throws org.bowline.api.RefusedException {@code BEING_UPDATED} if the store is closed
      */
     public void force(int count) throws IOException {
-        Set<Path> files = new LinkedHashSet<>();
-        Set<Path> directories = new LinkedHashSet<>();
-        List<Chunk> first = chunks().subList(0, count);
-        for (Chunk chunk : first) {
-            Path file = layout.chunk(chunk.digest());
-            files.add(file);
-            directories.add(file.getParent());
-            directories.add(layout.chunks());
+        packs.requireOpen();
+        packs.flush();
+        if (!chunks().subList(0, count).stream().allMatch(packs::has)) { // another thread's flush failed
+            throw new IOException("The disk lost recently written chunks");
         }
-        force.all(files);
-        force.all(directories);
-        first.forEach(chunk -> unforced.remove(chunk.digest()));
     }
 
     /** Removes the first {@code count} chunks. Call this after they have been flushed and recorded elsewhere. */

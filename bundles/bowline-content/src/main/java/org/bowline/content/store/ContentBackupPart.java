@@ -1,6 +1,7 @@
 package org.bowline.content.store;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,16 +10,30 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Digest;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
+import org.bowline.content.chunk.Chunk;
+import org.bowline.content.chunk.ChunkingParameters;
+import org.bowline.content.chunk.Digests;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
-/** Backs up and restores the content store. */
+/** Backs up and restores the content store. A backup has one file per chunk, so damage to it costs only that chunk. */
 @Component
 public final class ContentBackupPart implements BackupPart {
     private static final Pattern FILE = Pattern.compile("(chunks/\\p{XDigit}{2}|objects|refs)/\\p{XDigit}{1,64}");
+
+    private final DiskContentStore store;
+
+    @Activate
+    public ContentBackupPart(@Reference DiskContentStore store) {
+        this.store = store;
+    }
 
     @Override
     public String directory() {
@@ -51,9 +66,12 @@ public final class ContentBackupPart implements BackupPart {
      */
     @Override
     public void write(Path directory, Archive archive) throws IOException {
-        List<Path> before = references(directory);
+        List<Path> before = list(new StoreLayout(directory).refs());
         archive.copy("objects");
-        archive.copy("chunks");
+        store.forEachChunk((chunk, bytes) -> {
+            String name = chunk.digest().hex();
+            archive.add("chunks/" + name.substring(0, 2) + "/" + name, bytes);
+        });
         for (Path reference : before) {
             archive.copy("refs/" + reference.getFileName());
         }
@@ -61,7 +79,7 @@ public final class ContentBackupPart implements BackupPart {
 
     @Override
     public void prepareRestore(Path directory, HostId host) throws IOException {
-        for (Path file : references(directory)) {
+        for (Path file : list(new StoreLayout(directory).refs())) {
             if (!new StateFile(file)
                     .read(ContentBackupPart::digest)
                     .equals(Optional.of(String.valueOf(file.getFileName())))) {
@@ -69,12 +87,42 @@ public final class ContentBackupPart implements BackupPart {
             }
         }
         if (Files.isDirectory(directory)) {
-            Files.createFile(new StoreLayout(directory).restored());
+            StoreLayout layout = new StoreLayout(directory);
+            Files.createFile(layout.restored());
+            // The store would also do this when it opens, but that would delay the agent's start.
+            ChunkPacks packs = new ChunkPacks(
+                    Files.createDirectories(layout.packs()),
+                    new StoreCapacity(directory, 0),
+                    new SweepLock(),
+                    flush -> {},
+                    () -> {});
+            try {
+                packChunks(layout, packs);
+            } finally {
+                packs.close();
+            }
         }
     }
 
-    private static List<Path> references(Path store) throws IOException {
-        Path directory = new StoreLayout(store).refs();
+    /** Moves the chunks of an unpacked backup into packs, one directory at a time. Corrupt chunks are dropped. */
+    static void packChunks(StoreLayout layout, ChunkPacks packs) throws IOException {
+        for (Path directory : list(layout.chunks())) {
+            for (Path file : list(directory)) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    byte[] bytes = in.readNBytes(ChunkingParameters.MAX_CHUNK);
+                    Digest digest = Digests.digest(bytes, 0, bytes.length);
+                    if (bytes.length > 0 && file.endsWith(digest.hex())) {
+                        packs.move(new Chunk(digest, bytes.length), bytes);
+                    }
+                }
+            }
+            packs.flush();
+            AtomicFiles.deleteTree(directory);
+        }
+        Files.deleteIfExists(layout.chunks());
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }

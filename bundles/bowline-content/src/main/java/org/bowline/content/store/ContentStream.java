@@ -2,115 +2,108 @@ package org.bowline.content.store;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Optional;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ReadableByteChannel;
+import java.util.Objects;
 import org.bowline.base.io.BulkInputStream;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
-import org.bowline.content.chunk.Digests;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the chunks of a content item as one stream, verifying each chunk before returning any of its bytes. Because
- * there may be hundreds of concurrent readers, each keeps only one file open and holds no chunks in memory.
+ * Reads the chunks of a content item as one stream, which throws instead of returning corrupt data. Because there may
+ * be hundreds of concurrent readers, each keeps only one pack open and holds at most one block in memory.
  */
-final class ContentStream extends BulkInputStream {
-    private final ChunkFiles files;
-    private final ChunkVerifier verifier;
+final class ContentStream extends BulkInputStream implements ReadableByteChannel {
+    private final ChunkPacks packs;
+    private final Runnable onMissing;
     private final ChunkList chunks;
-    private InputStream current = InputStream.nullInputStream();
-    private long unread; // bytes of the current chunk
+    private @Nullable Chunk chunk;
+    private @Nullable ChunkInput input; // for that chunk, once it has been opened
+    private int unread; // bytes of that chunk
+    private boolean open = true;
 
-    ContentStream(ChunkFiles files, ChunkVerifier verifier, ChunkList chunks, long offset) throws IOException {
-        this.files = files;
-        this.verifier = verifier;
+    ContentStream(ChunkPacks packs, Runnable onMissing, ChunkList chunks, long offset) throws IOException {
+        this.packs = packs;
+        this.onMissing = onMissing;
         this.chunks = chunks;
-        seek(offset);
+        skip(offset);
+        if (advance()) {
+            input(); // reports a missing chunk before the caller starts its response
+        }
     }
 
-    /**
-     * Seeks to an offset beyond the current chunk. Returns how far the offset lies past the end of the content, in
-     * bytes.
-     */
-    private long seek(long offset) throws IOException {
-        long left = offset;
-        Optional<Chunk> chunk = chunks.next();
-        while (chunk.isPresent() && left >= chunk.get().length()) {
-            left -= chunk.get().length();
-            chunk = chunks.next();
+    /** Moves to the next chunk if necessary. Returns false at the end of the content. */
+    private boolean advance() throws IOException {
+        if (!open) {
+            throw new ClosedChannelException();
         }
-        if (chunk.isEmpty()) {
-            current.skipNBytes(unread);
-            unread = 0;
-            return left;
+        if (unread == 0) {
+            closeInput();
+            chunk = chunks.next().orElse(null);
+            unread = chunk == null ? 0 : chunk.length();
         }
-        open(chunk.get());
-        current.skipNBytes(left);
-        unread -= left;
-        return 0;
+        return unread > 0;
     }
 
-    /** Skips without reading the intermediate chunks. */
-    @Override
-    public long skip(long count) throws IOException {
-        if (count > unread) {
-            return count - seek(count - unread);
-        }
-        long skipped = Math.max(0, count);
-        current.skipNBytes(skipped);
-        unread -= skipped;
-        return skipped;
-    }
-
-    private void open(Chunk chunk) throws IOException {
-        current.close();
-        current = InputStream.nullInputStream();
-        current.close(); // makes further reads fail, so that a corrupt chunk cannot be skipped
-        boolean intact = false;
-        try (InputStream file = file(chunk)) {
-            intact = Digests.digest(file).equals(chunk.digest());
-        } finally {
-            if (!intact) {
-                verifier.chunk(chunk.digest());
+    private ChunkInput input() throws IOException {
+        if (input == null) {
+            Chunk needed = Objects.requireNonNull(chunk);
+            input = packs.input(needed.digest()).orElse(null);
+            if (input == null || input.available() != needed.length()) {
+                closeInput();
+                onMissing.run();
+                throw new FileNotFoundException("Chunk " + needed.digest() + " is missing from the store");
             }
         }
-        if (!intact) {
-            throw new IOException("Chunk " + chunk.digest() + " is corrupt on disk");
-        }
-        current = file(chunk);
-        unread = chunk.length();
+        input.skip(input.available() - unread);
+        return input;
     }
 
-    private InputStream file(Chunk chunk) throws IOException {
-        Optional<InputStream> found = files.open(chunk.digest());
-        if (found.isEmpty()) {
-            verifier.alarm();
-            throw new FileNotFoundException("Chunk " + chunk.digest() + " is missing from the store");
+    /** Skips without reading any chunk. */
+    @Override
+    public long skip(long count) throws IOException {
+        long skipped = 0;
+        while (skipped < count && advance()) {
+            int step = (int) Math.min(unread, count - skipped);
+            unread -= step;
+            skipped += step;
         }
-        return found.get();
+        return skipped;
     }
 
     @Override
     public int read(byte[] into, int off, int len) throws IOException {
-        if (len == 0) {
-            return 0;
+        return len == 0 ? 0 : read(ByteBuffer.wrap(into, off, len));
+    }
+
+    @Override
+    public int read(ByteBuffer into) throws IOException {
+        if (!advance()) {
+            return -1;
         }
-        while (true) {
-            int n = current.read(into, off, len);
-            if (n >= 0) {
-                unread -= n;
-                return n;
-            }
-            Optional<Chunk> chunk = chunks.next();
-            if (chunk.isEmpty()) {
-                return -1;
-            }
-            open(chunk.get());
+        int count = input().read(into);
+        unread -= count;
+        return count;
+    }
+
+    private void closeInput() throws IOException {
+        if (input != null) {
+            input.close();
+            input = null;
         }
     }
 
     @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
     public void close() throws IOException {
-        current.close();
+        open = false;
+        closeInput();
         chunks.close();
     }
 }

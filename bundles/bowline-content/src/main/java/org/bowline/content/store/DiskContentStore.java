@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -41,8 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The content store in the host's data directory; see {@link StoreLayout}. Owns the {@code bowline-content-force}
- * threads, which flush files to disk, and the {@code bowline-content-sweep} thread, which recounts disk usage after a
- * crash and runs the garbage collector.
+ * threads, which flush files to disk, and the {@code bowline-content-sweep} thread, which runs the garbage collector.
  */
 @Component(
         immediate = true,
@@ -64,11 +64,11 @@ public final class DiskContentStore implements ContentStore {
 
     private final StoreLayout layout;
     private final SweepLock sweepLock = new SweepLock();
-    private final Set<Digest> unforced = ConcurrentHashMap.newKeySet();
+    private final AtomicLong alarms = new AtomicLong();
     private final StoreCapacity capacity;
-    private final ChunkFiles chunks;
+    private final ChunkPacks chunks;
     private final ManifestFiles manifests;
-    private final ChunkVerifier verifier;
+    private final Compactor compactor;
     private final ContentReferences<ContentReference> refs;
     private final ContentReferences<CatalogItem> fetches;
     private final ReadWriteLock fetchEnd = new ReentrantReadWriteLock(); // read lock: complete; write lock: abandon
@@ -83,7 +83,7 @@ public final class DiskContentStore implements ContentStore {
     private final ExecutorService sweeping =
             Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-sweep"));
 
-    /** Opens the store. After a crash, disk usage is recounted in the background, which blocks only writers. */
+    /** Opens the store. After a crash, this verifies the packs that were being written. */
     @Activate
     public DiskContentStore(@Reference Host host, Config config) throws IOException {
         this(host.data().resolve("store"), config.quota_bytes());
@@ -105,22 +105,23 @@ public final class DiskContentStore implements ContentStore {
         capacity = new StoreCapacity(root, quota);
         uploadIndex = new UploadChunkIndex(layout);
         quarantine = new Quarantine(root);
-        Optional<Long> savedUsage = layout.takeUsage();
-        chunks = new ChunkFiles(layout, capacity, sweepLock, unforced);
-        manifests = new ManifestFiles(layout, capacity, sweepLock, new ParallelForce(forcing));
-        verifier = new ChunkVerifier(layout, capacity, sweepLock, unforced);
-        if (Files.deleteIfExists(layout.restored())) {
-            verifier.alarm(); // a restore omits corrupt chunks
-            savedUsage = Optional.empty(); // a restore also adds chunks, so the saved usage is stale
+        chunks = new ChunkPacks(layout.packs(), capacity, sweepLock, forcing, this::alarm);
+        compactor = new Compactor(chunks, capacity);
+        manifests = new ManifestFiles(layout, capacity, sweepLock, new ParallelForce(forcing), this::alarm);
+        ContentBackupPart.packChunks(layout, chunks);
+        boolean restored = Files.deleteIfExists(layout.restored());
+        if (restored) {
+            alarm(); // a restore omits corrupt chunks
         }
         refs = new ContentReferences<>(layout, layout.refs(), ContentReference.class, new ParallelForce(forcing)::all);
         fetches = new ContentReferences<>(layout, layout.fetches(), CatalogItem.class, paths -> {});
-        sweeper = new GarbageCollector(layout, capacity, sweepLock, unforced, verifier, new StoreRoots());
-        if (savedUsage.isPresent()) {
-            capacity.found(savedUsage.get());
-            capacity.counted();
-        } else {
-            sweeping.execute(() -> capacity.count(List.of(layout.chunks(), layout.objects()))); // before any sweep
+        sweeper = new GarbageCollector(layout, sweepLock, chunks.index(), compactor, manifests, new StoreRoots());
+        capacity.onFull(() -> {
+            if (compactor.requestSpace()) {
+                scheduleSweep();
+            }
+        });
+        if (!Files.deleteIfExists(layout.swept()) || restored) {
             scheduleSweep(); // the agent may have been killed just before a sweep
         }
     }
@@ -129,20 +130,21 @@ public final class DiskContentStore implements ContentStore {
     @Deactivate
     public void close() throws InterruptedException, IOException {
         uploadIndex.close();
-        capacity.stopCounting();
+        capacity.end();
         sweeper.stop();
-        for (ExecutorService threads : List.of(sweeping, forcing)) {
-            threads.shutdown();
-            if (!threads.awaitTermination(STOP_TIMEOUT, TimeUnit.SECONDS)) {
-                threads.shutdownNow();
+        try {
+            chunks.close();
+        } finally {
+            for (ExecutorService threads : List.of(sweeping, forcing)) {
+                threads.shutdown();
+                if (!threads.awaitTermination(STOP_TIMEOUT, TimeUnit.SECONDS)) {
+                    threads.shutdownNow();
+                }
             }
+            quarantine.close();
         }
-        quarantine.close();
-        if (capacity.isCounted()) {
-            long used = capacity.end();
-            if (sweeper.isDone()) { // otherwise recount and sweep at the next startup
-                layout.saveUsage(used);
-            }
+        if (sweeper.isDone()) {
+            Files.write(layout.swept(), new byte[0]);
         }
     }
 
@@ -185,27 +187,20 @@ public final class DiskContentStore implements ContentStore {
     /** Reads the chunks of a list. Closing the stream closes the list. */
     public InputStream read(ChunkList list, long offset) throws IOException {
         try {
-            return new ContentStream(chunks, verifier, list, offset);
+            return new ContentStream(chunks, this::alarm, list, offset);
         } catch (IOException e) {
             list.close();
             throw e;
         }
     }
 
-    /** Reads and verifies a whole chunk. Returns empty if it is missing or corrupt. */
-    public Optional<byte[]> readChunk(Digest digest) throws IOException {
+    /** See {@link Compactor#forEachChunk}. */
+    void forEachChunk(Compactor.Visitor visitor) throws IOException {
         try {
-            byte[] bytes = Files.readAllBytes(layout.chunk(digest));
-            ChunkCheck check = chunks.check(digest);
-            check.update(bytes, 0, bytes.length);
-            if (check.isIntact()) {
-                return Optional.of(bytes);
-            }
-        } catch (IOException e) {
-            LOG.debug("Cannot read chunk {}", digest, e);
+            compactor.forEachChunk(visitor);
+        } finally {
+            scheduleSweep();
         }
-        verifier.chunk(digest);
-        return Optional.empty();
     }
 
     @Override
@@ -235,7 +230,7 @@ public final class DiskContentStore implements ContentStore {
         return Files.isWritable(layout.tmp());
     }
 
-    public ChunkFiles chunks() {
+    public ChunkPacks chunks() {
         return chunks;
     }
 
@@ -253,9 +248,14 @@ public final class DiskContentStore implements ContentStore {
         return manifests;
     }
 
-    /** Returns the verifier that checks stored files for corruption. */
-    public ChunkVerifier verifier() {
-        return verifier;
+    /** Returns a counter that increases whenever all content should be checked for completeness. */
+    public long alarms() {
+        return alarms.get();
+    }
+
+    /** Signals that data was corrupt or may be missing. */
+    public void alarm() {
+        alarms.incrementAndGet();
     }
 
     /** Returns the references to the content that is complete on this host. */
@@ -303,14 +303,14 @@ public final class DiskContentStore implements ContentStore {
 
     /** Starts a batch of chunks. The caller closes it. */
     public ChunkBatch batch() {
-        ChunkBatch batch = new ChunkBatch(layout, unforced, new ParallelForce(forcing), batches::remove);
+        ChunkBatch batch = new ChunkBatch(chunks, batches::remove);
         batches.add(batch);
         return batch;
     }
 
     /** Schedules a garbage collection without blocking. */
     public void scheduleSweep() {
-        if (!sweepScheduled.getAndSet(true)) {
+        if (!sweeping.isShutdown() && !sweepScheduled.getAndSet(true)) {
             sweeping.execute(this::sweep);
         }
     }
@@ -323,7 +323,11 @@ public final class DiskContentStore implements ContentStore {
                 LOG.info("Freed {} of unreferenced content", ByteSizes.text(freed));
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Cannot delete unreferenced content; will retry after the next change", e);
+            if (e instanceof RefusedException refused && refused.refusal() == Refusal.BEING_UPDATED) {
+                LOG.debug("The garbage collection will continue at the next start", e);
+            } else {
+                LOG.warn("Cannot delete unreferenced content; will retry after the next change", e);
+            }
         }
     }
 

@@ -3,11 +3,9 @@ package org.bowline.content.store;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -28,10 +26,10 @@ final class GarbageCollector {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
 
     private final StoreLayout layout;
-    private final StoreCapacity capacity;
     private final SweepLock sweepLock;
-    private final Set<Digest> unforced;
-    private final ChunkVerifier verifier;
+    private final ChunkIndex index;
+    private final Compactor compactor;
+    private final ManifestFiles manifests;
     private final Roots roots;
     private volatile boolean stopped;
     private volatile boolean done = true;
@@ -48,22 +46,18 @@ final class GarbageCollector {
         Map<Digest, String> manifests();
     }
 
-    /**
-     * @param unforced the set of unflushed chunks; deleted chunks are removed from it
-     * @param verifier moves corrupt manifests out of the store
-     */
     GarbageCollector(
             StoreLayout layout,
-            StoreCapacity capacity,
             SweepLock sweepLock,
-            Set<Digest> unforced,
-            ChunkVerifier verifier,
+            ChunkIndex index,
+            Compactor compactor,
+            ManifestFiles manifests,
             Roots roots) {
         this.layout = layout;
-        this.capacity = capacity;
         this.sweepLock = sweepLock;
-        this.unforced = unforced;
-        this.verifier = verifier;
+        this.index = index;
+        this.compactor = compactor;
+        this.manifests = manifests;
         this.roots = roots;
     }
 
@@ -80,45 +74,53 @@ final class GarbageCollector {
     /** Runs a collection and returns the number of bytes freed. */
     long sweep() throws IOException {
         done = false;
-        sweepLock.sweeping(true);
+        index.unmarkAll();
+        sweepLock.sweeping(true); // waits until writers have added their chunks to their batches
         try {
-            DigestSet chunks = new DigestSet();
-            DigestSet objects = new DigestSet();
-            mark(chunks, objects);
-            long freed = sweepChunks(chunks) + sweepLock.exclusively(() -> sweepDirectory(layout.objects(), objects));
-            done = !stopped;
+            Set<Digest> needed = mark();
+            long freed = 0;
+            for (Digest manifest : manifests.all()) {
+                if (!stopped && !needed.contains(manifest)) {
+                    freed += manifests.delete(manifest);
+                }
+            }
+            if (!stopped) {
+                index.removeUnmarked();
+                freed += compactor.compact();
+                done = !compactor.isPostponed();
+            }
             return freed;
         } finally {
             sweepLock.sweeping(false);
         }
     }
 
-    private void mark(DigestSet chunks, DigestSet objects) throws IOException {
-        roots.chunks(chunk -> chunks.add(DigestSet.shorten(chunk.digest().hex())));
-        for (Map.Entry<Digest, String> manifest : roots.manifests().entrySet()) {
-            objects.add(DigestSet.shorten(manifest.getKey().hex()));
+    /** Marks the needed chunks, and returns the needed manifests. */
+    private Set<Digest> mark() throws IOException {
+        roots.chunks(this::mark);
+        Map<Digest, String> needed = roots.manifests();
+        for (Map.Entry<Digest, String> manifest : needed.entrySet()) {
             Path list = list(manifest.getKey());
             if (Files.exists(list)) {
                 try {
-                    markAll(list, chunks);
+                    ChunkList.manifest(Files.newInputStream(list)).chunks().forEach(this::mark);
                 } catch (MalformedException e) {
                     LOG.warn("The manifest of {} is invalid", manifest.getValue(), e);
-                    verifier.manifest(manifest.getKey());
-                    markReadable(list(manifest.getKey()), chunks);
+                    manifests.verify(manifest.getKey());
+                    markReadable(list(manifest.getKey()));
                 }
             }
         }
+        return needed.keySet();
+    }
+
+    private void mark(Chunk chunk) {
+        index.find(Digests.bytes(chunk.digest()), true);
     }
 
     private Path list(Digest manifest) {
         Path present = layout.object(manifest);
         return Files.exists(present) ? present : layout.damaged(manifest);
-    }
-
-    private static void markAll(Path manifest, DigestSet marks) throws IOException {
-        ChunkList.manifest(Files.newInputStream(manifest))
-                .chunks()
-                .forEach(chunk -> marks.add(DigestSet.shorten(chunk.digest().hex())));
     }
 
     /**
@@ -127,7 +129,7 @@ final class GarbageCollector {
      * @throws MalformedException if part of the manifest is missing, in which case all chunks must be kept until it has
      *     been fetched again
      */
-    private static void markReadable(Path manifest, DigestSet marks) throws IOException {
+    private void markReadable(Path manifest) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(manifest)))) {
             in.readNBytes(Manifest.HEAD - Long.BYTES);
             long left = in.readLong();
@@ -136,42 +138,12 @@ final class GarbageCollector {
                 if (Arrays.equals(chunk, new byte[Chunk.ENCODED])) {
                     throw new MalformedException("The manifest contains a zeroed entry");
                 }
-                marks.add(DigestSet.shorten(HexFormat.of().formatHex(chunk, 0, Digests.LENGTH)));
+                index.find(Arrays.copyOf(chunk, Digests.LENGTH), true);
                 left--;
             }
             if (left != 0 || chunk.length != 0) {
                 throw new MalformedException("The length of the manifest does not match its header");
             }
         }
-    }
-
-    private long sweepChunks(DigestSet marks) throws IOException {
-        long freed = 0;
-        try (DirectoryStream<Path> directories = Files.newDirectoryStream(layout.chunks())) {
-            for (Path directory : directories) {
-                freed += sweepLock.exclusively(() -> sweepDirectory(directory, marks));
-            }
-        }
-        return freed;
-    }
-
-    private long sweepDirectory(Path directory, DigestSet marks) throws IOException {
-        long freed = 0;
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                long mark = DigestSet.shorten(String.valueOf(file.getFileName()));
-                if (stopped) {
-                    return freed;
-                }
-                if (!marks.contains(mark) && !sweepLock.isFresh(mark)) {
-                    long size = Files.size(file);
-                    Files.delete(file);
-                    unforced.remove(Digests.from(file));
-                    capacity.release(size);
-                    freed += size;
-                }
-            }
-        }
-        return freed;
     }
 }

@@ -6,12 +6,17 @@ import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
@@ -21,9 +26,12 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.Manifest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores manifests on disk. Thread-safe; calls block on disk I/O. */
 public final class ManifestFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(ManifestFiles.class);
     private static final int BUFFER = 1 << 10; // bytes; a folder upload has thousands of drafts
     private static final int SHORT = 1 << 10; // bytes; shorter manifests are read whole, so no file stays open
 
@@ -31,12 +39,75 @@ public final class ManifestFiles {
     private final StoreCapacity capacity;
     private final SweepLock sweepLock;
     private final ParallelForce force;
+    private final Runnable onDamage;
 
-    ManifestFiles(StoreLayout layout, StoreCapacity capacity, SweepLock sweepLock, ParallelForce force) {
+    /** @param onDamage called when a manifest was corrupt; must not block */
+    ManifestFiles(
+            StoreLayout layout, StoreCapacity capacity, SweepLock sweepLock, ParallelForce force, Runnable onDamage)
+            throws IOException {
         this.layout = layout;
         this.capacity = capacity;
         this.sweepLock = sweepLock;
         this.force = force;
+        this.onDamage = onDamage;
+        capacity.add(all().stream()
+                .mapToLong(digest -> layout.object(digest).toFile().length())
+                .sum());
+    }
+
+    List<Digest> all() throws IOException {
+        List<Digest> digests = new ArrayList<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(layout.objects(), "[0-9a-f]".repeat(2 * Digests.LENGTH))) {
+            files.forEach(file -> digests.add(Digests.from(file)));
+        }
+        return digests;
+    }
+
+    /** Deletes a manifest unless a writer has claimed it during this sweep. Returns the number of bytes freed. */
+    long delete(Digest digest) throws IOException {
+        return sweepLock.exclusively(() -> {
+            long size = layout.object(digest).toFile().length();
+            if (sweepLock.isFresh(digest) || !Files.deleteIfExists(layout.object(digest))) {
+                return 0L;
+            }
+            capacity.release(size);
+            return size;
+        });
+    }
+
+    /** Returns whether a manifest is stored and intact. A corrupt one is moved aside, so that it is fetched again. */
+    public boolean verify(Digest digest) throws IOException {
+        if (!Files.exists(layout.object(digest))) {
+            return false; // any peer can cause this, so it must not block the writers
+        }
+        return isIntact(digest)
+                || sweepLock.exclusively(() -> {
+                    boolean replaced = isIntact(digest);
+                    Path file = layout.object(digest);
+                    if (!replaced && Files.exists(file)) {
+                        Files.move(file, layout.damaged(digest), StandardCopyOption.ATOMIC_MOVE);
+                        capacity.release(Files.size(layout.damaged(digest)));
+                        onDamage.run();
+                        LOG.warn("{} is corrupt, and will be fetched again", file);
+                    }
+                    return replaced;
+                });
+    }
+
+    private boolean isIntact(Digest digest) throws IOException {
+        Optional<InputStream> found = bytes(digest);
+        if (found.isEmpty()) {
+            return false;
+        }
+        try (InputStream in = found.get()) {
+            return Digests.digest(in).equals(digest);
+        } catch (ClosedChannelException e) {
+            throw e; // this thread was interrupted, which is not a disk failure
+        } catch (IOException e) {
+            LOG.warn("Cannot read the manifest {}", digest, e);
+            return false;
+        }
     }
 
     /**
@@ -49,7 +120,11 @@ public final class ManifestFiles {
 
     /** Opens the raw bytes of a manifest, or returns empty if it is not stored. The caller closes the stream. */
     public Optional<InputStream> bytes(Digest digest) throws IOException {
-        return ChunkFiles.openFile(layout.object(digest));
+        try {
+            return Optional.of(Files.newInputStream(layout.object(digest)));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
     }
 
     /** Opens a manifest that must exist. The caller closes it. */

@@ -2,14 +2,15 @@ package org.bowline.content.store;
 
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.bowline.api.content.Digest;
 import org.bowline.base.thread.NamedThreads;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Slowly re-reads every chunk and manifest once a month, so that corruption is found while another host still has an
+ * Slowly re-reads every pack and manifest once a month, so that corruption is found while another host still has an
  * intact copy. A file's modification time records when it was last verified, so scrubbing resumes after a restart. Owns
  * the thread {@code bowline-content-scrub}.
  */
@@ -75,37 +76,41 @@ public final class Scrubber {
      * files.
      */
     void scrub() throws IOException, InterruptedException {
-        boolean running = scrub(store.layout().objects());
-        try (DirectoryStream<Path> directories =
-                Files.newDirectoryStream(store.layout().chunks())) {
-            for (Iterator<Path> next = directories.iterator(); running && next.hasNext(); ) {
-                running = scrub(next.next());
+        for (Digest manifest : store.manifests().all()) {
+            if (!scrub(store.layout().object(manifest), () -> store.manifests().verify(manifest))) {
+                return;
             }
         }
-        store.verifier().alarm();
+        for (Pack pack : store.chunks().index().packs()) {
+            store.chunks().finish(pack); // a pack that keeps growing would never be due
+            if (!scrub(pack.file(), () -> store.chunks().verify(pack))) {
+                return;
+            }
+        }
+        store.alarm();
     }
 
-    /** Verifies the files that are due for a check in one directory. Returns false if scrubbing was stopped early. */
-    private boolean scrub(Path directory) throws IOException, InterruptedException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                long size = 0;
-                if (isDue(file)) {
-                    size = file.toFile().length();
-                    store.verifier().file(file);
-                }
-                if (awaitStop(Duration.ofNanos(size * 1_000_000_000 / BYTES_PER_SECOND))) {
-                    return false;
-                }
+    private interface Check {
+        void run() throws IOException;
+    }
+
+    /** Checks a file if it is due or missing. Returns false if scrubbing was stopped. */
+    private boolean scrub(Path file, Check check) throws IOException, InterruptedException {
+        long size = 0;
+        if (isDue(file)) {
+            size = file.toFile().length();
+            check.run();
+            try {
+                Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+            } catch (NoSuchFileException e) {
+                LOG.debug("{} was corrupt, missing or no longer needed", file, e);
             }
         }
-        return true;
+        return !awaitStop(Duration.ofNanos(size * 1_000_000_000 / BYTES_PER_SECOND));
     }
 
     /** A modification time far in the future also counts as due, because the clock may have been wrong. */
-    private static boolean isDue(Path file) throws IOException {
-        return ChunkVerifier.lastChange(file)
-                .filter(last -> Duration.between(last, Instant.now()).abs().compareTo(MONTH) > 0)
-                .isPresent();
+    private static boolean isDue(Path file) {
+        return Math.abs(System.currentTimeMillis() - file.toFile().lastModified()) > MONTH.toMillis();
     }
 }

@@ -1,14 +1,14 @@
 package org.bowline.content.store;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.bowline.api.content.Digest;
 
 /**
  * Prevents the garbage collector from deleting files that a writer has just stored or relies on. Writers share the
- * lock. The garbage collector takes it exclusively, for one directory at a time.
+ * lock. The garbage collector takes it exclusively, while it deletes manifests.
  */
 final class SweepLock {
     /** An action that runs under the lock. */
@@ -18,8 +18,7 @@ final class SweepLock {
 
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
 
-    // Shortened digests of the files stored since the sweep began; guarded by itself.
-    private final Set<Long> fresh = new HashSet<>();
+    private final Set<Digest> fresh = ConcurrentHashMap.newKeySet(); // manifests stored since the sweep began
     private volatile boolean sweeping;
 
     <T> T store(Digest digest, Work<T> work) throws IOException {
@@ -30,9 +29,7 @@ final class SweepLock {
         lock.readLock().lock();
         try {
             if (sweeping) {
-                synchronized (fresh) {
-                    digests.forEach(digest -> fresh.add(DigestSet.shorten(digest.hex())));
-                }
+                fresh.addAll(digests);
             }
             return work.run();
         } finally {
@@ -49,20 +46,16 @@ final class SweepLock {
         }
     }
 
-    /** Marks the start or end of a sweep. During a sweep, the digests of all stored files are recorded. */
+    /** Marks the start or end of a sweep. During a sweep, the digests of all stored manifests are recorded. */
     void sweeping(boolean now) throws IOException {
         exclusively(() -> {
             sweeping = now;
-            synchronized (fresh) {
-                fresh.clear();
-            }
+            fresh.clear();
             return now;
         });
     }
 
-    boolean isFresh(long digest) {
-        synchronized (fresh) {
-            return fresh.contains(digest);
-        }
+    boolean isFresh(Digest manifest) {
+        return fresh.contains(manifest);
     }
 }

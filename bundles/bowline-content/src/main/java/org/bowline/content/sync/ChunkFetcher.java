@@ -68,7 +68,7 @@ final class ChunkFetcher implements ContentClient.Sink {
 
     private void sendRequests() throws IOException {
         while (bytesInFlight < download.window() && requested.size() < MAX_REQUESTS && !download.isEnding()) {
-            Optional<MissingChunk> next = download.visit().next(batch);
+            Optional<MissingChunk> next = download.visit().next();
             if (next.isEmpty()) {
                 return;
             }

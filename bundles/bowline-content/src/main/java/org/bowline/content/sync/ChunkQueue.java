@@ -18,7 +18,6 @@ import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.store.ArrivingChunks;
-import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 
 /**
@@ -109,12 +108,8 @@ final class ChunkQueue implements Closeable {
 
         private Visit() {}
 
-        /**
-         * Returns the next missing chunk that the host may have, or empty if there is currently none.
-         *
-         * @param batch receives the chunks that are already stored but not yet flushed
-         */
-        Optional<MissingChunk> next(ChunkBatch batch) throws IOException {
+        /** Returns the next missing chunk that the host may have, or empty if there is currently none. */
+        Optional<MissingChunk> next() throws IOException {
             synchronized (ChunkQueue.this) {
                 for (var failed = retries.higherEntry(seen); failed != null; failed = retries.higherEntry(seen)) {
                     seen = failed.getKey();
@@ -123,7 +118,7 @@ final class ChunkQueue implements Closeable {
                         return Optional.of(failed.getValue());
                     }
                 }
-                return unread(batch);
+                return nextUnread();
             }
         }
 
@@ -143,12 +138,12 @@ final class ChunkQueue implements Closeable {
         }
     }
 
-    private Optional<MissingChunk> unread(ChunkBatch batch) throws IOException {
+    private Optional<MissingChunk> nextUnread() throws IOException {
         for (; !lists.isEmpty(); lists.remove().close()) {
             ChunkList list = lists.element();
             for (var next = list.next(); next.isPresent(); next = list.next()) {
                 Chunk chunk = next.get();
-                if (fetching.containsKey(chunk.digest()) || store.chunks().hold(chunk, batch)) {
+                if (fetching.containsKey(chunk.digest()) || store.chunks().hold(chunk)) {
                     earlier.present(chunk);
                 } else {
                     MissingChunk missing = earlier.missing(chunk);
@@ -164,10 +159,10 @@ final class ChunkQueue implements Closeable {
      * Reads ahead if no missing chunks are known yet, for example before the first host responds, so that there are
      * chunks available for probing another host.
      */
-    synchronized void lookAhead(ChunkBatch batch) throws IOException {
+    synchronized void lookAhead() throws IOException {
         int count = fetching.isEmpty() ? LOOK_AHEAD : 0;
         for (int i = 0; i < count; i++) {
-            unread(batch).ifPresent(this::failed);
+            nextUnread().ifPresent(this::failed);
         }
     }
 

@@ -224,7 +224,7 @@ final class ChunkTransfer {
             }
             download.addChannels();
             if (download.received() == 0) {
-                queue.lookAhead(batch);
+                queue.lookAhead();
             }
             force(batch, MIN_FORCED);
         }

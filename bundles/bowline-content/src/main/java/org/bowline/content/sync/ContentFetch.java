@@ -15,7 +15,6 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.identity.HostId;
 import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.chunk.MalformedException;
-import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.ContentReference;
 import org.bowline.content.store.DiskContentStore;
 import org.slf4j.Logger;
@@ -85,17 +84,19 @@ final class ContentFetch {
      * {@link ItemFetch#failure}; see {@link FetchFailure#of} for the kinds of failure.
      */
     void run() {
+        long alarms = store.alarms();
         try {
             register();
             fetchManifests();
-            try (ChunkBatch found = store.batch()) {
-                fetchChunks(found);
-                if (!desired.view().voters().contains(last.addedOn())) {
-                    forEach(active(), ItemFetch::verify); // content uploaded on a leader is already hashed
-                }
-                found.force(found.chunks().size());
+            fetchChunks();
+            if (!desired.view().voters().contains(last.addedOn())) {
+                forEach(active(), ItemFetch::verify); // content uploaded on a leader is already hashed
             }
+            store.chunks().flush(); // another writer may have stored some of the chunks
             keep();
+            if (store.alarms() != alarms) {
+                store.alarm(); // the check for that alarm may have run before these items were complete
+            }
         } catch (IOException | RuntimeException e) {
             active().forEach(one -> one.fail(e));
         }
@@ -142,7 +143,7 @@ final class ContentFetch {
         List<CatalogItem> withoutManifest = new ArrayList<>();
         forEach(active(), one -> {
             Digest manifest = one.item().manifest();
-            if (!store.manifests().hold(manifest) || !store.verifier().manifest(manifest)) {
+            if (!store.manifests().hold(manifest) || !store.manifests().verify(manifest)) {
                 withoutManifest.add(one.item());
             }
         });
@@ -163,14 +164,13 @@ final class ContentFetch {
         }
     }
 
-    /** @param found receives the chunks that are already stored but not yet flushed */
-    private void fetchChunks(ChunkBatch found) throws IOException {
-        forEach(active(), one -> one.reserveSpace(found));
+    private void fetchChunks() throws IOException {
+        forEach(active(), ItemFetch::reserveSpace);
         List<ItemFetch> incomplete =
                 active().stream().filter(one -> one.reserved() > 0).toList();
         if (!incomplete.isEmpty()) {
             transfer(incomplete);
-            forEach(incomplete, one -> one.requireChunks(found));
+            forEach(incomplete, ItemFetch::requireChunks);
         }
     }
 

@@ -61,7 +61,7 @@ final class HeldContentReconciler {
 
     /** Returns whether the store has detected corruption since the last run. */
     boolean hasAlarm() {
-        return store.verifier().alarms() != seenAlarms;
+        return store.alarms() != seenAlarms;
     }
 
     private void compare(DesiredContent desired) throws IOException {
@@ -155,7 +155,7 @@ final class HeldContentReconciler {
      * host could supply it.
      */
     private void dropDamaged(DesiredContent desired) throws IOException {
-        long alarms = store.verifier().alarms();
+        long alarms = store.alarms();
         if (alarms == seenAlarms || !desired.view().hasState()) {
             return;
         }
@@ -176,7 +176,7 @@ final class HeldContentReconciler {
     }
 
     private boolean isComplete(CatalogItem item) throws IOException {
-        if (!store.verifier().manifest(item.manifest())) {
+        if (!store.manifests().verify(item.manifest())) {
             return false;
         }
         try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {

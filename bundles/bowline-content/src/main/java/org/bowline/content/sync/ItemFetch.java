@@ -10,7 +10,6 @@ import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.chunk.MalformedException;
 import org.bowline.content.chunk.Manifest;
-import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,22 +78,21 @@ final class ItemFetch {
     /**
      * Counts the missing chunks, and checks that there is space for them.
      *
-     * @param found receives the chunks that are already stored but not yet flushed
      * @throws org.bowline.api.RefusedException {@code STORE_FULL}
      */
-    void reserveSpace(ChunkBatch found) throws IOException {
-        store.require(count(found), reservedForOthers.getAsLong());
+    void reserveSpace() throws IOException {
+        store.require(count(), reservedForOthers.getAsLong());
     }
 
     /** Throws {@link ContentFetch.NoSourceException} if a chunk is still missing after the transfer. */
-    void requireChunks(ChunkBatch found) throws IOException {
-        if (count(found) > 0) {
+    void requireChunks() throws IOException {
+        if (count() > 0) {
             throw new ContentFetch.NoSourceException();
         }
     }
 
     /** Returns the number of missing bytes. Consecutive identical chunks count once. */
-    private long count(ChunkBatch found) throws IOException {
+    private long count() throws IOException {
         long missing = 0;
         long size = 0;
         try (ChunkList.Opened opened = store.manifests().open(item.manifest())) {
@@ -107,7 +105,7 @@ final class ItemFetch {
                     next.isPresent();
                     next = opened.chunks().next()) {
                 size += next.get().length();
-                if (!next.equals(before) && !store.chunks().hold(next.get(), found)) {
+                if (!next.equals(before) && !store.chunks().hold(next.get())) {
                     missing += next.get().length();
                 }
                 before = next;
@@ -143,7 +141,7 @@ final class ItemFetch {
         boolean undamaged = true;
         try (ChunkList list = store.manifests().open(item.manifest()).chunks()) {
             for (var next = list.next(); next.isPresent(); next = list.next()) {
-                undamaged &= store.verifier().chunk(next.get().digest());
+                undamaged &= store.chunks().read(next.get().digest()).isPresent();
             }
         }
         if (!undamaged) {

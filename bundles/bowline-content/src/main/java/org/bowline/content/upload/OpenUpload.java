@@ -354,12 +354,9 @@ final class OpenUpload {
     }
 
     private byte[] bytes(Chunk chunk) throws IOException {
-        try (InputStream in = store.chunks()
-                .open(chunk.digest())
-                .orElseThrow(
-                        () -> new FileNotFoundException("Chunk " + chunk.digest() + " is missing from the store"))) {
-            return in.readAllBytes();
-        }
+        return store.chunks()
+                .read(chunk.digest())
+                .orElseThrow(() -> new FileNotFoundException("Chunk " + chunk.digest() + " is missing from the store"));
     }
 
     private static MessageDigest copy(MessageDigest sha) {

@@ -103,7 +103,7 @@ public final class ChunkCompression {
     private static Optional<byte[]> dictionary(List<Digest> bases, DiskContentStore store) throws IOException {
         List<byte[]> parts = new ArrayList<>(List.of(new byte[1]));
         for (Digest base : bases) {
-            Optional<byte[]> bytes = store.readChunk(base);
+            Optional<byte[]> bytes = store.chunks().read(base);
             if (bytes.isEmpty()) {
                 return Optional.empty();
             }

@@ -16,7 +16,6 @@ import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkEncoding;
 import org.bowline.content.chunk.Digests;
 import org.bowline.content.store.ArrivingChunk;
-import org.bowline.content.store.ChunkCheck;
 import org.bowline.content.store.DiskContentStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,12 +102,7 @@ final class ContentResponder {
     }
 
     private boolean manifest(Digest digest) throws IOException {
-        Optional<InputStream> file = store.manifests().bytes(digest);
-        boolean sent = file.isPresent() && stream(file.get(), ChunkCheck.digest(digest));
-        if (file.isPresent() && !sent) {
-            store.verifier().manifest(digest);
-        }
-        return sent;
+        return store.manifests().verify(digest) && stream(store.manifests().bytes(digest));
     }
 
     /** @param wait whether to wait for a chunk that has not arrived yet */
@@ -173,16 +167,11 @@ final class ContentResponder {
                 memory.release();
             }
         }
-        Optional<InputStream> file = store.chunks().open(digest);
-        boolean sent = file.isPresent() && stream(file.get(), store.chunks().check(digest));
-        if (file.isPresent() && !sent) {
-            store.verifier().chunk(digest);
-        }
-        return sent;
+        return stream(store.chunks().open(digest));
     }
 
     private boolean encoded(Digest digest, ChunkEncoding tried) throws IOException {
-        Optional<byte[]> chunk = store.readChunk(digest);
+        Optional<byte[]> chunk = store.chunks().read(digest);
         if (chunk.isEmpty()) {
             return false;
         }
@@ -191,29 +180,30 @@ final class ContentResponder {
         return true;
     }
 
-    /** Sends a file and closes it. If verification fails, returns false without sending the final frame. */
-    private boolean stream(InputStream file, ChunkCheck check) throws IOException {
-        try (file) {
-            int length = read(file, check);
-            for (; length == PAYLOAD; length = read(file, check)) {
+    /** Sends a stream and closes it. If it is absent or fails, returns false without sending the final frame. */
+    private boolean stream(Optional<? extends InputStream> source) throws IOException {
+        if (source.isEmpty()) {
+            return false;
+        }
+        try (InputStream in = source.get()) {
+            int length = read(in);
+            for (; length == PAYLOAD; length = read(in)) {
                 write(ContentFrame.DATA, 0, length);
             }
-            boolean intact = check.isIntact();
-            if (intact) {
+            if (length >= 0) {
                 write(ContentFrame.DATA, ContentFrame.LAST, length);
             }
-            return intact;
+            return length >= 0;
         }
     }
 
-    private int read(InputStream file, ChunkCheck check) {
+    /** Reads the next payload, and returns its length, or -1 after a failure. */
+    private int read(InputStream in) {
         try {
-            int length = file.readNBytes(frame, ContentFrame.HEAD, PAYLOAD);
-            check.update(frame, ContentFrame.HEAD, length);
-            return length;
+            return in.readNBytes(frame, ContentFrame.HEAD, PAYLOAD);
         } catch (IOException e) {
             LOG.debug("Cannot read the content that another host requested", e);
-            return 0;
+            return -1;
         }
     }
 

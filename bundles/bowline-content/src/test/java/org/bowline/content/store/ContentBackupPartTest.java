@@ -6,15 +6,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.bowline.api.identity.HostId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ContentBackupPartTest {
-    private final ContentBackupPart part = new ContentBackupPart();
+    private DiskContentStore source;
+    private ContentBackupPart part;
+
+    @BeforeEach
+    void open(@TempDir Path base) throws IOException {
+        source = DiskContentStore.at(base, 0);
+        part = new ContentBackupPart(source);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        source.close();
+    }
 
     @Test
     void includesOnlyChunksChunkListsAndReferences() {
-        assertThat(Stream.of("chunks/ab/ab12", "objects/ab12", "refs/ab12", "tmp/ab12", "usage")
+        assertThat(Stream.of("chunks/ab/ab12", "objects/ab12", "refs/ab12", "tmp/ab12", "packs/ab12.pack")
                         .filter(part::includes))
                 .containsExactly("chunks/ab/ab12", "objects/ab12", "refs/ab12");
     }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
@@ -44,6 +42,7 @@ class DiskContentStoreTest {
 
     @BeforeEach
     void open() throws IOException {
+        Files.createFile(new StoreLayout(base).swept()); // an initial sweep would race with the tests
         store = DiskContentStore.at(base, 0);
     }
 
@@ -55,13 +54,6 @@ class DiskContentStoreTest {
     private void reopen(long quota) throws Exception {
         store.close();
         store = DiskContentStore.at(base, quota);
-    }
-
-    private boolean reopenedWithUsage() throws Exception {
-        store.close();
-        boolean saved = Files.exists(base.resolve("usage"));
-        store = DiskContentStore.at(base, 0);
-        return saved;
     }
 
     private static byte[] random(int length, long seed) {
@@ -136,34 +128,31 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void returnsNoDataFromACorruptChunk() throws IOException {
+    void returnsNoDataFromACorruptBlock() throws IOException {
         byte[] one = random(70 * KIB, 1);
         byte[] two = random(90 * KIB, 2);
         CatalogItem item = put(one, two);
-        Path damaged = store.layout().chunk(chunk(two).digest());
-        byte[] bytes = Files.readAllBytes(damaged);
-        bytes[80 * KIB] ^= 1;
-        Files.write(damaged, bytes);
+        PackDamage.flipBit(store, chunk(two), 80 * KIB);
 
         try (InputStream in = store.open(item.digest(), 0)) {
             assertThat(in.readNBytes(70 * KIB)).isEqualTo(one);
+            assertThat(in.readNBytes(64 * KIB)).isEqualTo(Arrays.copyOf(two, 64 * KIB));
             assertThatThrownBy(in::read).hasMessageContaining("corrupt");
             assertThatThrownBy(in::read).isInstanceOf(IOException.class);
         }
 
-        assertThat(damaged).doesNotExist();
-        assertThat(store.verifier().alarms()).isOne(); // so that it is fetched again
+        assertThat(store.chunks().has(chunk(two))).isFalse();
+        assertThat(store.alarms()).isOne(); // so that it is fetched again
     }
 
     @Test
     void aMissingChunkTriggersACompletenessCheck() throws IOException {
         byte[] bytes = random(70 * KIB, 1);
         CatalogItem item = put(bytes);
-        Files.delete(store.layout().chunk(chunk(bytes).digest()));
+        Files.delete(PackDamage.file(store, chunk(bytes)));
 
         assertThatThrownBy(() -> store.open(item.digest(), 0)).isInstanceOf(FileNotFoundException.class);
-
-        assertThat(store.verifier().alarms()).isOne();
+        assertThat(store.alarms()).isPositive();
     }
 
     @Test
@@ -173,7 +162,7 @@ class DiskContentStoreTest {
         put(same, same, same);
 
         assertThat(store.space().used()).isBetween(100L * KIB, 101L * KIB);
-        assertThat(files(base.resolve("chunks"))).hasSize(1);
+        assertThat(Files.size(PackDamage.file(store, chunk(same)))).isLessThan(101 * KIB);
     }
 
     @Test
@@ -221,7 +210,7 @@ class DiskContentStoreTest {
         byte[] list = Files.readAllBytes(manifest);
         list[Manifest.HEAD - 1 - Long.BYTES] ^= 1; // a byte of the content digest
         Files.write(manifest, list);
-        assertThat(store.verifier().manifest(item.manifest())).isFalse();
+        assertThat(store.manifests().verify(item.manifest())).isFalse();
 
         store.refs().remove(retired.digest());
         store.scheduleSweep();
@@ -268,10 +257,30 @@ class DiskContentStoreTest {
     }
 
     @Test
+    void aFullStoreFreesTheSpaceOfACorruptChunk() throws Exception {
+        reopen(1000 * KIB);
+        byte[] damaged = random(70 * KIB, 1);
+        put(damaged, random(900 * KIB, 2));
+        PackDamage.flipBit(store, chunk(damaged), 0);
+        assertThat(store.chunks().read(chunk(damaged).digest())).isEmpty();
+
+        await().ignoreException(RefusedException.class).untilAsserted(() -> store.require(damaged.length, 0));
+    }
+
+    @Test
+    void aBackupFailsIfItFindsACorruptChunk() throws Exception {
+        byte[] damaged = random(70 * KIB, 1);
+        put(damaged);
+        PackDamage.flipBit(store, chunk(damaged), 0);
+
+        assertThatThrownBy(() -> store.forEachChunk((chunk, bytes) -> {})).hasMessageContaining("corrupt");
+    }
+
+    @Test
     void aChunkTruncatedByAPowerFailureIsRewritten() throws IOException {
         byte[] bytes = random(80 * KIB, 12);
         CatalogItem item = put(bytes);
-        Path file = files(base.resolve("chunks")).get(0);
+        Path file = PackDamage.file(store, chunk(bytes));
         Files.write(file, Arrays.copyOf(bytes, 10));
 
         put(bytes);
@@ -282,17 +291,13 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void usageIsSavedOnShutdownAndRecountedAfterACrash() throws Exception {
+    void theUsageIsTheSameAfterARestart() throws Exception {
         put(random(80 * KIB, 13));
         long used = store.space().used();
 
-        await("a shutdown that does not interrupt a sweep").until(this::reopenedWithUsage);
-        assertThat(base.resolve("usage")).doesNotExist();
-        assertThat(store.space().used()).isEqualTo(used);
+        reopen(0);
 
-        DiskContentStore afterCrash = DiskContentStore.at(base, 0);
-        await().until(() -> afterCrash.space().used() == used);
-        afterCrash.close();
+        assertThat(store.space().used()).isEqualTo(used);
     }
 
     private static void assertRefusesAsUpdated(ThrowingCallable act) {
@@ -314,40 +319,9 @@ class DiskContentStoreTest {
             assertRefusesAsUpdated(() -> batch.force(1));
         }
 
-        assertThat(files(base.resolve("chunks"))).isEmpty();
+        assertThat(files(base.resolve("packs"))).isEmpty();
         put(late);
         assertThat(store.space().used()).isBetween(80L * KIB, 81L * KIB);
-    }
-
-    @Test
-    void writersWaitForTheInitialCountButReadersDoNot() throws Exception {
-        StoreCapacity capacity = new StoreCapacity(base, 100);
-        CompletableFuture<Long> taken = CompletableFuture.supplyAsync(() -> {
-            try {
-                capacity.take(60);
-                return capacity.space().used();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-        capacity.found(30);
-        assertThat(capacity.space().used()).isEqualTo(30);
-        assertThat(taken).isNotDone();
-        capacity.found(10);
-
-        capacity.counted();
-
-        assertThat(taken.get()).isEqualTo(100);
-        assertThatThrownBy(() -> capacity.take(1)).isInstanceOf(RefusedException.class);
-    }
-
-    @Test
-    void refusesWritesIfTheInitialCountFails() throws Exception {
-        StoreCapacity capacity = new StoreCapacity(base, 0);
-
-        capacity.countFailure(new IOException("a broken disk"));
-
-        assertThatThrownBy(() -> capacity.take(1)).hasRootCauseMessage("a broken disk");
     }
 
     @Test

@@ -8,8 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -31,28 +29,30 @@ class GarbageCollectorTest {
     Path base;
 
     private final SweepLock sweepLock = new SweepLock();
-    private final Set<Digest> unforced = ConcurrentHashMap.newKeySet();
+
     private final ExecutorService threads = Executors.newSingleThreadExecutor();
     private StoreLayout layout;
     private StoreCapacity capacity;
-    private ChunkFiles files;
+    private ChunkPacks files;
+    private ManifestFiles manifests;
 
     @BeforeEach
     void open() throws IOException {
         layout = new StoreLayout(base);
         layout.prepare();
         capacity = new StoreCapacity(base, 0);
-        capacity.counted();
-        files = new ChunkFiles(layout, capacity, sweepLock, unforced);
+        files = new ChunkPacks(layout.packs(), capacity, sweepLock, threads, () -> {});
+        manifests = new ManifestFiles(layout, capacity, sweepLock, new ParallelForce(threads), () -> {});
     }
 
     @AfterEach
-    void tearDown() {
+    void tearDown() throws IOException {
+        files.close();
         threads.shutdown();
     }
 
     private ChunkBatch batch() {
-        return new ChunkBatch(layout, unforced, new ParallelForce(threads), closed -> {});
+        return new ChunkBatch(files, closed -> {});
     }
 
     private Chunk stored(int seed, ChunkBatch batch) throws IOException {
@@ -63,8 +63,7 @@ class GarbageCollectorTest {
     }
 
     private GarbageCollector sweeper(GarbageCollector.Roots roots) {
-        ChunkVerifier verifier = new ChunkVerifier(layout, capacity, sweepLock, unforced);
-        return new GarbageCollector(layout, capacity, sweepLock, unforced, verifier, roots);
+        return new GarbageCollector(layout, sweepLock, files.index(), new Compactor(files, capacity), manifests, roots);
     }
 
     /** An empty root set that runs an action right after it has been read. */
@@ -88,11 +87,11 @@ class GarbageCollectorTest {
         Chunk counted = stored(1, batch());
         Chunk other = stored(2, batch());
 
-        sweeper(new EmptyRoots(() -> files.hold(counted, batch()))).sweep();
+        sweeper(new EmptyRoots(() -> files.hold(counted))).sweep();
 
         assertThat(files.has(counted)).isTrue();
         assertThat(files.has(other)).isFalse();
-        assertThat(files.hold(other, batch())).isFalse();
+        assertThat(files.hold(other)).isFalse();
     }
 
     @Test
@@ -127,8 +126,7 @@ class GarbageCollectorTest {
         Chunk named = stored(1, batch());
         Chunk lost = stored(2, batch());
         Digest manifest;
-        try (ManifestFiles.Draft draft =
-                new ManifestFiles(layout, capacity, sweepLock, new ParallelForce(threads)).draft()) {
+        try (ManifestFiles.Draft draft = manifests.draft()) {
             draft.head(new Manifest(named.digest(), 1 << 20, ChunkingParameters.PLAIN, 2));
             draft.chunk(named);
             draft.chunk(lost);
@@ -150,27 +148,12 @@ class GarbageCollectorTest {
     @Test
     void theNextSweepReadsTheRootsAgain() throws IOException {
         Chunk chunk = stored(1, batch());
-        GarbageCollector held = sweeper(new EmptyRoots(() -> files.hold(chunk, batch())));
+        GarbageCollector held = sweeper(new EmptyRoots(() -> files.hold(chunk)));
         held.sweep();
 
         sweeper(new EmptyRoots(() -> true)).sweep();
 
         assertThat(files.has(chunk)).isFalse();
-        assertThat(unforced).isEmpty();
-    }
-
-    @Test
-    void aFetchFlushesAChunkThatAnotherWriterHasNotFlushedYet() throws IOException {
-        ChunkBatch writer = batch();
-        Chunk chunk = stored(1, writer);
-        ChunkBatch fetch = batch();
-
-        assertThat(files.hold(chunk, fetch)).isTrue();
-        assertThat(fetch.chunks()).containsExactly(chunk);
-
-        fetch.force(1);
-        ChunkBatch later = batch();
-        assertThat(files.hold(chunk, later)).isTrue();
-        assertThat(later.chunks()).isEmpty();
+        assertThat(layout.packs()).isEmptyDirectory();
     }
 }

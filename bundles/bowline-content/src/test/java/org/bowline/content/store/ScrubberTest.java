@@ -1,6 +1,7 @@
 package org.bowline.content.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,11 +25,12 @@ class ScrubberTest {
     Path base;
 
     private DiskContentStore store;
-    private ChunkBatch batch; // protects the chunks from the initial sweep
+    private ChunkBatch batch; // protects the chunks from sweeps
     private Scrubber scrubber;
 
     @BeforeEach
     void open() throws IOException {
+        Files.createFile(new StoreLayout(base).swept()); // a sweep could move the chunks
         store = DiskContentStore.at(base, 0);
         batch = store.batch();
         scrubber = new Scrubber(store);
@@ -40,7 +42,7 @@ class ScrubberTest {
     }
 
     @Test
-    void movesCorruptChunksOutOfTheStore() throws Exception {
+    void removesCorruptChunks() throws Exception {
         Chunk intact = put(1, LONG_AGO);
         Chunk damaged = put(2, Duration.ZERO);
         damage(damaged, LONG_AGO);
@@ -49,40 +51,36 @@ class ScrubberTest {
 
         assertThat(store.chunks().has(intact)).isTrue();
         assertThat(store.chunks().has(damaged)).isFalse();
-        assertThat(store.layout().damaged(damaged.digest())).exists();
-        assertThat(store.space().used()).isEqualTo(LENGTH);
+        store.scheduleSweep();
+        await().until(() -> store.space().used() == LENGTH);
     }
 
     @Test
-    void movesUnreadableChunksOutOfTheStore() throws Exception {
-        Chunk unreadable = put(1, Duration.ZERO);
-        Path file = store.layout().chunk(unreadable.digest());
-        Files.delete(file);
-        Files.createDirectory(file); // a directory can be opened, but not read
+    void removesTheChunksOfAMissingPack() throws Exception {
+        Chunk missing = put(1, Duration.ZERO);
+        Files.delete(PackDamage.file(store, missing));
 
-        assertThat(store.verifier().chunk(unreadable.digest())).isFalse();
+        scrubber.scrub();
 
-        assertThat(file).doesNotExist();
-        assertThat(store.verifier().alarms()).isOne();
+        assertThat(store.chunks().has(missing)).isFalse();
     }
 
     @Test
-    void movesEmptyChunksOutOfTheStore() throws Exception {
+    void removesTheChunksOfAnEmptyPack() throws Exception {
         Chunk empty = put(1, Duration.ZERO);
-        Path file = store.layout().chunk(empty.digest());
-        Files.write(file, new byte[0]);
+        Files.write(PackDamage.file(store, empty), new byte[0]);
         age(empty, LONG_AGO);
 
         scrubber.scrub();
 
-        assertThat(file).doesNotExist();
+        assertThat(store.chunks().has(empty)).isFalse();
     }
 
     @Test
     void triggersACompletenessCheckAfterEachPass() throws Exception {
         scrubber.scrub();
 
-        assertThat(store.verifier().alarms()).isOne();
+        assertThat(store.alarms()).isOne();
     }
 
     @Test
@@ -116,8 +114,9 @@ class ScrubberTest {
 
         put(1, Duration.ZERO);
 
-        assertThat(store.verifier().chunk(damaged.digest())).isTrue();
-        assertThat(store.space().used()).isEqualTo(LENGTH);
+        assertThat(store.chunks().read(damaged.digest())).isPresent();
+        store.scheduleSweep();
+        await().until(() -> store.space().used() == LENGTH);
     }
 
     private Chunk put(long seed, Duration age) throws IOException {
@@ -125,20 +124,20 @@ class ScrubberTest {
         new Random(seed).nextBytes(bytes);
         Chunk chunk = new Chunk(Digests.digest(bytes, 0, LENGTH), LENGTH);
         store.chunks().put(chunk, bytes, batch);
+        for (Pack pack : store.chunks().index().packs()) {
+            store.chunks().finish(pack); // gives each chunk its own file
+        }
         age(chunk, age);
         return chunk;
     }
 
     private void damage(Chunk chunk, Duration age) throws IOException {
-        Path file = store.layout().chunk(chunk.digest());
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[LENGTH / 2] ^= 1;
-        Files.write(file, bytes);
+        PackDamage.flipBit(store, chunk, LENGTH / 2);
         age(chunk, age);
     }
 
     private void age(Chunk chunk, Duration age) throws IOException {
-        Path file = store.layout().chunk(chunk.digest());
+        Path file = PackDamage.file(store, chunk);
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().minus(age)));
     }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.bowline.content.chunk.Digests;
-import org.bowline.content.store.ChunkBatch;
 import org.bowline.content.store.DiskContentStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,22 +31,21 @@ class ChunkQueueTest {
         Path list = Files.write(base.resolve("list"), entries.array());
         DiskContentStore store = DiskContentStore.at(base.resolve("store"), 0);
 
-        try (ChunkQueue queue = new ChunkQueue(store, new FetchProgress(MANY));
-                ChunkBatch batch = store.batch()) {
+        try (ChunkQueue queue = new ChunkQueue(store, new FetchProgress(MANY))) {
             queue.add(ChunkList.headerless(list));
             queue.complete();
-            assertThat(countRequests(queue, batch)).isEqualTo(MANY);
-            assertThat(countRequests(queue, batch)).isEqualTo(MANY);
+            assertThat(countRequests(queue)).isEqualTo(MANY);
+            assertThat(countRequests(queue)).isEqualTo(MANY);
             assertThat(queue.isDrained()).isFalse();
         }
         store.close();
     }
 
     /** Simulates a host that has no chunks, and returns the number of requests. */
-    private static int countRequests(ChunkQueue queue, ChunkBatch batch) throws IOException {
+    private static int countRequests(ChunkQueue queue) throws IOException {
         ChunkQueue.Visit visit = queue.visit();
         int asked = 0;
-        for (var chunk = visit.next(batch); chunk.isPresent(); chunk = visit.next(batch)) {
+        for (var chunk = visit.next(); chunk.isPresent(); chunk = visit.next()) {
             visit.markMissing(chunk.get());
             asked++;
         }
