@@ -22,11 +22,11 @@ public final class ArrivingChunk implements AutoCloseable {
     private boolean verified;
     private boolean ended;
 
-    ArrivingChunk(Chunk chunk, ChunkEncoding encoding, Consumer<ArrivingChunk> closed) {
+    ArrivingChunk(Chunk chunk, ChunkEncoding encoding, byte[] buffer, Consumer<ArrivingChunk> closed) {
         this.chunk = chunk;
         this.encoding = encoding;
         this.closed = closed;
-        this.bytes = new byte[chunk.length()];
+        this.bytes = buffer;
     }
 
     public Chunk chunk() {
@@ -37,7 +37,9 @@ public final class ArrivingChunk implements AutoCloseable {
         return encoding;
     }
 
-    /** Returns the internal buffer. Its first {@link #filled} bytes will not change. */
+    /**
+     * Returns the internal buffer. It may be longer than the chunk. Its first {@link #filled} bytes will not change.
+     */
     public byte[] bytes() {
         return bytes;
     }
@@ -48,7 +50,7 @@ public final class ArrivingChunk implements AutoCloseable {
 
     /** Reads the next bytes. Returns false without reading if they would exceed the chunk's length. */
     public boolean receive(DataInputStream in, int length) throws IOException {
-        if (length > bytes.length - filled) {
+        if (length > chunk.length() - filled) {
             return false;
         }
         in.readFully(bytes, filled, length);

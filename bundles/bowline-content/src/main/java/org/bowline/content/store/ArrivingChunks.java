@@ -2,8 +2,10 @@ package org.bowline.content.store;
 
 import java.io.InterruptedIOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.content.Digest;
 import org.bowline.content.chunk.Chunk;
@@ -17,18 +19,27 @@ import org.bowline.content.chunk.ChunkEncoding;
 public final class ArrivingChunks {
     // Guarded by this.
     private final Map<Digest, ArrivingChunk> chunks = new HashMap<>();
+    private final Set<ArrivingChunk> shared = new HashSet<>(); // other threads may read their buffers at any time
+    private byte[] spareBuffer = {};
     private long changes;
 
-    /** Registers a chunk that is about to be received. The caller closes the result. */
+    /**
+     * Registers a chunk that is about to be received. The caller closes the result, and must not use its buffer
+     * afterwards.
+     */
     public synchronized ArrivingChunk begin(Chunk chunk, ChunkEncoding encoding) {
-        ArrivingChunk arriving = new ArrivingChunk(chunk, encoding, this::end);
+        byte[] buffer = spareBuffer.length >= chunk.length() ? spareBuffer : new byte[chunk.length()];
+        spareBuffer = new byte[0];
+        ArrivingChunk arriving = new ArrivingChunk(chunk, encoding, buffer, this::end);
         chunks.putIfAbsent(chunk.digest(), arriving);
         changed();
         return arriving;
     }
 
     private synchronized void end(ArrivingChunk arriving) {
-        chunks.remove(arriving.chunk().digest(), arriving);
+        if (chunks.remove(arriving.chunk().digest(), arriving) && !shared.remove(arriving)) {
+            spareBuffer = arriving.bytes();
+        }
         changed();
     }
 
@@ -38,7 +49,9 @@ public final class ArrivingChunks {
     }
 
     public synchronized Optional<ArrivingChunk> find(Digest digest) {
-        return Optional.ofNullable(chunks.get(digest));
+        Optional<ArrivingChunk> found = Optional.ofNullable(chunks.get(digest));
+        found.ifPresent(shared::add);
+        return found;
     }
 
     /** Returns a counter that increases whenever a chunk is added or removed. */

@@ -132,7 +132,7 @@ final class ChunkFetcher implements ContentClient.Sink {
         long began = System.nanoTime();
         Chunk chunk = arrived.chunk();
         byte[] bytes = ChunkCompression.restore(arrived, store)
-                .filter(restored -> Digests.digest(restored, 0, restored.length).equals(chunk.digest()))
+                .filter(restored -> Digests.digest(restored, 0, chunk.length()).equals(chunk.digest()))
                 .orElseThrow(() -> corrupt(chunk));
         arrived.verified();
         try {

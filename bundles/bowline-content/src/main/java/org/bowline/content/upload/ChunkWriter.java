@@ -2,8 +2,9 @@ package org.bowline.content.upload;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +34,7 @@ final class ChunkWriter implements AutoCloseable {
     private final ChunkList.Visitor stored;
     private final ChunkBatch batch;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
+    private final Deque<byte[]> spareBuffers = new ConcurrentLinkedDeque<>(); // most recently used first
 
     // Used by the writing thread, and by the caller while nothing is being written.
     private long unforced;
@@ -58,20 +60,22 @@ final class ChunkWriter implements AutoCloseable {
     /** Queues a chunk for writing. Blocks while the queue is full. */
     void put(byte[] bytes, int off, int len) throws IOException {
         check();
-        byte[] own = Arrays.copyOfRange(bytes, off, off + len);
         waiting.acquireUninterruptibly();
-        last = thread.submit(() -> write(own));
+        byte[] spare = spareBuffers.poll();
+        byte[] own = spare != null && spare.length >= len ? spare : new byte[len];
+        System.arraycopy(bytes, off, own, 0, len);
+        last = thread.submit(() -> write(own, len));
     }
 
-    private void write(byte[] bytes) {
+    private void write(byte[] bytes, int length) {
         try {
             if (failed == null) {
-                Chunk chunk = new Chunk(Digests.digest(bytes, 0, bytes.length), bytes.length);
+                Chunk chunk = new Chunk(Digests.digest(bytes, 0, length), length);
                 if (store.chunks().put(chunk, bytes, batch)) {
-                    added += bytes.length;
+                    added += length;
                 }
                 stored.visit(chunk);
-                unforced += bytes.length;
+                unforced += length;
                 if (unforced >= MAX_UNFORCED) {
                     force();
                 }
@@ -79,6 +83,7 @@ final class ChunkWriter implements AutoCloseable {
         } catch (IOException e) {
             failed = e;
         } finally {
+            spareBuffers.push(bytes);
             waiting.release();
         }
     }

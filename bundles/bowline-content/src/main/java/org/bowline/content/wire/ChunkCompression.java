@@ -69,15 +69,16 @@ public final class ChunkCompression {
     }
 
     /**
-     * Decodes a received chunk without verifying its digest. Returns empty if it cannot be decoded or has the wrong
-     * length.
+     * Decodes a received chunk without verifying its digest, and returns a buffer that starts with its data. Returns
+     * empty if it cannot be decoded or has the wrong length.
      *
      * @throws IOException if one of the base chunks is missing on this host
      */
     public static Optional<byte[]> restore(ArrivingChunk arrived, DiskContentStore store) throws IOException {
         ChunkEncoding encoding = arrived.encoding();
         if (!encoding.compressed()) {
-            return Optional.of(arrived.bytes()).filter(bytes -> bytes.length == arrived.filled());
+            return Optional.of(arrived.bytes())
+                    .filter(bytes -> arrived.filled() == arrived.chunk().length());
         }
         try (ZstdDecompressCtx zstd = new ZstdDecompressCtx()) {
             if (!encoding.bases().isEmpty()) {
