@@ -1,11 +1,13 @@
 package org.bowline.transport.tls;
 
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.ExpectedPeer;
+import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.NamedThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,11 +16,11 @@ import org.slf4j.LoggerFactory;
  * Performs in-memory handshakes at startup, so that the first peer does not have to wait for class loading or for
  * compilation of the elliptic curve code.
  *
- * <p>Measured on JDK 17 with SerialGC and two cores, the warm-up takes 0.45 s of CPU time. It reduces the CPU time of
- * the first handshake from 0.40 s to 0.10-0.16 s, and the elapsed time from 0.3-1.3 s to 0.06 s.
+ * <p>Measured on JDK 17 with SerialGC and two cores, the handshakes take 0.45 s of CPU time. They reduce the CPU time
+ * of the first handshake from 0.40 s to 0.10-0.16 s, and the elapsed time from 0.3-1.3 s to 0.06 s.
  *
- * <p>Bulk transfer is not warmed up. Compiling the ciphers would mean sending 6 MB each way, at a cost of another 0.7 s
- * of CPU time on every start. That would save only half a second over the first 13 MB.
+ * <p>The JVM uses the processor's AES and SHA instructions only after it has counted enough calls, and is many times
+ * slower until then. Many short records reach that count much more cheaply than the first megabytes of a transfer.
  *
  * <p>Owns the thread {@code bowline-tls-warmup}, which exits when done.
  */
@@ -27,7 +29,7 @@ final class HandshakeWarmUp {
     private static final String PROTOCOL = "warm-up/1";
     private static final int HANDSHAKES = 3;
     private static final long PAYLOAD = 256 << 10; // bytes each way
-    private static final int BLOCK = 16 << 10; // bytes, a full record
+    private static final int BLOCK = 256; // bytes per record
 
     private final TlsProfile profile;
     private final HostId self;
@@ -83,9 +85,11 @@ final class HandshakeWarmUp {
             server.step(client);
         }
         ByteBuffer block = ByteBuffer.allocate(BLOCK);
+        MessageDigest sha = Sha256.digest();
         for (long done = 0; done < bytes && !stopped; done += BLOCK) {
             client.send(block.rewind(), server);
             server.send(block.rewind(), client);
+            sha.update(block.array());
         }
     }
 
