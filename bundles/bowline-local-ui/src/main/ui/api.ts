@@ -21,6 +21,7 @@ export type {
   AuditVerdict,
   CatalogShortage as Shortage,
   ContentItem,
+  ContentPage,
   HostContentStatus as Holding,
   HostName,
   HostRow,

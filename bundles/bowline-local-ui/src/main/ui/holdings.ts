@@ -1,4 +1,4 @@
-import type { Holding, HostRow, Sync, SyncRow } from './api';
+import type { Holding, HostRow, Sync } from './api';
 
 export const SYNCED: Holding = {
   state: 'synced',
@@ -10,12 +10,10 @@ export const SYNCED: Holding = {
   fix: '',
 };
 
-/** The sync status of every content item on every host. */
+/** The sync status of one page of content items on every host. */
 export interface Holdings {
   /** Returns undefined if the host has not reported on the item yet. */
   of(digest: string, host: string): Holding | undefined;
-  /** Returns the items that are not fully synced on the host. */
-  missingOn(host: string): SyncRow[];
 }
 
 /** The agent sends rows only for unsynced items. Otherwise every progress update would contain thousands of rows. */
@@ -27,7 +25,6 @@ export function holdings({ items, hosts = [], digests = [] }: Sync): Holdings {
     of: (digest, host) =>
       rows.get(key(digest, host)) ??
       (synced[0].has(digest) && synced[1].has(host) ? SYNCED : undefined),
-    missingOn: (host) => items.filter((row) => row.host === host && row.state !== 'synced'),
   };
 }
 

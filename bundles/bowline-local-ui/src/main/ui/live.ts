@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import type {
   AsideRow,
-  ContentItem,
+  ContentPage,
   HostRow,
   Items,
   Leader,
@@ -34,7 +34,7 @@ const SUBJECTS = {
   hosts: (value: Items<HostRow>) => storeHosts(value.items),
   leader: storeLeader,
   link: storeLink,
-  content: (value: Items<ContentItem>) => write({ content: value.items }),
+  content: (content: ContentPage) => write({ content }),
   sync: (value: Sync) => write({ holdings: holdings(value) }),
   updates: (updates: Updates) => write({ updates }),
   cluster: (cluster: Clusters) => write({ cluster }),

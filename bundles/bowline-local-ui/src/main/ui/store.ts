@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { UiModuleView } from 'rest';
 import type {
   AsideRow,
-  ContentItem,
+  ContentPage,
   HostName,
   HostRow,
   Items,
@@ -37,7 +37,8 @@ export interface State {
   link: Link | null;
   /** When the leader stopped responding, on the browser's monotonic clock. Null while the leader is reachable. */
   leaderLostAt: number | null;
-  content: ContentItem[];
+  /** The first page of the catalog, and the sync status of its items. */
+  content: ContentPage;
   holdings: Holdings;
   aside: AsideRow[];
   /** Null while the update module is unavailable. */
@@ -72,7 +73,7 @@ export const EMPTY: State = {
   tokenEnds: 0,
   link: null,
   leaderLostAt: null,
-  content: [],
+  content: { items: [], total: 0, bytes: 0 },
   holdings: holdings({ items: [] }),
   aside: [],
   updates: null,

@@ -32,8 +32,9 @@ const SUBJECTS: Subject[] = [
     noun: 'item',
     added: 'New content',
     removed: 'Removed content',
-    source: ({ content }) => content !== EMPTY.content && content,
-    things: ({ content }) => content.map((item) => [item.digest.slice(DIGEST_END), item.name]),
+    // In a catalog of several pages, an item that moves to the next page would look as if it had been removed.
+    source: ({ content }) => content !== EMPTY.content && content.items.length === content.total && content,
+    things: ({ content }) => content.items.map((item) => [item.digest.slice(DIGEST_END), item.name]),
   },
   {
     noun: 'cluster',

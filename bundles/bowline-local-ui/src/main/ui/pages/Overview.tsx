@@ -123,12 +123,11 @@ function Tags({ tags }: { tags: string[] }) {
 }
 
 function ContentTile({ state }: { state: State }) {
-  const size = state.content.reduce((sum, item) => sum + item.size, 0);
   const all = synced(state) === state.hosts.length;
   return (
     <Tile title="Content">
-      <p class="figure">{many(state.content.length, 'item')}</p>
-      <p class="hint">{bytes(size)} in total</p>
+      <p class="figure">{many(state.content.total, 'item')}</p>
+      <p class="hint">{bytes(state.content.bytes)} in total</p>
       <Chip
         tone={all ? 'good' : 'busy'}
         icon={all ? 'check' : 'sync'}

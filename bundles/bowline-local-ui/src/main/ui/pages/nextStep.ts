@@ -34,7 +34,7 @@ export const nextStep = (state: State): Step =>
   };
 
 function summary(state: State): string {
-  const items = many(state.content.length, 'content item');
+  const items = many(state.content.total, 'content item');
   return `${items}, synced on ${synced(state)} of ${many(state.hosts.length, 'host')}.`;
 }
 
@@ -160,7 +160,7 @@ function following(state: State): Step | null {
 }
 
 function toUpload(state: State): Step | null {
-  if (state.content.length > 0) return null;
+  if (state.content.total > 0) return null;
   return {
     icon: 'upload',
     title: 'Upload content',

@@ -1,9 +1,11 @@
 import type { ComponentChildren } from 'preact';
+import type { ContentPage } from '../../api';
 import type { Provider } from '../../cluster';
 import { shortDigest } from '../../format';
+import { useGet } from '../../hooks';
 import { because } from '../../parts/Button';
 import { Field } from '../../parts/Field';
-import { useStore, type State } from '../../store';
+import { useStore } from '../../store';
 import { missingRoleToRun } from './actions';
 
 interface Choice {
@@ -58,7 +60,7 @@ export function Providers(props: Choice & { legend: string; children?: Component
             />
             <span>
               <strong>{one.title}</strong>
-              {one.content && <small class="digest">{fileOf(state, one.content)}</small>}
+              {one.content && <ProviderFile digest={one.content} />}
               {reason && <span class="cell-why">{reason}</span>}
             </span>
           </label>
@@ -70,7 +72,8 @@ export function Providers(props: Choice & { legend: string; children?: Component
 }
 
 /** Identifies the provider's file, because two versions may have the same title. */
-function fileOf(state: State, digest: string): string {
-  const name = state.content.find((item) => item.digest === digest)?.name ?? '';
-  return `${name} ${shortDigest(digest)}`.trim();
+function ProviderFile({ digest }: { digest: string }) {
+  const [found] = useGet<ContentPage>(`/content?search=${digest}`);
+  const item = found && found.items[0];
+  return <small class="digest">{item?.name} {shortDigest(digest)}</small>;
 }

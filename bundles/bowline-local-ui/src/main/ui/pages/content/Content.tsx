@@ -1,9 +1,11 @@
-import { useMemo, useState } from 'preact/hooks';
-import type { ContentItem } from '../../api';
+import { useState } from 'preact/hooks';
+import type { ContentPage } from '../../api';
 import { bytes, many } from '../../format';
+import type { Holdings } from '../../holdings';
 import { Button } from '../../parts/Button';
 import { Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
+import { ProblemNotice } from '../../parts/Notice';
 import { PageHead } from '../../parts/PageHead';
 import { Views, type View } from '../../parts/Views';
 import { useStore } from '../../store';
@@ -12,11 +14,13 @@ import { ContentList } from './ContentList';
 import { DropZone } from './DropZone';
 import { Matrix } from './Matrix';
 import { OtherUploads } from './OtherUploads';
+import { PageHoldings, useContentPage } from './search';
 import { SyncTable } from './SyncTable';
 import { UploadButton } from './UploadButton';
 import { UploadList } from './UploadList';
 
-const PAGE = 100; // rows per page; rendering thousands on every change would freeze the page
+const PAGE = 100; // the agent's default page size
+const SEARCH_ABOVE = 20; // items
 
 type ViewName = 'list' | 'matrix' | 'table';
 
@@ -29,11 +33,9 @@ const VIEWS: View<ViewName>[] = [
 export function Content() {
   const state = useStore();
   const blocked = cannotUpload(state);
-  const sizes = new Map(state.content.map((item) => [item.digest, item.size]));
-  const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
   const lead =
-    state.content.length > 0
-      ? `${many(state.content.length, 'item')}, ${bytes(size)} in total. Content is synced to every linked host.`
+    state.content.total > 0
+      ? `${many(state.content.total, 'item')}, ${bytes(state.content.bytes)} in total. Content is synced to every linked host.`
       : 'Content uploaded on the leader is synced to every linked host.';
   return (
     <DropZone blocked={blocked}>
@@ -43,40 +45,66 @@ export function Content() {
       </PageHead>
       <UploadList />
       <OtherUploads />
-      {state.content.length === 0 ? <Empty blocked={blocked} /> : <ContentItems all={state.content} />}
+      {state.content.total === 0 ? <Empty blocked={blocked} /> : <ContentItems />}
     </DropZone>
   );
 }
 
-function ContentItems({ all }: { all: ContentItem[] }) {
+function ContentItems() {
+  const { content, holdings } = useStore();
   const [view, setView] = useState<ViewName>('list');
-  const [search, setSearch] = useState('');
-  const [limit, setLimit] = useState(PAGE);
-  const found = useMemo(
-    () => all.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase())),
-    [all, search],
-  );
-  const content = useMemo(() => found.slice(0, limit), [found, limit]);
+  const [{ search, offset }, setQuery] = useState({ search: '', offset: 0 });
+  const position = { view, offset, onOffset: (next: number) => setQuery({ search, offset: next }) };
   return (
     <section class="card flush bundles" aria-label="Content items">
       <Views views={VIEWS} view={view} onView={setView} />
-      {(all.length > PAGE || search !== '') && (
+      {(content.total > SEARCH_ABOVE || search !== '') && (
         <div class="filters">
-          <Field label="Name contains" value={search} onInput={setSearch} />
-          <span class="hint" role="status">
-            Showing {content.length} of {found.length}
-          </span>
+          <Field label="Name or image contains" value={search} onInput={(text) => setQuery({ search: text, offset: 0 })} />
         </div>
       )}
-      {view === 'list' && <ContentList content={content} />}
-      {view === 'matrix' && <Matrix content={content} />}
-      {view === 'table' && <SyncTable content={content} />}
-      {content.length < found.length && (
-        <div class="more">
-          <Button onClick={() => setLimit(limit + PAGE)}>Show more</Button>
-        </div>
+      {search === '' && offset === 0 ? (
+        <Rows {...position} page={content} holdings={holdings} />
+      ) : (
+        <SearchResult {...position} search={search} />
       )}
     </section>
+  );
+}
+
+interface Position {
+  view: ViewName;
+  offset: number;
+  onOffset: (offset: number) => void;
+}
+
+function SearchResult({ search, ...position }: Position & { search: string }) {
+  const { page, holdings, problem } = useContentPage(`search=${encodeURIComponent(search)}&offset=${position.offset}`);
+  return (
+    <>
+      <ProblemNotice problem={problem} />
+      {page && <Rows {...position} page={page} holdings={holdings} />}
+    </>
+  );
+}
+
+function Rows({ view, offset, onOffset, page, holdings }: Position & { page: ContentPage; holdings: Holdings }) {
+  const end = offset + page.items.length;
+  return (
+    <PageHoldings.Provider value={holdings}>
+      {view === 'list' && <ContentList content={page.items} />}
+      {view === 'matrix' && <Matrix content={page.items} />}
+      {view === 'table' && <SyncTable content={page.items} />}
+      {(end === offset || page.items.length < page.total) && (
+        <div class="more">
+          {offset > 0 && <Button onClick={() => onOffset(offset - PAGE)}>Previous</Button>}
+          <span class="hint" role="status">
+            {end === offset ? 'No content matches.' : `Showing ${offset + 1} to ${end} of ${page.total}`}
+          </span>
+          {end < page.total && <Button onClick={() => onOffset(end)}>Next</Button>}
+        </div>
+      )}
+    </PageHoldings.Provider>
   );
 }
 

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
-import type { ContentItem } from '../../api';
+import type { ContentItem, ContentPage, Holding } from '../../api';
 import { bytes, dateTime, many, sentence, shortDigest } from '../../format';
+import { useGet } from '../../hooks';
 import { remove, url } from '../../http';
 import { refresh } from '../../live';
 import { Bar, Chip, Why } from '../../parts/Chip';
@@ -8,9 +9,10 @@ import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { Table } from '../../parts/Table';
-import { needsRole, self, useStore, type State } from '../../store';
+import { needsRole, self, useStore } from '../../store';
 import { cannotUpload } from './actions';
 import { ImageNames } from './Images';
+import { useHoldings } from './search';
 
 /** What to remove: a content item or a folder name. */
 type Selected = ContentItem | string;
@@ -38,7 +40,8 @@ function Row({ item, select }: { item: ContentItem; select: (selected: Selected)
   const state = useStore();
   const on = state.hosts.find((host) => host.id === item.addedOn)?.name;
   const blocked = cannotUpload(state);
-  const missing = needsRole(state, 'operator') ?? notHere(state, item);
+  const here = useHoldings().of(item.digest, self(state)?.id ?? '');
+  const missing = needsRole(state, 'operator') ?? notHere(here);
   const removal = (text: string, selected: Selected): Entry => ({
     text,
     icon: 'trash',
@@ -95,8 +98,7 @@ function foldersOf(name: string): string[] {
 }
 
 /** Returns the reason the item cannot be downloaded from this host, or null if it is fully synced here. */
-function notHere(state: State, item: ContentItem): string | null {
-  const row = state.holdings.of(item.digest, self(state)?.id ?? '');
+function notHere(row: Holding | undefined): string | null {
   if (!row || row.state === 'synced') return null;
   const here = `Only ${row.percent} % is synced to this host.`;
   return [here, sentence(row.reason), row.fix].filter(Boolean).join(' ');
@@ -104,7 +106,8 @@ function notHere(state: State, item: ContentItem): string | null {
 
 /** Shows how many hosts have the item, and why it has not reached the others yet. */
 function SyncProgress({ item }: { item: ContentItem }) {
-  const { hosts, holdings } = useStore();
+  const { hosts } = useStore();
+  const holdings = useHoldings();
   const statuses = hosts.map((host) => ({ name: host.name, ...holdings.of(item.digest, host.id) }));
   const synced = statuses.filter(({ state }) => state === 'synced').length;
   const text = `${synced} of ${many(hosts.length, 'host')}`;
@@ -121,9 +124,8 @@ function SyncProgress({ item }: { item: ContentItem }) {
 }
 
 function RemoveFolder({ folder, onClose }: { folder: string; onClose: () => void }) {
-  const { hosts, content } = useStore();
-  const files = content.filter(({ name }) => name.startsWith(folder));
-  const size = files.reduce((sum, file) => sum + file.size, 0);
+  const { hosts } = useStore();
+  const [files] = useGet<ContentPage>(`/content?limit=0&folder=${encodeURIComponent(folder)}`);
   const action = async () => {
     await remove(`/content?folder=${encodeURIComponent(folder)}`);
     await refresh(['content', 'sync']);
@@ -131,8 +133,8 @@ function RemoveFolder({ folder, onClose }: { folder: string; onClose: () => void
   return (
     <Confirm title={`Remove folder ${folder}?`} danger action={action} onClose={onClose}>
       <p>
-        <strong>{folder}</strong> ({many(files.length, 'file')}) will be removed from{' '}
-        {everywhere(hosts.length)}, freeing up to {bytes(size)} per host. Unreachable hosts will
+        <strong>{folder}</strong> {files && `(${many(files.total, 'file')})`} will be removed from{' '}
+        {everywhere(hosts.length)}{files && `, freeing up to ${bytes(files.bytes)} per host`}. Unreachable hosts will
         remove it when they reconnect.
       </p>
       <p class="hint">This cannot be undone.</p>
@@ -144,8 +146,9 @@ const everywhere = (hosts: number) =>
   hosts === 1 ? 'this host' : `all ${hosts} hosts in the group`;
 
 function RemoveContent({ item, onClose }: { item: ContentItem; onClose: () => void }) {
-  const { hosts, content } = useStore();
-  const others = content.filter((one) => one.digest === item.digest && one.name !== item.name);
+  const { hosts } = useStore();
+  const [same] = useGet<ContentPage>(`/content?search=${item.digest}`);
+  const others = same?.items.filter((one) => one.name !== item.name) ?? [];
   const action = async () => {
     await remove(`/content/${item.digest}?name=${encodeURIComponent(item.name)}`);
     await refresh(['content', 'sync']);

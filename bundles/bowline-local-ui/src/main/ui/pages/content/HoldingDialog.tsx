@@ -6,8 +6,8 @@ import { Button } from '../../parts/Button';
 import { Dialog } from '../../parts/Dialog';
 import { Fact } from '../../parts/Fact';
 import { ProblemNotice } from '../../parts/Notice';
-import { useStore } from '../../store';
 import { HoldingCell } from './HoldingCell';
+import { useHoldings } from './search';
 
 interface Props {
   item: ContentItem;
@@ -17,7 +17,7 @@ interface Props {
 
 /** Shows the details of one content item on one host. */
 export function HoldingDialog({ item, host, onClose }: Props) {
-  const holding = useStore().holdings.of(item.digest, host.id);
+  const holding = useHoldings().of(item.digest, host.id);
   return (
     <Dialog
       title={`${item.name} on ${host.name}`}

@@ -3,6 +3,7 @@ import type { ContentItem, Holding, HostRow } from '../../api';
 import { isSynced, runs, SYNCED } from '../../holdings';
 import { useStore } from '../../store';
 import { HoldingDialog } from './HoldingDialog';
+import { useHoldings } from './search';
 
 const LEFT = 330;
 const TOP = 108;
@@ -15,7 +16,8 @@ type Selected = { item: ContentItem; host: HostRow } | null;
 
 /** A grid with a row for each content item and a column for each host. The Table view is its text equivalent. */
 export function Matrix({ content }: { content: ContentItem[] }) {
-  const { hosts, holdings } = useStore();
+  const { hosts } = useStore();
+  const holdings = useHoldings();
   const [selected, select] = useState<Selected>(null);
   const width = LEFT + hosts.length * STEP + LEAN;
   const height = TOP + content.length * STEP + 8;

@@ -7,6 +7,7 @@ import { Table } from '../../parts/Table';
 import { useStore } from '../../store';
 import { HoldingCell } from './HoldingCell';
 import { HoldingDialog } from './HoldingDialog';
+import { useHoldings } from './search';
 
 /** Above this number of hosts, adjacent synced hosts are merged into one cell. */
 const MANY = 30;
@@ -15,7 +16,8 @@ type Selected = { item: ContentItem; host: HostRow } | null;
 
 /** The text equivalent of the matrix. */
 export function SyncTable({ content }: { content: ContentItem[] }) {
-  const { hosts, holdings } = useStore();
+  const { hosts } = useStore();
+  const holdings = useHoldings();
   const [selected, select] = useState<Selected>(null);
   const table = useMemo(
     () => (

@@ -99,10 +99,11 @@ const plainName = (name: string) => name.replace(/(\.tar)?\.(gz|tgz|zst|zstd|tzs
 function Replicated({ upload, state }: { upload: Upload; state: State }) {
   const { name, size } = upload.file;
   const item =
-    state.content.filter((one) => one.name === name && one.size === size).at(-1) ??
-    state.content.filter((one) => one.name === plainName(name) && one.images.length > 0).at(-1);
+    state.content.items.filter((one) => one.name === name && one.size === size).at(-1) ??
+    state.content.items.filter((one) => one.name === plainName(name) && one.images.length > 0).at(-1);
   const digests = upload.digests ?? (item ? [item.digest] : []);
-  const listed = digests.length > 0;
+  // The status is known only for the first page of the catalog.
+  const listed = digests.length > 0 && digests.every((digest) => state.content.items.some((one) => one.digest === digest));
   const synced = state.hosts.filter((host) =>
     digests.every((digest) => state.holdings.of(digest, host.id)?.state === 'synced'),
   ).length;

@@ -1,16 +1,16 @@
 import type { HostRow } from '../../api';
-import { dateTime, fingerprint } from '../../format';
+import { dateTime, fingerprint, many } from '../../format';
 import { ContentCell, HealthCell, StatusChip } from '../../parts/Chip';
 import { Dialog } from '../../parts/Dialog';
 import { Fact } from '../../parts/Fact';
-import { useStore } from '../../store';
 import { describeTransports, useTransports } from '../../transports';
 import { HoldingCell } from '../content/HoldingCell';
+import { useContentPage } from '../content/search';
 import { ResourceFacts } from './Resources';
 import { LastContact, Role } from './Row';
 
 export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => void }) {
-  const { holdings, content } = useStore();
+  const { page, holdings } = useContentPage(`missingOn=${host.id}&limit=20`);
   const [transports] = useTransports();
   return (
     <Dialog title={host.name} onClose={onClose} wide>
@@ -44,11 +44,14 @@ export function HostDetails({ host, onClose }: { host: HostRow; onClose: () => v
           <LastContact host={host} />
         </Fact>
         <Fact name="Clock">{host.clock?.text.replace(/ahead$/, 'ahead of') ?? 'in sync with'} the leader</Fact>
-        {holdings.missingOn(host.id).map((row) => (
-          <Fact name={content.find((item) => item.digest === row.digest)?.name ?? 'Content'}>
-            <HoldingCell holding={row} />
+        {page?.items.map((item) => (
+          <Fact name={item.name}>
+            <HoldingCell holding={holdings.of(item.digest, host.id)} />
           </Fact>
         ))}
+        {page && page.total > page.items.length && (
+          <Fact name="Also not synced">{many(page.total - page.items.length, 'item')}</Fact>
+        )}
       </dl>
     </Dialog>
   );

@@ -127,7 +127,7 @@ function Trusted({ publishers }: { publishers: Publisher[] }) {
 /** Returns the release's name and version, or its file name if the manifest cannot be read yet. */
 function titleOf(release: Release, { content }: State): string {
   if (release.name) return `${release.name} ${release.version}`;
-  const item = content.find((one) => one.digest === release.digest);
+  const item = content.items.find((one) => one.digest === release.digest);
   return item?.name ?? shortDigest(release.digest);
 }
 

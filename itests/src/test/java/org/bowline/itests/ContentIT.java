@@ -181,7 +181,7 @@ class ContentIT {
     @Test
     @Order(5)
     void invalidRequestsAreRefusedAndChangeNothing() throws Exception {
-        int before = a.rest().get("/content").path("items").size();
+        int before = a.rest().get("/content").required("total").asInt();
         String unknown = "sha256:" + "0".repeat(64);
 
         assertThat(code("GET", "/content/" + unknown)).isEqualTo("content-unknown");
@@ -195,7 +195,7 @@ class ContentIT {
                 "the partial upload is kept",
                 TIMEOUT,
                 () -> a.rest().get("/uploads").at("/items/0/offset").asInt() == 1000);
-        assertThat(a.rest().get("/content").path("items")).hasSize(before);
+        assertThat(a.rest().get("/content").required("total").asInt()).isEqualTo(before);
         a.rest().delete("/uploads/" + a.rest().get("/uploads").at("/items/0/id").asText());
         assertThat(a.rest().get("/uploads").path("items")).isEmpty();
     }
@@ -235,9 +235,9 @@ class ContentIT {
             tar.writeBytes(TarHeader.of("maps/" + i, bytes.length));
             tar.writeBytes(Arrays.copyOf(bytes, TarHeader.BLOCK));
         }
-        int before = a.rest().get("/content").path("items").size();
+        int before = a.rest().get("/content").required("total").asInt();
         assertThat(unpack(tar).refusal()).as("truncated archive").isEqualTo("archive-invalid");
-        assertThat(a.rest().get("/content").path("items")).hasSize(before);
+        assertThat(a.rest().get("/content").required("total").asInt()).isEqualTo(before);
         tar.writeBytes(new byte[2 * TarHeader.BLOCK]);
 
         JsonNode items = unpack(tar).body().path("items");
@@ -246,19 +246,19 @@ class ContentIT {
         site.awaitSynced();
         String last = items.get(999).path("digest").asText();
         assertThat(Site.digestOf(b, last)).isEqualTo(last);
-        assertThat(b.rest().get("/content").path("items")).hasSize(before + 1000);
+        assertThat(b.rest().get("/content").required("total").asInt()).isEqualTo(before + 1000);
     }
 
     @Test
     @Order(8)
     void aFolderIsRemovedFromEveryHostInOneOperation() throws Exception {
-        int before = a.rest().get("/content").path("items").size();
+        int before = a.rest().get("/content").required("total").asInt();
         assertThat(code("DELETE", "/content")).isEqualTo("request-invalid");
         assertThat(code("DELETE", "/content?folder=map")).isEqualTo("content-unknown");
 
         a.rest().delete("/content?folder=maps");
 
-        assertThat(a.rest().get("/content").path("items")).hasSize(before - 1000);
+        assertThat(a.rest().get("/content").required("total").asInt()).isEqualTo(before - 1000);
         assertThat(a.rest().get("/audit").findValuesAsText("subject")).containsOnlyOnce("maps/");
         for (Agent agent : site.agents()) {
             File references = agent.base().resolve("data/store/refs").toFile();

@@ -1,11 +1,13 @@
 package org.bowline.content;
 
 import java.io.IOException;
+import java.util.AbstractMap;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.bowline.api.Actor;
 import org.bowline.api.DisplayName;
@@ -27,6 +29,7 @@ import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.catalog.SetAsideContent;
 import org.bowline.content.sync.ContentSync;
 import org.bowline.content.sync.HostContentReports;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -86,11 +89,27 @@ public final class GroupCatalog implements Catalog {
         return all;
     }
 
+    /** Returns a view that computes each status on demand, because most callers need only a few. */
     private static Map<Digest, HostContentStatus> statuses(
             DesiredContent desired, Function<Entry<CatalogItem>, HostContentStatus> status) {
-        Map<Digest, HostContentStatus> statuses = new LinkedHashMap<>();
-        desired.entries().forEach((digest, entry) -> statuses.put(digest, status.apply(entry)));
-        return statuses;
+        return new AbstractMap<>() {
+            @Override
+            public boolean containsKey(Object digest) {
+                return desired.entries().containsKey(digest);
+            }
+
+            @Override
+            public @Nullable HostContentStatus get(Object digest) {
+                return containsKey(digest) ? status.apply(desired.entries().get(digest)) : null;
+            }
+
+            @Override
+            public Set<Map.Entry<Digest, HostContentStatus>> entrySet() {
+                Map<Digest, HostContentStatus> all = new LinkedHashMap<>();
+                desired.entries().forEach((digest, entry) -> all.put(digest, status.apply(entry)));
+                return all.entrySet();
+            }
+        };
     }
 
     @Override

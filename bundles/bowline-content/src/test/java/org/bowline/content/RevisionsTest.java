@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.util.List;
 import org.bowline.api.content.CatalogItem;
-import org.bowline.api.content.ContentItem;
+import org.bowline.api.content.ContentPage;
 import org.junit.jupiter.api.Test;
 
 /** Tests which content becomes the newest revision of a name. */
@@ -16,7 +16,7 @@ class RevisionsTest extends ContentSiteFixture {
 
     /** Formats each catalog item as {@code name@revision=A} or {@code name@revision=B}. */
     private static List<String> listed(Site.Node host) {
-        return ContentItem.all(host.catalog).stream()
+        return ContentPage.of(host.catalog, any -> true, 0, 100).items().stream()
                 .map(item -> item.name() + "@" + item.revision() + "=" + (item.size() == A.length ? "A" : "B"))
                 .toList();
     }

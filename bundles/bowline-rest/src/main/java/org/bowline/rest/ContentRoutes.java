@@ -2,19 +2,23 @@ package org.bowline.rest;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentItem;
+import org.bowline.api.content.ContentPage;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.HostContentStatus;
 import org.bowline.rest.http.ServletExchange;
 import org.bowline.spi.rest.EventSource;
 import org.bowline.spi.rest.EventTopic;
 import org.bowline.spi.rest.Exchange;
-import org.bowline.spi.rest.ItemList;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
@@ -31,6 +35,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @RoutePaths({"/content", "/sync"})
 public final class ContentRoutes implements Routes, EventSource {
+    private static final int MAX_LIMIT = 1000; // items per page
+
     private final Catalog catalog;
     private final ContentStore store;
 
@@ -43,9 +49,9 @@ public final class ContentRoutes implements Routes, EventSource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/content", Role.VIEWER, this::list)
-                        .describedAs("Lists the group's content.")
-                        .returnsList(ContentItem.class),
+                paged(Route.of("GET", "/content", Role.VIEWER, this::list)
+                                .describedAs("Lists one page of the group's content."))
+                        .returns(ContentPage.class),
                 Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder)
                         .describedAs("Removes a folder and all its content, unless any item in it is in use.")
                         .withQuery("folder", "The folder to remove. Required."),
@@ -66,8 +72,8 @@ public final class ContentRoutes implements Routes, EventSource {
                         .returns(206, "application/octet-stream")
                         .returns(304)
                         .returns(416),
-                Route.of("GET", "/sync", Role.VIEWER, this::matrix)
-                        .describedAs("Shows the sync status of each content item on each host.")
+                paged(Route.of("GET", "/sync", Role.VIEWER, this::matrix)
+                                .describedAs("Shows the sync status of one page of the content on each host."))
                         .withQuery("brief", "If true, omits rows with the status Synced.")
                         .returnsList(RestViews.SyncRow.class)
                         .returns(RestViews.Unsynced.class),
@@ -76,13 +82,44 @@ public final class ContentRoutes implements Routes, EventSource {
                                 "Retries failed transfers on this host now, and releases its quarantined content."));
     }
 
+    private static Route paged(Route route) {
+        return route.withQuery(
+                        "search", "Text in the name of the item or of an image, or the start of a digest with sha256:.")
+                .withQuery("folder", "Only the items in this folder.")
+                .withQuery("missingOn", "Only the items that are not Synced on the host with this id.")
+                .withQuery("offset", "The number of items to skip. Default: 0.")
+                .withQuery("limit", "The maximum number of items, up to 1000. Default: 100.");
+    }
+
+    private ContentPage page(Exchange exchange) throws RefusedException {
+        String folder = exchange.query("folder")
+                .map(name -> name.endsWith("/") ? name : name + "/")
+                .orElse("");
+        Predicate<CatalogItem> filter = ContentPage.search(
+                        exchange.query("search").orElse(""))
+                .and(item -> item.name().startsWith(folder));
+        Optional<String> host = exchange.query("missingOn");
+        if (host.isPresent()) {
+            Map<Digest, HostContentStatus> held =
+                    catalog.statusByHost().getOrDefault(Exchange.hostId(host.get()), Map.of());
+            filter = filter.and(item -> !HostContentStatus.SYNCED.equals(held.get(item.digest())));
+        }
+        return ContentPage.of(
+                catalog,
+                filter,
+                exchange.number("offset", 0, Integer.MAX_VALUE),
+                exchange.number("limit", ContentPage.DEFAULT_LIMIT, MAX_LIMIT));
+    }
+
+    /** The topics cover the first page. */
     @Override
     public List<EventTopic> topics() {
-        RestViews.Unsynced unsynced = RestViews.unsynced(catalog);
+        ContentPage page = ContentPage.of(catalog, item -> true, 0, ContentPage.DEFAULT_LIMIT);
+        RestViews.Unsynced unsynced = RestViews.unsynced(catalog, page);
         return List.of(
-                EventTopic.of("content", Role.VIEWER, new ItemList<>(ContentItem.all(catalog))),
+                EventTopic.of("content", Role.VIEWER, page),
                 EventTopic.of("sync", Role.VIEWER, unsynced)
-                        .withView(to -> to.brief() ? unsynced : RestViews.sync(catalog)));
+                        .withView(to -> to.brief() ? unsynced : RestViews.sync(catalog, page)));
     }
 
     @Override
@@ -91,7 +128,8 @@ public final class ContentRoutes implements Routes, EventSource {
     }
 
     private void list(Exchange exchange) throws IOException {
-        ServletExchange.of(exchange).respondLarge(() -> new ItemList<>(ContentItem.all(catalog)));
+        ContentPage page = page(exchange);
+        ServletExchange.of(exchange).respondLarge(() -> page); // an item may list thousands of images
     }
 
     private void retire(Exchange exchange) throws IOException {
@@ -114,7 +152,9 @@ public final class ContentRoutes implements Routes, EventSource {
 
     private void matrix(Exchange exchange) throws IOException {
         boolean brief = exchange.flag("brief");
-        ServletExchange.of(exchange).respondLarge(() -> brief ? RestViews.unsynced(catalog) : RestViews.sync(catalog));
+        ContentPage page = page(exchange);
+        ServletExchange.of(exchange)
+                .respondLarge(() -> brief ? RestViews.unsynced(catalog, page) : RestViews.sync(catalog, page));
     }
 
     private CatalogItem item(Exchange exchange) throws RefusedException {

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentItem;
+import org.bowline.api.content.ContentPage;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Group;
@@ -84,9 +86,9 @@ final class RestViews {
                 group.setAsideChanges().stream().map(SetAsideRow::of).toList());
     }
 
-    /** Returns the status of every item on every host. In a large group, the result has thousands of rows. */
-    static ItemList<SyncRow> sync(Catalog catalog) {
-        return new ItemList<>(rows(catalog.statusByHost(), held -> true));
+    /** Returns the status of the page's items on every host. */
+    static ItemList<SyncRow> sync(Catalog catalog, ContentPage page) {
+        return new ItemList<>(rows(catalog.statusByHost(), page, held -> true));
     }
 
     /**
@@ -96,22 +98,28 @@ final class RestViews {
      */
     record Unsynced(List<HostId> hosts, List<Digest> digests, List<SyncRow> items) {}
 
-    static Unsynced unsynced(Catalog catalog) {
+    static Unsynced unsynced(Catalog catalog, ContentPage page) {
         Map<HostId, Map<Digest, HostContentStatus>> holdings = catalog.statusByHost();
         return new Unsynced(
                 List.copyOf(holdings.keySet()),
-                holdings.values().stream() // each host has a status for every item
-                        .limit(1)
-                        .flatMap(held -> held.keySet().stream())
+                digests(page)
+                        .filter(digest -> holdings.values().stream().allMatch(held -> held.containsKey(digest)))
                         .toList(),
-                rows(holdings, held -> held.state() != HostContentStatus.State.SYNCED));
+                rows(holdings, page, held -> held.state() != HostContentStatus.State.SYNCED));
+    }
+
+    private static Stream<Digest> digests(ContentPage page) {
+        return page.items().stream().map(ContentItem::digest).distinct();
     }
 
     private static List<SyncRow> rows(
-            Map<HostId, Map<Digest, HostContentStatus>> holdings, Predicate<HostContentStatus> filter) {
+            Map<HostId, Map<Digest, HostContentStatus>> holdings,
+            ContentPage page,
+            Predicate<HostContentStatus> filter) {
         List<SyncRow> rows = new ArrayList<>();
-        holdings.forEach((host, all) -> all.forEach((digest, status) -> {
-            if (filter.test(status)) {
+        holdings.forEach((host, all) -> digests(page).forEach(digest -> {
+            HostContentStatus status = all.get(digest); // null if the item was just removed
+            if (status != null && filter.test(status)) {
                 rows.add(new SyncRow(host, digest, status));
             }
         }));

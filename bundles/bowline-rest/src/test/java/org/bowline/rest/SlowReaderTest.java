@@ -77,11 +77,12 @@ class SlowReaderTest {
             api.content.list("n".repeat(200), Integer.toString(i).getBytes());
         }
         for (int i = 0; i <= HttpsListener.MAX_THREADS; i++) {
-            startDownload("/content");
+            startDownload("/content?limit=1000");
         }
 
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);
-        assertThat(TestApi.json(api.get("viewer", "/content")).path("items")).hasSize(1000);
+        assertThat(TestApi.json(api.get("viewer", "/content?limit=1000")).path("items"))
+                .hasSize(1000);
     }
 
     /** Each snapshot is slightly larger than 9 MB. */

@@ -123,7 +123,10 @@ public final class Latency {
             String name = "change-" + ++changes;
             leader.rest().upload(file(), name);
             long answered = System.nanoTime();
-            while (!follower.rest().get("/content").findValuesAsText("name").contains(name)) {
+            while (!follower.rest()
+                    .get("/content?search=" + name)
+                    .findValuesAsText("name")
+                    .contains(name)) {
                 if (System.nanoTime() - answered > TIMEOUT.toNanos()) {
                     throw new IOException(follower.name() + " does not list " + name);
                 }

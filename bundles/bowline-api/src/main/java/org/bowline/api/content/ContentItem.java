@@ -2,7 +2,6 @@ package org.bowline.api.content;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import org.bowline.api.identity.HostId;
 
@@ -35,14 +34,5 @@ public record ContentItem(
                 item.addedAt(),
                 item.images(),
                 item.note());
-    }
-
-    /** Returns all content, sorted by name and revision. An item with several names appears once for each name. */
-    public static List<ContentItem> all(Catalog catalog) {
-        return catalog.items().stream()
-                .flatMap(item -> item.splitByName().stream())
-                .map(ContentItem::of)
-                .sorted(Comparator.comparing(ContentItem::name).thenComparing(ContentItem::revision))
-                .toList();
     }
 }

@@ -61,11 +61,14 @@ class ContentPageTest extends PageTest {
         IntStream.range(0, 1000).forEach(i -> items.add(first.deepCopy().put("name", "maps/%03d".formatted(i))));
         agent.state.put("content", content);
         browser.open("/content");
-        browser.see("Showing 100 of 1000");
+        browser.see("Showing 1 to 100 of 1000");
+        browser.press("Next");
+        browser.see("Showing 101 to 200 of 1000");
 
-        browser.type("Name contains", "MAPS/99");
+        browser.type("Name or image contains", "MAPS/99");
 
-        browser.see("Showing 10 of 10", "maps/999");
+        browser.see("maps/999");
+        browser.seeNo("Showing");
     }
 
     @Test

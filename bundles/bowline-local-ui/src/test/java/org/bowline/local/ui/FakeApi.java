@@ -84,6 +84,7 @@ final class FakeApi extends HttpServlet {
             case "POST /link/preview" -> preview(body(request), response);
             case "POST /link" -> link(body(request), response);
             case "PUT /link/transport" -> prefer(body(request), response);
+            case "GET /content" -> respond(response, 200, state.contentPage(request.getParameterMap()));
             case "POST /sync/retry" -> response.setStatus(204);
             case "POST /leader/takeover" -> advance(response, "took-over");
             case "POST /leader/yield" -> advance(response, "yielded");

@@ -11,11 +11,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 
 /**
  * The fake agent's responses, by subject. Each named state overrides some of these responses. The states are defined in
@@ -148,9 +150,43 @@ final class FakeState {
         return snapshot;
     }
 
+    /** Returns a page of the content, for the given query parameters. */
+    JsonNode contentPage(Map<String, String[]> query) {
+        BinaryOperator<String> parameter =
+                (name, byDefault) -> query.containsKey(name) ? query.get(name)[0] : byDefault;
+        List<String> synced = get("sync")
+                .path("items")
+                .valueStream()
+                .filter(row -> row.path("host").asText().equals(parameter.apply("missingOn", ""))
+                        && row.path("state").asText().equals("synced"))
+                .map(row -> row.path("digest").asText())
+                .toList();
+        String search = parameter.apply("search", "").toLowerCase(Locale.ROOT);
+        List<JsonNode> items = get("content")
+                .path("items")
+                .valueStream()
+                .filter(item -> item.path("name").asText().contains(search)
+                        || item.path("digest").asText().equals(search))
+                .filter(item -> item.path("name").asText().startsWith(parameter.apply("folder", "")))
+                .filter(item -> !synced.contains(item.path("digest").asText()))
+                .toList();
+        ObjectNode page = json.createObjectNode()
+                .put("total", items.size())
+                .put(
+                        "bytes",
+                        items.stream()
+                                .mapToLong(item -> item.path("size").asLong())
+                                .sum());
+        items.stream()
+                .skip(Integer.parseInt(parameter.apply("offset", "0")))
+                .limit(100)
+                .forEach(page.putArray("items")::add);
+        return page;
+    }
+
     /** Returns a subject in the form that the page receives, with synced entries omitted. */
     JsonNode asSent(String subject) {
-        JsonNode value = get(subject);
+        JsonNode value = subject.equals("content") ? contentPage(Map.of()) : get(subject);
         if (!subject.equals("sync")) {
             return value;
         }

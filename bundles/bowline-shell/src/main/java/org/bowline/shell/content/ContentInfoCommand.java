@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -36,7 +36,7 @@ public final class ContentInfoCommand extends DetailCommand {
     protected int run(CommandOutput out) throws Exception {
         Catalog catalog = service(Catalog.class);
         CatalogItem item = ContentLookup.find(catalog, required(words, "content item"));
-        List<SyncRow> hosts = SyncRow.of(catalog, Optional.of(item.digest()));
+        List<SyncRow> hosts = SyncRow.of(catalog, Stream.of(item.digest()));
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("item", ContentItem.of(item));
         all.put("hosts", hosts);

@@ -5,11 +5,11 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.ContentItem;
+import org.bowline.api.content.ContentPage;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
-import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
@@ -17,12 +17,12 @@ import org.bowline.spi.shell.Table;
 @Service
 @RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "list", description = "Lists the group's content items.")
-public final class ContentListCommand extends ListingCommand {
+public final class ContentListCommand extends PagedContentCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         Catalog catalog = service(Catalog.class);
         LinkedHosts hosts = hostNames();
-        List<ContentItem> items = ContentItem.all(catalog);
+        ContentPage page = page(catalog, item -> true);
         var holdings = catalog.statusByHost();
         Table<ContentItem> table = new Table<ContentItem>()
                 .column("name", ContentItem::name)
@@ -40,7 +40,8 @@ public final class ContentListCommand extends ListingCommand {
                 .wide("added", ContentItem::addedAt)
                 .wide("by", ContentItem::addedBy)
                 .wide("on", ContentItem::addedOn);
-        print(out, table, items, "There is no content.");
+        print(out, page, table, page.items(), emptyMessage(page));
+        mentionNextPage(out, page);
         return OK;
     }
 

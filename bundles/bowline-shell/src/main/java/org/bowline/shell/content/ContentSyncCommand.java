@@ -11,12 +11,13 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.ContentItem;
+import org.bowline.api.content.ContentPage;
 import org.bowline.api.content.Digest;
 import org.bowline.shell.command.Completers;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
-import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
@@ -24,7 +25,7 @@ import org.bowline.spi.shell.Table;
 @Service
 @RequiresRole(Role.VIEWER)
 @Command(scope = "content", name = "sync", description = "Shows the sync state of the content on each host.")
-public final class ContentSyncCommand extends ListingCommand {
+public final class ContentSyncCommand extends PagedContentCommand {
     @Argument(
             name = "content",
             description = "The name or digest of a content item. Defaults to all content.",
@@ -45,12 +46,12 @@ public final class ContentSyncCommand extends ListingCommand {
         Optional<Digest> only = query == null
                 ? Optional.empty()
                 : Optional.of(ContentLookup.find(catalog, query).digest());
-        Duration limit = waitTime(wait);
+        Duration timeout = waitTime(wait);
         if (retry) {
             require(Role.OPERATOR);
             catalog.retryNow();
         }
-        boolean done = limit.isZero() || ConditionWait.until(catalog::watch, () -> isSynced(catalog, only), limit);
+        boolean done = timeout.isZero() || ConditionWait.until(catalog::watch, () -> isSynced(catalog, only), timeout);
         LinkedHosts hosts = hostNames();
         Table<SyncRow> table = new Table<SyncRow>()
                 .column("name", row -> name(catalog, row))
@@ -62,7 +63,9 @@ public final class ContentSyncCommand extends ListingCommand {
                 .column("problem", SyncRow::problem)
                 .wide("digest", SyncRow::digest)
                 .wide("id", SyncRow::host);
-        print(out, table, SyncRow.of(catalog, only), "There is no content.");
+        ContentPage page = page(catalog, item -> only.isEmpty() || only.get().equals(item.digest()));
+        print(out, table, SyncRow.of(catalog, page.items().stream().map(ContentItem::digest)), emptyMessage(page));
+        mentionNextPage(out, page);
         var holdings = catalog.statusByHost();
         hosts.rows().stream()
                 .filter(host -> !holdings.containsKey(host.id()))

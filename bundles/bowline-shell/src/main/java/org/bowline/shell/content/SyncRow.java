@@ -3,10 +3,9 @@ package org.bowline.shell.content;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.bowline.api.content.Catalog;
-import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.identity.HostId;
@@ -14,12 +13,10 @@ import org.bowline.spi.shell.ColouredText;
 
 /** The sync state of one content item on one host, as represented in the REST API. */
 record SyncRow(HostId host, Digest digest, @JsonUnwrapped HostContentStatus status) {
-    /** Returns the rows for every host in catalog order, covering either all content or a single item. */
-    static List<SyncRow> of(Catalog catalog, Optional<Digest> only) {
+    /** Returns the rows for every host and each of the given items. */
+    static List<SyncRow> of(Catalog catalog, Stream<Digest> digests) {
         Map<HostId, Map<Digest, HostContentStatus>> holdings = new TreeMap<>(catalog.statusByHost());
-        return catalog.items().stream()
-                .map(CatalogItem::digest)
-                .filter(digest -> only.isEmpty() || only.get().equals(digest))
+        return digests.distinct()
                 .flatMap(digest -> holdings.entrySet().stream()
                         .filter(host -> host.getValue().containsKey(digest))
                         .map(host -> new SyncRow(
