@@ -127,7 +127,6 @@
       <groupId>org.bowline</groupId>
       <artifactId>bowline-content</artifactId>
       <version>${project.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>

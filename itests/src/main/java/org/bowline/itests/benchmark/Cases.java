@@ -38,6 +38,12 @@ final class Cases {
         if (options.name().equals("pulls")) {
             return new Pulls(group, folder).run(options.bytes("size"));
         }
+        if (options.name().equals("chunks")) {
+            return new LargeStore(group, folder).start((int) options.number("count"));
+        }
+        if (options.name().equals("catalog")) {
+            return new LargeStore(group, folder).list((int) options.number("count"));
+        }
         Optional<Path> file = options.file("file");
         Payload payload = file.isPresent() ? Payload.of(file.get()) : Payload.random(random, options.bytes("size"));
         group.shape(options);
@@ -71,8 +77,14 @@ final class Cases {
         if (mbits > 0) {
             figures.put("socat x", copy.seconds() / payload.secondsAt(mbits));
         }
-        return figures.put("socat CPU s, all", copy.cpuSeconds())
-                .put("one SHA-256, CPU s", plain.sha256(group.leader(), payload));
+        double hash = plain.sha256(group.leader(), payload);
+        figures.put("socat CPU s, all", copy.cpuSeconds()).put("one SHA-256, CPU s", hash);
+        if (options.name().equals("cpu")) {
+            double cpu = figures.get("leader CPU s") + figures.get("follower CPU s");
+            figures.put("CPU/reference", cpu / (1.5 * copy.cpuSeconds() + 3 * hash))
+                    .put("seconds/socat", figures.get("seconds") / copy.seconds());
+        }
+        return figures;
     }
 
     private Figures files(Options options) throws IOException {

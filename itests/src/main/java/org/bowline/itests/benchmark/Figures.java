@@ -18,6 +18,10 @@ final class Figures {
         return this;
     }
 
+    double get(String column) {
+        return columns.get(column);
+    }
+
     /** Appends a note to the row. */
     Figures remark(String text) {
         remarks += "  " + text;

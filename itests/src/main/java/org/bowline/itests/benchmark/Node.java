@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bowline.itests.Agent;
 import org.bowline.itests.netns.VirtualNetwork;
 
@@ -49,6 +50,13 @@ record Node(Agent agent, VirtualNetwork.Host link) {
     void check(Payload payload) throws IOException {
         Process download = curl(List.of(url(data(payload))));
         payload.check(agent.name(), download.getInputStream());
+    }
+
+    /** Starts GET requests over one connection, and discards the responses. */
+    Process request(String... paths) throws IOException {
+        return curl(Stream.of(paths)
+                .flatMap(path -> Stream.of(url(path), "-o", "/dev/null"))
+                .toList());
     }
 
     private static String data(Payload payload) {

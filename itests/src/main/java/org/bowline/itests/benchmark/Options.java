@@ -34,8 +34,10 @@ record Options(String name, Map<String, String> values) {
 
               files           uploads a folder of 10 KB files to two followers, unshaped, beside rsync --fsync
               pulls           20 pulls at once of a 1 GiB image from a follower's registry, beside nginx
-              --count N       number of files for the files case (default 1000)
-              --followers N   default 8; update, resume, cpu and pulls always have one
+              chunks          start time and memory with 400000 chunks, beside an empty store
+              catalog         eight viewers read a page of 20000 items; must be the last case
+              --count N       number of files (default 1000), chunks or catalog items
+              --followers N   default 8; update, resume, cpu, pulls, chunks and catalog always have one
               --rate MBITS    bandwidth per link and direction; 0 is unshaped (default 25)
               --size MIB      size of the random content per run (default 48)
               --file FILE     uploads this file instead
@@ -49,7 +51,8 @@ record Options(String name, Map<String, String> values) {
               --keep          keeps the agents' directories and logs
 
             Consecutive cases share one group if followers, warm-up, home, transport and congestion are the same.
-            x is the time from the start of the upload until all hold the content, divided by size / rate.""";
+            x is the time from the start of the upload until all hold the content, divided by size / rate.
+            The CPU reference is 1.5 times the CPU time of the TLS copy, plus three SHA-256 passes.""";
 
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             Map.entry("followers", "8"),
@@ -67,19 +70,21 @@ record Options(String name, Map<String, String> values) {
             Map.entry("congestion", ""));
 
     /** The benchmark cases and the default options that each one overrides. */
-    private static final Map<String, Map<String, String>> CASES = Map.of(
-            "fanout", Map.of(),
-            "slow", Map.of(),
-            "kill", Map.of(),
-            "join", Map.of(),
-            "update", Map.of("rate", "0"),
-            "resume", Map.of("rate", "100", "size", "200"),
-            "cpu", Map.of("rate", "0", "size", "1024"),
-            "pulls", Map.of("rate", "0", "size", "1024"),
-            "files", Map.of("rate", "0", "followers", "2"),
-            "presence", Map.of("rate", "10", "size", "24"));
+    private static final Map<String, Map<String, String>> CASES = Map.ofEntries(
+            Map.entry("chunks", Map.of("rate", "0", "count", "400000")),
+            Map.entry("catalog", Map.of("rate", "0", "count", "20000")),
+            Map.entry("fanout", Map.of()),
+            Map.entry("slow", Map.of()),
+            Map.entry("kill", Map.of()),
+            Map.entry("join", Map.of()),
+            Map.entry("update", Map.of("rate", "0")),
+            Map.entry("resume", Map.of("rate", "100", "size", "200")),
+            Map.entry("cpu", Map.of("rate", "0", "size", "1024")),
+            Map.entry("pulls", Map.of("rate", "0", "size", "1024")),
+            Map.entry("files", Map.of("rate", "0", "followers", "2")),
+            Map.entry("presence", Map.of("rate", "10", "size", "24")));
 
-    private static final Set<String> ONE_TO_ONE = Set.of("update", "resume", "cpu", "pulls");
+    private static final Set<String> ONE_TO_ONE = Set.of("update", "resume", "cpu", "pulls", "chunks", "catalog");
     private static final Set<String> DISTURBED = Set.of("slow", "kill", "join");
     private static final List<String> PLACES = List.of("first", "middle", "last");
 
@@ -173,7 +178,7 @@ record Options(String name, Map<String, String> values) {
     }
 
     private String amount() {
-        return name.equals("files") ? text("count") + " files" : text("size") + " MiB";
+        return Set.of("files", "chunks", "catalog").contains(name) ? "count " + text("count") : text("size") + " MiB";
     }
 
     /** The options that are fixed for the lifetime of a group. */

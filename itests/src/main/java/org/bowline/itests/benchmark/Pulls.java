@@ -117,10 +117,10 @@ final class Pulls {
         return node.start(command);
     }
 
-    private static double secondsUntilEnd(List<Process> pulls, long began) throws IOException {
+    static double secondsUntilEnd(List<Process> pulls, long began) throws IOException {
         for (Process pull : pulls) {
             if (pull.onExit().join().exitValue() != 0) {
-                throw new IOException("a pull ended with " + pull.exitValue());
+                throw new IOException("curl exited with " + pull.exitValue());
             }
         }
         return (System.nanoTime() - began) / 1e9;
