@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Prints how many bytes a leader sends to a follower for a file and then for its next version. Both hosts run in this
- * JVM, so TLS and TCP overhead is not counted. Runs only on demand; see {@code docs/measurements.md} for the command
- * and the results.
+ * JVM, so TLS and TCP overhead is not counted. Runs only on demand, with {@code -Dtest=UpdateMeasurement
+ * -Dupdates=/path/OLD:/path/NEW}.
  */
 class UpdateMeasurement extends ContentSiteFixture {
     private static final double MB = 1e6;

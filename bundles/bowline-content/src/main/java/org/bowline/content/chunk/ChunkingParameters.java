@@ -37,7 +37,7 @@ public record ChunkingParameters(int method, int min, int average, int max) {
      */
     public static final ChunkingParameters COMPRESSED = new ChunkingParameters(FIXED, MAX_CHUNK, MAX_CHUNK, MAX_CHUNK);
 
-    /** The default parameters. See {@code docs/measurements.md} for how the sizes were chosen. */
+    /** The default parameters. Smaller chunks do not make updates smaller, because changed chunks travel as deltas. */
     public static final ChunkingParameters PLAIN =
             new ChunkingParameters(CONTENT_DEFINED, 64 << 10, 256 << 10, MAX_CHUNK);
 

@@ -118,7 +118,7 @@ class DeltaTest {
         assertThat(up.last.progress()).isFalse();
     }
 
-    /** Prints the figures that docs/measurements.md quotes for groups too large to test with real agents. */
+    /** Prints the figures for groups too large to test with real agents. */
     @ParameterizedTest
     @CsvSource({"8, 1", "100, 3", "300, 3"})
     void progressAddsOnlyAFewBytesPerHostToAHeartbeat(int followers, int secondsBetweenReports) throws IOException {
