@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
+import org.osgi.service.cm.ManagedService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,11 +82,20 @@ final class StartupProblems {
     void started() {
         if (!started && (any() || suppliers(STARTING).isEmpty())) {
             started = true;
-            try {
-                Files.writeString(base.resolve("run/started"), "");
-            } catch (IOException e) {
-                LOG.debug("Could not write run/started; the disk may be full", e);
-            }
+            // Configuration Admin delivers configurations in order on one thread. The web server starts on that thread,
+            // and fails if a script stops the agent during its start.
+            context.registerService(
+                    ManagedService.class,
+                    unused -> writeStartedFile(),
+                    new Hashtable<>(Map.of(Constants.SERVICE_PID, "bowline.installer.started")));
+        }
+    }
+
+    private void writeStartedFile() {
+        try {
+            Files.writeString(base.resolve("run/started"), "");
+        } catch (IOException e) {
+            LOG.debug("Could not write run/started; the disk may be full", e);
         }
     }
 
