@@ -130,18 +130,22 @@ public final class ChunkPacks {
         return sweepLock.store(Set.of(), () -> {
             boolean missing = !hold(chunk) || read(chunk.digest()).isEmpty();
             if (missing) {
-                if (index.size() >= MAX_CHUNKS) {
-                    throw new RefusedException(
-                            Refusal.STORE_FULL,
-                            "The store holds " + index.size()
-                                    + " chunks, which is the limit for the agent's heap size");
-                }
-                capacity.take(chunk.length());
-                appendReserved(chunk, bytes);
+                add(chunk, bytes, MAX_CHUNKS);
             }
             batch.add(chunk);
             return missing;
         });
+    }
+
+    /** Stores a new chunk within the quota, and within the given limit for the index. */
+    void add(Chunk chunk, byte[] bytes, long maxChunks) throws IOException {
+        if (index.size() >= maxChunks) {
+            throw new RefusedException(
+                    Refusal.STORE_FULL,
+                    "The store holds " + index.size() + " chunks, which is the limit for the agent's heap size");
+        }
+        capacity.take(chunk.length());
+        appendReserved(chunk, bytes);
     }
 
     /** Stores a chunk whose old copy will be deleted. It may exceed the quota, and use the disk's reserve. */

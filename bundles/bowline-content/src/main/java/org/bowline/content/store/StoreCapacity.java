@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore.Space;
@@ -20,7 +21,7 @@ final class StoreCapacity {
     private static final long MIN_RESERVE = 2L << 30; // bytes
 
     private final FileStore disk;
-    private final long quota;
+    private final LongSupplier quota;
     private volatile Runnable onFull = () -> {};
 
     // Guarded by this.
@@ -30,8 +31,13 @@ final class StoreCapacity {
 
     /** @param quota the maximum size in bytes, or 0 for no quota */
     StoreCapacity(Path root, long quota) throws IOException {
+        this(root, () -> quota == 0 ? Long.MAX_VALUE : quota);
+    }
+
+    /** @param quota returns the current maximum size in bytes */
+    StoreCapacity(Path root, LongSupplier quota) throws IOException {
         disk = Files.getFileStore(root);
-        this.quota = quota == 0 ? Long.MAX_VALUE : quota;
+        this.quota = quota;
     }
 
     static long reserve(long total) {
@@ -104,6 +110,7 @@ final class StoreCapacity {
     synchronized Space space() throws IOException {
         long onDisk = disk.getUsableSpace() - reserve(disk.getTotalSpace());
         long stored = Math.max(0, used);
-        return new Space(stored, quota, Math.max(0, Math.min(onDisk, quota - stored)));
+        long limit = quota.getAsLong();
+        return new Space(stored, limit, Math.max(0, Math.min(onDisk, limit - stored)));
     }
 }
