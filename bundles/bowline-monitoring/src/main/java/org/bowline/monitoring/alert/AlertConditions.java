@@ -23,6 +23,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
     private static final String UNREACHABLE = "host-unreachable";
     private static final String ROLLOUT = "rollout-failed";
     private static final String OUTAGE = "site-outage";
+    private static final String WARNING = "site-warning";
 
     /** Returns the conditions as seen by a leader. Each argument is empty while its module is unavailable. */
     static AlertConditions ofLeader(
@@ -33,16 +34,20 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                 .flatMap(AlertConditions::ofRollout)
                 .ifPresent(firing::add);
         site.orElse(List.of()).stream()
-                .filter(SiteCheck.Problem::outage)
-                .forEach(outage -> firing.add(Alert.firing(
-                        OUTAGE, outage.subject(), "Outage of " + outage.subject(), outage.reason(), outage.fix())));
+                .filter(problem -> problem.outage() || problem.alert())
+                .forEach(problem -> firing.add(Alert.firing(
+                        problem.outage() ? OUTAGE : WARNING,
+                        problem.subject(),
+                        (problem.outage() ? "Outage of " : "Warning about ") + problem.subject(),
+                        problem.reason(),
+                        problem.fix())));
         Set<String> unreachable = firing.stream()
                 .filter(alert -> alert.kind().equals(UNREACHABLE))
                 .map(Alert::subject)
                 .collect(Collectors.toSet());
         return new AlertConditions(firing, alert -> switch (alert.kind()) {
             case ROLLOUT -> updates.isEmpty();
-            case OUTAGE -> site.isEmpty();
+            case OUTAGE, WARNING -> site.isEmpty();
             default -> hosts.isEmpty() || unreachable.contains(alert.subject());
         });
     }

@@ -28,6 +28,12 @@ public interface SiteCheck {
      * @param fix the suggested fix
      * @param page the path in the Local UI that shows the details
      * @param outage whether the subject is down or in an unknown state, rather than degraded
+     * @param alert whether to send an alert even if this is not an outage, for example because data is at risk
      */
-    record Problem(String subject, String reason, String fix, String page, boolean outage) {}
+    record Problem(String subject, String reason, String fix, String page, boolean outage, boolean alert) {
+        /** Creates a problem that causes an alert only if it is an outage. */
+        public Problem(String subject, String reason, String fix, String page, boolean outage) {
+            this(subject, reason, fix, page, outage, outage);
+        }
+    }
 }
