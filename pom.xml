@@ -67,6 +67,8 @@
     <version.sshd>2.20.1</version.sshd>
     <!-- For compiling and testing: the parent pom of the agent's SSHD is not on Maven Central. -->
     <version.sshd.build>2.20.0</version.sshd.build>
+    <version.jagged>1.0.0</version.jagged>
+    <version.jna>5.19.1</version.jna>
     <version.zstd>1.5.7-28</version.zstd>
     <!-- What bowline pack kubernetes downloads by default. containerd and etcd stay on the newest release lines that
       Debian packages, because the tests run Debian's builds. -->

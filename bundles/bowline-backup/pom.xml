@@ -10,7 +10,7 @@
   </parent>
   <artifactId>bowline-backup</artifactId>
   <name>Bowline :: backup</name>
-  <description>Backs up a host and restores it on another machine.</description>
+  <description>Backs up a site or a host, and restores it on another machine.</description>
 
   <dependencies>
     <dependency>
@@ -29,6 +29,30 @@
     <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jdk8</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-api</artifactId>
+      <version>${version.jagged}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-bech32</artifactId>
+      <version>${version.jagged}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-framework</artifactId>
+      <version>${version.jagged}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-x25519</artifactId>
+      <version>${version.jagged}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.osgi</groupId>

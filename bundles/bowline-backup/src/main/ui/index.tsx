@@ -4,31 +4,38 @@ import {
   Card,
   Choice,
   Confirm,
+  Copy,
   dateTime,
   Dialog,
+  Field,
   Icon,
   Loading,
   Notice,
+  post,
   ProblemNotice,
+  sentence,
   url,
+  useAction,
   useAgent,
   useDryRun,
+  usePolled,
   useRef,
   useRole,
   useState,
   whyNot,
   type Extension,
 } from 'bowline';
-import type { RestorePlan } from 'rest';
+import type { BackupKey, RestorePlan, SiteBackupsBackupStatus as Status } from 'rest';
 
 const HEAD = 1 << 20; // the dry run needs only this many bytes of a backup
 
-/** Downloads a backup of this host, or restores another host's backup on it. */
+/** Downloads a backup of the site or of this host, or restores one on this host. */
 function Backup() {
   const input = useRef<HTMLInputElement>(null);
   const [making, make] = useState(false);
   const [file, choose] = useState<File | null>(null);
   const [restored, done] = useState<RestorePlan | null>(null);
+  const [status, , reload] = usePolled<Status>('/site/backup/status');
   const reason = useRole('admin');
   const buttons = (
     <>
@@ -43,7 +50,7 @@ function Backup() {
   return (
     <Card
       title="Backup and restore"
-      hint="Use a backup to replace a lost host with a new machine."
+      hint="Use a backup to restore a lost host, or the whole site, on a new machine."
       actions={buttons}
     >
       <input
@@ -55,54 +62,95 @@ function Backup() {
           event.currentTarget.value = '';
         }}
       />
+      {status && status.problem && <Notice kind="warn">{sentence(status.problem)}</Notice>}
+      {status && status.time && (
+        <p>
+          The last scheduled site backup was written to {status.destination} on {dateTime(status.time)}.
+        </p>
+      )}
+      {status && !status.destination && <p>No site backup is scheduled. Schedule one on the Configuration page.</p>}
       {restored && (
         <Notice kind="warn">
           The agent is restarting as {restored.name}. Reload this page in 30 seconds and sign in as
           a user of that host. The page will use either that host’s certificate or a new one.
         </Notice>
       )}
-      {making && <BackupDialog onClose={() => make(false)} />}
+      {making && status && (
+        <BackupDialog encrypted={status.publicKeys.length > 0} onKey={reload} onClose={() => make(false)} />
+      )}
       {file && <RestoreDialog file={file} onRestored={done} onClose={() => choose(null)} />}
     </Card>
   );
 }
 
-function BackupDialog({ onClose }: { onClose: () => void }) {
-  const name = useAgent().host?.name ?? 'host';
-  const [noContent, pick] = useState('false');
+const SCOPES = {
+  '/site/backup': 'The whole site, with the cluster and its volumes',
+  '/host/backup?noContent=false': 'This host, with content',
+  '/host/backup?noContent=true': 'This host, without content (other hosts have a copy)',
+};
+
+interface BackupProps {
+  encrypted: boolean;
+  onKey: () => Promise<void>;
+  onClose: () => void;
+}
+
+function BackupDialog({ encrypted, onKey, onClose }: BackupProps) {
+  const { host, groupRole } = useAgent();
+  const paths = Object.keys(SCOPES);
+  const [path, pick] = useState(paths[encrypted && groupRole !== 'follower' ? 0 : 1]);
+  const [key, setKey] = useState<BackupKey | null>(null);
+  const [busy, failed, createKey] = useAction(() => post<BackupKey>('/site/backup/keys').then(setKey).then(onKey));
+  const site = path === paths[0];
+  const name = host?.name ?? 'host';
   const day = new Date().toISOString().slice(0, 10);
+  const file = `${site ? 'site' : name}-${day}.backup.tar.gz${encrypted ? '.age' : ''}`;
+  const blocked = groupRole === 'follower' ? 'Back up the site on a leader.' : encrypted ? null : 'Create a key first.';
+  const actions = (
+    <>
+      <Button onClick={onClose}>Close</Button>
+      {!encrypted && (
+        <Button icon="key" busy={busy} onClick={createKey}>
+          Create key
+        </Button>
+      )}
+      {site && blocked ? (
+        <Button reason={blocked} onClick={onClose}>
+          Download
+        </Button>
+      ) : (
+        <a class="button primary" href={url(path)} download={file}>
+          <Icon name="download" />
+          Download
+        </a>
+      )}
+    </>
+  );
   return (
-    <Dialog
-      title={`Back up ${name}`}
-      onClose={onClose}
-      actions={
-        <>
-          <Button onClick={onClose}>Close</Button>
-          <a
-            class="button primary"
-            href={url(`/host/backup?noContent=${noContent}`)}
-            download={`${name}-${day}.backup.tar.gz`}
-          >
-            <Icon name="download" />
-            Download
-          </a>
-        </>
-      }
-    >
+    <Dialog title={`Back up ${site ? 'the site' : name}`} onClose={onClose} actions={actions}>
+      <Choice label="Contents" value={path} options={SCOPES} onPick={pick} />
       <p>
-        The backup contains this host’s users, settings and audit log, and the shared state of its
-        group. It does not contain a cluster’s application data.
+        The backup contains this host’s users, settings and audit log, and the shared state of its group.{' '}
+        {site
+          ? 'The download starts after a snapshot of each volume. If it fails, the Activity page shows why.'
+          : 'It does not contain a cluster’s application data.'}
       </p>
-      <Choice
-        label="Content"
-        value={noContent}
-        options={{ false: 'Include content', true: 'Exclude content (other hosts have a copy)' }}
-        onPick={pick}
-      />
-      <Notice kind="warn">
-        The file is not encrypted and contains this host’s private key and the group’s secrets.
-        Anyone who has the file can impersonate this host.
-      </Notice>
+      <ProblemNotice problem={failed} />
+      {key && (
+        <>
+          <Notice kind="warn">
+            Store this key outside the site now. Bowline does not keep it, and you cannot restore a backup without it.
+          </Notice>
+          <code style={{ overflowWrap: 'anywhere' }}>{key.privateKey}</code>
+          <Copy text={key.privateKey} label="Copy the key" />
+        </>
+      )}
+      {!encrypted && !site && (
+        <Notice kind="warn">
+          The file is not encrypted and contains this host’s private key and the group’s secrets. Anyone who has the
+          file can impersonate this host. Create a key to encrypt it.
+        </Notice>
+      )}
     </Dialog>
   );
 }
@@ -114,19 +162,36 @@ interface RestoreProps {
 }
 
 function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
-  const planned = useDryRun(file.name, (more) =>
-    call<RestorePlan>('PUT', '/host/restore?dryRun=true', file.slice(0, HEAD), more),
-  );
+  const [scope, pick] = useState(file.name.startsWith('site') ? 'site' : 'host');
+  const [key, setKey] = useState('');
+  const [virtualIp, setVirtualIp] = useState('');
+  const query = scope === 'site' && virtualIp.trim() ? `&virtualIp=${encodeURIComponent(virtualIp.trim())}` : '';
+  const send = (dryRun: boolean, more = {}) =>
+    call<RestorePlan>('PUT', `/${scope}/restore?dryRun=${dryRun}${query}`, dryRun ? file.slice(0, HEAD) : file, {
+      ...more,
+      'Bowline-Backup-Key': key.replace(/[^\w-]/g, ''),
+    });
+  const planned = useDryRun(scope + key + query, (more) => send(true, more), 300);
   const plan = planned && 'host' in planned ? planned : null;
   return (
     <Confirm
-      title={`Restore ${plan?.name ?? file.name} on this host?`}
+      title={`Restore ${scope === 'site' ? 'the site' : (plan?.name ?? file.name)} on this host?`}
       danger
       wide
       reason={whyNot(planned)}
-      action={() => call<RestorePlan>('PUT', '/host/restore', file).then(onRestored)}
+      action={() => send(false).then(onRestored)}
       onClose={onClose}
     >
+      <Choice
+        label="What was lost"
+        value={scope}
+        options={{ host: 'One host', site: 'All hosts of the site' }}
+        onPick={pick}
+      />
+      <Field label="Private key" hint="Only for an encrypted backup." type="password" value={key} onInput={setKey} />
+      {scope === 'site' && (
+        <Field label="Virtual IP" hint="Leave it empty to keep the old one." value={virtualIp} onInput={setVirtualIp} />
+      )}
       {planned === null && <Loading text="Reading the backup" />}
       {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
       {plan && (
@@ -143,12 +208,16 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
   );
 }
 
-const HELP = { doc: 'backup', commands: { 'host:backup -o FILE': 'Back up this host' } };
+const HELP = {
+  doc: 'backup',
+  commands: { 'site:backup -o FILE': 'Back up the whole site', 'host:backup -o FILE': 'Back up this host' },
+};
 
 export default {
   cards: [{ page: '/host', order: 30, component: Backup, help: HELP }],
   auditTitles: {
     'host.backup': 'Backup created',
     'host.restore': 'Restored from a backup',
+    'site.backup': 'Site backup',
   },
 } satisfies Extension;

@@ -55,6 +55,11 @@ public final class MemorySettings implements Settings {
         values.put(HOST, Map.of("name", List.of("edge-1")));
     }
 
+    /** Adds a module's own setting. */
+    public synchronized void put(String pid, Map<String, List<String>> effective) {
+        values.put(pid, effective);
+    }
+
     @Override
     public synchronized List<Setting> all() {
         return values.keySet().stream().map(this::setting).toList();

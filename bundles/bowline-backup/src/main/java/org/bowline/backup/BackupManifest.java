@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.identity.IpLiteral;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first file of a backup, {@code backup.json}, which describes the backed-up host.
@@ -19,6 +21,7 @@ import org.bowline.api.identity.HostId;
  * @param role whether the host had a role in a cluster
  * @param content whether content is included
  * @param parts the subdirectories of {@code data} that are included, even if they are empty
+ * @param site null unless this is a site backup
  */
 record BackupManifest(
         int format,
@@ -31,7 +34,8 @@ record BackupManifest(
         boolean onlyLeader,
         boolean role,
         boolean content,
-        List<String> parts) {
+        List<String> parts,
+        @Nullable Site site) {
     static final String FILE = "backup.json";
     static final int FORMAT = 1;
 
@@ -42,6 +46,30 @@ record BackupManifest(
     private static final Pattern ALLOWED = Pattern.compile(
             "backup\\.json|etc/bowline\\.yaml|etc/(publishers|tls)%1$s|data(%1$s){2,30}".formatted(NAME));
     private static final int MAX_ENDPOINTS = 32; // a restore tries to connect to each one
+
+    /**
+     * What only a site backup has.
+     *
+     * @param parts those of the manifest's parts that only a site restore unpacks
+     * @param hosts the other hosts, leaders first
+     * @param virtualIp the cluster's virtual IP, or an empty string
+     */
+    record Site(List<String> parts, List<Peer> hosts, String virtualIp) {
+        Site {
+            parts = parts.stream().filter(BackupManifest::isDirectory).toList();
+            hosts = List.copyOf(hosts.stream().limit(MAX_ENDPOINTS).toList());
+            virtualIp = IpLiteral.parse(virtualIp).isPresent() ? virtualIp : "";
+        }
+    }
+
+    /** A host that must no longer be running. */
+    record Peer(HostId id, String name, List<Endpoint> endpoints) {
+        Peer {
+            Objects.requireNonNull(id, "id");
+            name = DisplayName.sanitise(name, 63);
+            endpoints = List.copyOf(endpoints.stream().limit(MAX_ENDPOINTS).toList());
+        }
+    }
 
     BackupManifest {
         Objects.requireNonNull(host, "host");

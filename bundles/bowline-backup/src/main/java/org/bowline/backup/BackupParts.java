@@ -48,6 +48,24 @@ final class BackupParts {
         }
     }
 
+    /** A part of a site backup that the restore of a single host ignores. */
+    private record Skipped(String directory) implements BackupPart {
+        @Override
+        public Kind kind() {
+            return Kind.SITE;
+        }
+
+        @Override
+        public boolean includes(String path) {
+            return false;
+        }
+
+        @Override
+        public long maxSize(String path) {
+            return Long.MAX_VALUE;
+        }
+    }
+
     private record Stored(Map<String, Kind> parts) {}
 
     BackupParts(Path data) throws IOException {
@@ -102,32 +120,42 @@ final class BackupParts {
      *
      * @throws RefusedException {@code BEING_UPDATED} if the module required to back up a part is unavailable
      */
-    synchronized List<BackupPart> toWrite(boolean content) throws RefusedException {
+    synchronized List<BackupPart> toWrite(BackupScope scope) throws RefusedException {
         Map<String, BackupPart> parts = new TreeMap<>();
         registered.forEach(part -> parts.putIfAbsent(part.directory(), part));
         for (Map.Entry<String, Kind> part : known.entrySet()) {
             String directory = part.getKey();
-            if (parts.containsKey(directory) || !exists(directory) || part.getValue() == Kind.CONTENT && !content) {
+            // The directory of a SITE part is normally absent, and its data is elsewhere.
+            boolean hasData = exists(directory) || part.getValue() == Kind.SITE;
+            if (parts.containsKey(directory) || !hasData || !scope.includes(part.getValue())) {
                 continue;
             }
             if (part.getValue() != Kind.HOST) {
                 throw new RefusedException(
                         Refusal.BEING_UPDATED,
-                        "The module that backs up data/%s is not running. If it was removed, move that directory elsewhere"
-                                .formatted(directory));
+                        "The module that backs up data/%s is not running. If it was removed, %s"
+                                .formatted(
+                                        directory,
+                                        part.getValue() == Kind.SITE
+                                                ? "install it again"
+                                                : "move that directory elsewhere"));
             }
             parts.put(directory, new Absent(directory, BackupPart.LARGE_FILE));
         }
         return parts.values().stream()
-                .filter(part -> content || part.kind() != Kind.CONTENT)
+                .filter(part -> scope.includes(part.kind()))
                 .sorted(Comparator.comparing(BackupPart::kind))
                 .toList();
     }
 
     /** Returns the parts listed in the manifest, each with the rules that apply on this host. */
-    synchronized List<BackupPart> toRestore(BackupManifest manifest) {
+    synchronized List<BackupPart> toRestore(BackupManifest manifest, boolean site) {
+        List<String> skipped =
+                site || manifest.site() == null ? List.of() : manifest.site().parts();
         return manifest.parts().stream()
-                .map(directory -> find(directory).orElse(new Absent(directory, BackupPart.LARGE_FILE)))
+                .map(directory -> skipped.contains(directory)
+                        ? new Skipped(directory)
+                        : find(directory).orElse(new Absent(directory, BackupPart.LARGE_FILE)))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.backup;
 
+import com.exceptionfactory.jagged.PayloadException;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -39,8 +40,8 @@ final class BackupReader implements Closeable {
     }
 
     /** @param in the backup, which the caller must close */
-    BackupReader(InputStream in) throws IOException {
-        gzip = reading(() -> new BoundedGzipInputStream(in));
+    BackupReader(InputStream in, String key) throws IOException {
+        gzip = reading(() -> new BoundedGzipInputStream(Age.decrypt(in, key)));
         tar = new TarReader(gzip, wrong -> invalid("It " + wrong), BackupManifest::isAllowed).withoutMemberLimit();
     }
 
@@ -55,6 +56,8 @@ final class BackupReader implements Closeable {
             throw new RefusedException(Backups.BACKUP_INVALID, "The backup is truncated", e);
         } catch (BoundedGzipInputStream.LimitException e) {
             throw new RefusedException(Backups.BACKUP_INVALID, "The backup contains " + e.getMessage(), e);
+        } catch (PayloadException e) {
+            throw new RefusedException(Backups.BACKUP_INVALID, "The encrypted backup is damaged or truncated", e);
         } catch (ZipException e) {
             throw new RefusedException(Backups.BACKUP_INVALID, "The backup is damaged or is not a .tar.gz file", e);
         }
@@ -91,14 +94,15 @@ final class BackupReader implements Closeable {
             BackupPart part = etc ? BackupParts.ETC : partOf(path, parts);
             String name = etc ? path : path.split("/", 3)[2];
             boolean included = !next.get().directory() && BackupParts.includes(part, name);
-            if (!(included && part.kind() == BackupPart.Kind.CONTENT) && ++stateFiles > MAX_STATE_FILES) {
+            boolean bulk = part.kind() == BackupPart.Kind.SITE || included && part.kind() == BackupPart.Kind.CONTENT;
+            if (!bulk && ++stateFiles > MAX_STATE_FILES) {
                 throw invalid("The backup contains more than " + MAX_STATE_FILES + " non-content files");
             }
             if (size > part.maxSize(name)) {
                 throw invalid("%s is %d bytes long; the limit is %d".formatted(path, size, part.maxSize(name)));
             }
             if (!included) {
-                LOG.info("Not restoring {} because its module excludes it", path);
+                LOG.debug("Not restoring {} because its module excludes it", path);
                 reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
             } else if (disk.getUsableSpace() - RESERVE < size) {
                 throw new IOException("less than " + (RESERVE >> 20) + " MiB of disk space would remain");

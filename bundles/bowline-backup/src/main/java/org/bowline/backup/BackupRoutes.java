@@ -12,47 +12,78 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * The backup routes: {@code GET /api/v1/host/backup} creates a backup of this host, and {@code PUT
- * /api/v1/host/restore} restores a backup onto it.
- */
+/** Creates and restores the backups of this host and of the whole site. */
 @Component
-@RoutePaths({"/host/backup", "/host/restore"})
+@RoutePaths({"/host/backup", "/host/restore", "/site/backup", "/site/restore"})
 public final class BackupRoutes implements Routes {
+    private static final String KEY = "Bowline-Backup-Key";
+    private static final String BYTES = "application/octet-stream";
+
     private final Backups backups;
+    private final SiteBackups site;
 
     @Activate
-    public BackupRoutes(@Reference Backups backups) {
+    public BackupRoutes(@Reference Backups backups, @Reference SiteBackups site) {
         this.backups = backups;
+        this.site = site;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/host/backup", Role.ADMIN, this::backup)
-                        .describedAs("Downloads an unencrypted backup, including the host key and group secrets.")
-                        .withQuery("noContent", "If true, content is omitted from the backup.")
-                        .returns(200, "application/gzip"),
-                Route.of("PUT", "/host/restore", Role.ADMIN, this::restore)
+                Route.of(
+                                "GET",
+                                "/host/backup",
+                                Role.ADMIN,
+                                exchange -> backup(
+                                        exchange, exchange.flag("noContent") ? BackupScope.HOST : BackupScope.CONTENT))
                         .describedAs(
-                                "Restores a backup on this unlinked host and restarts the agent. A dry run needs only the first MiB.")
-                        .withBody("application/octet-stream")
-                        .withDryRun(RestorePlan.class)
-                        .returns(202, RestorePlan.class));
+                                "Downloads a backup with the host key and group secrets. It is encrypted if the group has a backup key.")
+                        .withQuery("noContent", "If true, content is omitted from the backup.")
+                        .returns(200, BYTES),
+                Route.of("GET", "/site/backup", Role.ADMIN, exchange -> backup(exchange, BackupScope.SITE))
+                        .describedAs("Downloads an encrypted backup of the group, the cluster and the volumes.")
+                        .returns(200, BYTES),
+                Route.of("GET", "/site/backup/status", Role.VIEWER, exchange -> exchange.respond(site.status()))
+                        .describedAs("Shows the backup keys and the last scheduled backup.")
+                        .returns(SiteBackups.BackupStatus.class),
+                Route.of(
+                                "POST",
+                                "/site/backup/keys",
+                                Role.ADMIN,
+                                exchange -> exchange.respond(site.createKey(exchange.actor())))
+                        .describedAs("Creates a backup key. The private key is returned only once.")
+                        .returns(BackupKey.class),
+                restore("/host/restore", false, "Restores a lost host"),
+                restore("/site/restore", true, "Restores a lost site")
+                        .withQuery("virtualIp", "The cluster's new virtual IP."));
     }
 
-    private void backup(Exchange exchange) throws IOException {
-        boolean content = !exchange.flag("noContent");
+    private void backup(Exchange exchange, BackupScope scope) throws IOException {
         exchange.setHeader("Content-Disposition", "attachment");
-        exchange.stream("application/gzip", out -> backups.write(content, out, exchange.actor()));
+        exchange.stream(BYTES, out -> site.write(scope, out, exchange.actor()));
     }
 
-    private void restore(Exchange exchange) throws IOException {
+    private Route restore(String path, boolean wholeSite, String summary) {
+        return Route.of("PUT", path, Role.ADMIN, exchange -> restore(exchange, wholeSite))
+                .describedAs(
+                        summary + " on this unlinked host, and restarts the agent. A dry run needs only the first MiB.")
+                .withHeader(KEY, "The private key, if the backup is encrypted.")
+                .withBody(BYTES)
+                .withDryRun(RestorePlan.class)
+                .returns(202, RestorePlan.class);
+    }
+
+    private void restore(Exchange exchange, boolean wholeSite) throws IOException {
+        RestoreOptions options = new RestoreOptions(
+                wholeSite,
+                exchange.header(KEY).orElse(""),
+                wholeSite ? exchange.query("virtualIp").orElse("") : "");
         if (exchange.dryRun()) { // consume the whole body, or browsers will not see the response
             exchange.respond(
-                    backups.plan(new ByteArrayInputStream(exchange.input().readNBytes(Backups.HEAD))));
+                    backups.plan(new ByteArrayInputStream(exchange.input().readNBytes(Backups.HEAD)), options));
         } else {
-            exchange.respond(202, backups.restore(exchange.input(), exchange.actor()));
+            exchange.respond(202, backups.restore(exchange.input(), options, exchange.actor()));
         }
     }
 }

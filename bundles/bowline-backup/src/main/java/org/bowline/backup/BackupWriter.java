@@ -64,7 +64,7 @@ final class BackupWriter implements Closeable {
 
     /** Adds the files in a part's directory. Most content is already compressed, so it is not compressed again. */
     void add(BackupPart part, Path directory) throws IOException {
-        if (part.kind() == BackupPart.Kind.CONTENT) {
+        if (part.kind().compareTo(BackupPart.Kind.SITE) >= 0) {
             out.stopCompressing();
         }
         String root = "data/" + part.directory() + "/";

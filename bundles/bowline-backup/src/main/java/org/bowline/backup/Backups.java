@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.BackupPart;
@@ -38,8 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Backs up this host, and restores a backup onto this machine. A backup is a {@code .tar.gz} with the host's private
- * key, its users, its settings, its audit log, its group's state, and its content. It is not encrypted. Thread-safe;
- * callers close the streams.
+ * key, its users, its settings, its audit log, its group's state, and its content. A site backup adds the cluster's
+ * state and the volumes. Thread-safe; callers close the streams.
  *
  * <p>A restore just unpacks the backup into {@code data/staged} and restarts the agent. The launcher moves the files
  * into place while no module is running.
@@ -59,18 +61,24 @@ public final class Backups {
     static final RefusalType BACKUP_INVALID = RefusalType.of(
             "backup-invalid",
             400,
-            "The file is not a complete host backup",
-            "Use an unmodified file written by host:backup.");
+            "The file is not a complete backup",
+            "Use an unmodified file written by site:backup or host:backup.");
     static final RefusalType ORIGINAL_RUNS = RefusalType.of(
             "original-runs",
             409,
-            "The backed-up host is still running",
+            "A backed-up host is still running",
             "Shut it down permanently first. To add another host, link a new one instead.");
     static final RefusalType RESTORE_FAILED = RefusalType.of(
             "restore-failed",
             409,
             "The backup cannot be restored here, and nothing was changed",
             "Fix the problem and try again.");
+
+    static final RefusalType NO_KEY = RefusalType.of(
+            "backup-key-missing",
+            409,
+            "A site backup must be encrypted",
+            "Create a key with site:backup-key, or add a public key to the setting bowline.backup.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final String RESTORE = "host.restore";
@@ -152,22 +160,34 @@ public final class Backups {
      * Writes a backup while the host keeps running. Blocks on disk and stream I/O. After a failure, the partial output
      * cannot be mistaken for a complete backup.
      *
-     * @param content whether to include the content that this host stores
+     * @param keys the public keys to encrypt it for; may be empty, except for a site backup
      */
-    public void write(boolean content, OutputStream backup, Actor actor) throws IOException {
-        audit.call(
+    void write(BackupScope scope, List<String> keys, OutputStream backup, Actor actor) throws IOException {
+        String detail = (scope == BackupScope.HOST ? "Without content" : "With content")
+                + (keys.isEmpty() ? "" : ", encrypted");
+        audit.run(
                 actor,
-                "host.backup",
+                scope == BackupScope.SITE ? "site.backup" : "host.backup",
                 "",
-                () -> write(content, backup),
-                manifest -> manifest.content() ? "With content" : "Without content");
+                detail,
+                () -> write(scope, keys, backup));
     }
 
-    private BackupManifest write(boolean content, OutputStream backup) throws IOException {
+    private void write(BackupScope scope, List<String> keys, OutputStream backup) throws IOException {
         group.backup(); // throws any refusal before anything is written
-        List<BackupPart> included = parts.toWrite(content);
-        BackupManifest manifest = manifest(content, included);
-        try (BackupWriter writer = new BackupWriter(backup)) {
+        if (scope == BackupScope.SITE) {
+            RefusedException.throwIf(group.view().cannotChange(Instant.now()));
+            if (keys.isEmpty()) {
+                throw new RefusedException(NO_KEY, "The group has no backup key");
+            }
+        }
+        List<BackupPart> included = parts.toWrite(scope);
+        BackupManifest manifest = manifest(scope, included);
+        for (BackupPart part : included) {
+            part.prepareBackup();
+        }
+        OutputStream encrypted = Age.encrypt(backup, keys);
+        try (BackupWriter writer = new BackupWriter(encrypted)) {
             writer.add(BackupManifest.FILE, Json.bytes(manifest));
             writer.addEtc(host.etc());
             for (BackupPart part : included) {
@@ -175,12 +195,28 @@ public final class Backups {
             }
             writer.finish();
         }
-        return manifest;
+        encrypted.close(); // not after a failure, so that age rejects the partial file
     }
 
-    private BackupManifest manifest(boolean content, List<BackupPart> included) {
+    private BackupManifest manifest(BackupScope scope, List<BackupPart> included) {
         GroupView view = group.view();
         HostFacts facts = host.facts();
+        Optional<Cluster> cluster =
+                group.slice(Cluster.SLICE, Cluster.class).get(Cluster.KEY).map(Entry::value);
+        BackupManifest.Site site = new BackupManifest.Site(
+                included.stream()
+                        .filter(part -> part.kind() == BackupPart.Kind.SITE)
+                        .map(BackupPart::directory)
+                        .toList(),
+                view.members().stream()
+                        .filter(one -> !one.id().equals(view.self()))
+                        .sorted(Comparator.comparing(one -> !view.voters().contains(one.id())))
+                        .map(one -> new BackupManifest.Peer(
+                                one.id(),
+                                one.facts().name(),
+                                one.facts().endpoints().stream().limit(4).toList()))
+                        .toList(),
+                cluster.map(one -> one.parameters().get(SiteRestore.VIRTUAL_IP)).orElse(""));
         return new BackupManifest(
                 BackupManifest.FORMAT,
                 view.self(),
@@ -190,12 +226,10 @@ public final class Backups {
                 facts.endpoints(),
                 view.members().size() - 1,
                 view.voters().equals(Set.of(view.self())),
-                group.slice(Cluster.SLICE, Cluster.class)
-                        .get(Cluster.KEY)
-                        .flatMap(cluster -> cluster.value().node(view.self()))
-                        .isPresent(),
-                content,
-                included.stream().map(BackupPart::directory).toList());
+                cluster.flatMap(one -> one.node(view.self())).isPresent(),
+                scope != BackupScope.HOST,
+                included.stream().map(BackupPart::directory).toList(),
+                scope == BackupScope.SITE ? site : null);
     }
 
     /**
@@ -204,10 +238,10 @@ public final class Backups {
      * @param backup at least the first {@link #HEAD} bytes of the backup
      * @throws RefusedException {@code BACKUP_INVALID}
      */
-    public RestorePlan plan(InputStream backup) throws IOException {
-        try (BackupReader reader = new BackupReader(backup)) {
+    public RestorePlan plan(InputStream backup, RestoreOptions options) throws IOException {
+        try (BackupReader reader = new BackupReader(backup, options.key())) {
             BackupManifest manifest = reader.manifest();
-            return planner.plan(manifest, parts.toRestore(manifest));
+            return planner.plan(manifest, parts.toRestore(manifest, options.site()), options);
         }
     }
 
@@ -217,8 +251,9 @@ public final class Backups {
      *
      * @throws RefusedException {@code BACKUP_INVALID}, {@code RESTORE_FAILED}, or the plan's refusal
      */
-    public RestorePlan restore(InputStream backup, Actor actor) throws IOException {
-        RestorePlan plan = audit.call(actor, RESTORE, "", () -> unpackExclusively(backup, actor), Backups::detail);
+    public RestorePlan restore(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
+        RestorePlan plan =
+                audit.call(actor, RESTORE, "", () -> unpackExclusively(backup, options, actor), Backups::detail);
         LOG.info("Restarting the agent as {}, from the backup made at {}", plan.name(), plan.time());
         restart.orElseThrow().run();
         return plan;
@@ -228,7 +263,7 @@ public final class Backups {
         return "From the backup of %s made at %s".formatted(plan.name(), plan.time());
     }
 
-    private RestorePlan unpackExclusively(InputStream backup, Actor actor) throws IOException {
+    private RestorePlan unpackExclusively(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
         if (!restoring.tryLock()) {
             throw new RefusedException(RESTORE_FAILED, "Another backup is being restored");
         }
@@ -236,15 +271,15 @@ public final class Backups {
             if (isReady()) {
                 throw new RefusedException(RESTORE_FAILED, "Another restore is waiting for the agent to restart");
             }
-            return unpackOrDelete(backup, actor);
+            return unpackOrDelete(backup, options, actor);
         } finally {
             restoring.unlock();
         }
     }
 
-    private RestorePlan unpackOrDelete(InputStream backup, Actor actor) throws IOException {
+    private RestorePlan unpackOrDelete(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
         try {
-            return unpack(backup, actor);
+            return unpack(backup, options, actor);
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
@@ -257,11 +292,11 @@ public final class Backups {
         }
     }
 
-    private RestorePlan unpack(InputStream backup, Actor actor) throws IOException {
-        try (BackupReader reader = new BackupReader(backup)) {
+    private RestorePlan unpack(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
+        try (BackupReader reader = new BackupReader(backup, options.key())) {
             BackupManifest manifest = reader.manifest();
-            List<BackupPart> included = parts.toRestore(manifest);
-            RestorePlan plan = planner.plan(manifest, included);
+            List<BackupPart> included = parts.toRestore(manifest, options.site());
+            RestorePlan plan = planner.plan(manifest, included, options);
             RefusedException.throwIf(plan.refused());
             AtomicFiles.deleteTree(folder);
             Path files = folder.resolve("files");
@@ -273,8 +308,21 @@ public final class Backups {
                     Stream.concat(included.stream(), parts.registered().stream())
                             .distinct()
                             .toList());
+            BackupManifest.Site site = manifest.site();
+            if (options.site() && site != null) {
+                Path intent = files.resolve("data").resolve(SiteRestore.FILE);
+                Files.createDirectories(intent.getParent());
+                new StateFile(intent)
+                        .write(Json.bytes(new SiteRestore.Intent(
+                                actor,
+                                site.virtualIp(),
+                                options.virtualIp().isEmpty() ? site.virtualIp() : options.virtualIp(),
+                                site.parts(),
+                                null)));
+            }
             stage(files, included);
-            RefusedException.throwIf(planner.refusal(manifest, included)); // check again: unpacking can take an hour
+            RefusedException.throwIf(
+                    planner.refusal(manifest, included, options)); // check again: unpacking can take an hour
             included.forEach(parts::remember);
             AtomicFiles.force(host.data());
             AtomicFiles.replace(folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(plan))));

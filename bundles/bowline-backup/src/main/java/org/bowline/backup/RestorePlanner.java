@@ -1,24 +1,34 @@
 package org.bowline.backup;
 
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
+import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.peers.Peers;
 import org.bowline.base.file.MountPoints;
+import org.bowline.base.thread.ThreadPools;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,13 +60,26 @@ final class RestorePlanner {
      * Plans the restore. If there is no other reason to refuse, this method blocks while it checks that the backed-up
      * host is unreachable.
      */
-    RestorePlan plan(BackupManifest backup, List<BackupPart> parts) throws IOException {
+    RestorePlan plan(BackupManifest backup, List<BackupPart> parts, RestoreOptions options) throws IOException {
+        if (options.site() && backup.site() == null) {
+            throw new RefusedException(
+                    Backups.RESTORE_FAILED, "This is the backup of a single host. Restore it with host:restore");
+        }
+        if (!options.virtualIp().isEmpty() && !isOnLocalSubnet(options.virtualIp())) {
+            throw new RefusedException(
+                    Refusal.REQUEST_INVALID,
+                    "The virtual IP must be an unused IPv4 address in a subnet of this machine");
+        }
         return new RestorePlan(
-                backup.host(), backup.name(), backup.time(), effects(backup, parts), refusal(backup, parts));
+                backup.host(),
+                backup.name(),
+                backup.time(),
+                effects(backup, parts, options),
+                refusal(backup, parts, options));
     }
 
     /** Returns why the backup cannot be restored, or empty if it can. Blocks while probing the backed-up host. */
-    Optional<Reason> refusal(BackupManifest backup, List<BackupPart> parts) throws IOException {
+    Optional<Reason> refusal(BackupManifest backup, List<BackupPart> parts, RestoreOptions options) throws IOException {
         GroupView view = group.view();
         if (!canRestart) {
             return reason(
@@ -87,16 +110,70 @@ final class RestorePlanner {
                 return reason(Backups.RESTORE_FAILED, "A restore would empty " + mount.get() + ". Unmount it first");
             }
         }
-        return backup.host().equals(view.self()) ? Optional.empty() : findOriginal(backup);
+        List<BackupManifest.Peer> originals =
+                new ArrayList<>(List.of(new BackupManifest.Peer(backup.host(), backup.name(), backup.endpoints())));
+        BackupManifest.Site site = backup.site();
+        if (!options.site() || site == null) {
+            return findAny(originals);
+        }
+        originals.addAll(site.hosts());
+        return siteRefusal(site, parts, options).or(() -> findAny(originals));
     }
 
-    /** Probes the backed-up host. A channel opens only if the peer holds that host's key. */
-    private Optional<Reason> findOriginal(BackupManifest backup) {
+    private static Optional<Reason> siteRefusal(
+            BackupManifest.Site site, List<BackupPart> parts, RestoreOptions options) throws IOException {
+        if (options.virtualIp().isEmpty() && !site.virtualIp().isEmpty() && !isOnLocalSubnet(site.virtualIp())) {
+            return reason(
+                    Backups.RESTORE_FAILED,
+                    "The cluster's virtual IP " + site.virtualIp()
+                            + " is not in a subnet of this machine. Specify a new one (--virtual-ip)");
+        }
+        return parts.stream()
+                .filter(part ->
+                        part instanceof BackupParts.Absent && site.parts().contains(part.directory()))
+                .findFirst()
+                .flatMap(part -> reason(
+                        Backups.RESTORE_FAILED,
+                        "The module that restores " + part.directory()
+                                + " is not running here. Wait for the module, or install it"));
+    }
+
+    private static boolean isOnLocalSubnet(String address) throws IOException {
+        Optional<InetAddress> ip = IpLiteral.parse(address).filter(Inet4Address.class::isInstance);
+        return ip.isPresent()
+                && NetworkInterface.networkInterfaces()
+                        .flatMap(one -> one.getInterfaceAddresses().stream())
+                        .filter(own -> own.getAddress() instanceof Inet4Address
+                                && !own.getAddress().equals(ip.get()))
+                        .anyMatch(own -> Integer.numberOfLeadingZeros(ByteBuffer.wrap(
+                                                        own.getAddress().getAddress())
+                                                .getInt()
+                                        ^ ByteBuffer.wrap(ip.get().getAddress()).getInt())
+                                >= own.getNetworkPrefixLength());
+    }
+
+    private Optional<Reason> findAny(List<BackupManifest.Peer> hosts) {
+        ExecutorService pool = ThreadPools.queued("bowline-restore-probe", hosts.size());
+        try {
+            return hosts.stream()
+                    .filter(one -> !one.id().equals(group.view().self()))
+                    .map(one -> CompletableFuture.supplyAsync(() -> findOriginal(one), pool))
+                    .toList()
+                    .stream()
+                    .flatMap(probe -> probe.join().stream())
+                    .findFirst();
+        } finally {
+            pool.shutdown();
+        }
+    }
+
+    /** Probes a backed-up host. A channel opens only if the peer holds that host's key. */
+    private Optional<Reason> findOriginal(BackupManifest.Peer backup) {
         for (Endpoint endpoint : backup.endpoints()) {
             Duration share = TOTAL_TIMEOUT.dividedBy(backup.endpoints().size());
             Duration timeout = share.compareTo(CONNECT_TIMEOUT) < 0 ? share : CONNECT_TIMEOUT;
             try {
-                peers.open(endpoint, backup.host(), PAIRING, timeout).close();
+                peers.open(endpoint, backup.id(), PAIRING, timeout).close();
                 return reason(Backups.ORIGINAL_RUNS, backup.name() + " is reachable at " + endpoint.ip());
             } catch (IOException e) {
                 LOG.debug("{} is unreachable at {}", backup.name(), endpoint, e);
@@ -109,14 +186,14 @@ final class RestorePlanner {
         return Optional.of(new Reason(refusal, detail));
     }
 
-    private List<String> effects(BackupManifest backup, List<BackupPart> parts) {
+    private List<String> effects(BackupManifest backup, List<BackupPart> parts, RestoreOptions options) {
         List<String> effects = new ArrayList<>();
         effects.add("The agent restarts with the key, users, settings and audit log of " + backup.name()
                 + ". This machine's own key, users, settings and audit log are deleted.");
         effects.add("Passwords, API tokens and publisher keys that were valid at backup time become valid again.");
         effects.add("This machine keeps its content and shares it when it is a leader. It also keeps its bowline.yaml;"
                 + " the one from the backup is saved as bowline.yaml.restored.");
-        effects.add(inGroup(backup));
+        effects.addAll(options.site() ? siteEffects(backup, options) : List.of(inGroup(backup)));
         parts.stream()
                 .filter(BackupParts.Absent.class::isInstance)
                 .forEach(part -> effects.add(
@@ -125,14 +202,29 @@ final class RestorePlanner {
         if (!backup.content()) {
             effects.add("The backup includes no content. Content will be fetched from other hosts if available.");
         }
-        if (backup.role()) {
-            effects.add("The backup does not include the cluster's workload data.");
+        if (backup.role() && !options.site()) {
+            effects.add(
+                    backup.site() == null
+                            ? "The backup does not include the cluster's workload data."
+                            : "The cluster and the volumes in this backup are not restored. If all hosts are lost, restore the whole site instead.");
         }
         if (!backup.version().equals(host.facts().version())) {
             effects.add("The backup was made by Bowline %s; this machine runs %s."
                     .formatted(backup.version(), host.facts().version()));
         }
         return effects;
+    }
+
+    private static List<String> siteEffects(BackupManifest backup, RestoreOptions options) {
+        String virtualIp = options.virtualIp().isEmpty()
+                ? Objects.requireNonNull(backup.site()).virtualIp()
+                : options.virtualIp();
+        return List.of(
+                "This host becomes the only leader, and all other hosts (%d) are removed from the group. Never start them again."
+                        .formatted(backup.others()),
+                "A Kubernetes cluster returns on this host with its applications and volumes%s. All changes since the backup are lost."
+                        .formatted(virtualIp.isEmpty() ? "" : ", at the virtual IP " + virtualIp),
+                "Afterwards, link new hosts and add them to the cluster.");
     }
 
     private static String inGroup(BackupManifest backup) {

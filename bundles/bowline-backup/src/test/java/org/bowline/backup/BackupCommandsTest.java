@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bowline.backup.shell.HostBackupCommand;
-import org.bowline.backup.shell.HostRestoreCommand;
+import java.util.Map;
+import org.bowline.backup.shell.BackupCommands;
 import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.MemorySettings;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,9 @@ class BackupCommandsTest {
     @AutoClose
     private Machine machine;
 
+    @AutoClose
+    private SiteBackups site;
+
     private CommandRunner shell;
     private String file;
 
@@ -29,7 +33,18 @@ class BackupCommandsTest {
     void backUp() throws Exception {
         machine = new Machine("edge-9", base, new LoopbackNetwork(), new MemoryGroup.World());
         machine.write("data/identity/host.key", "key");
-        shell = new CommandRunner(List.of(HostBackupCommand.class, HostRestoreCommand.class), machine.backups);
+        MemorySettings settings = new MemorySettings();
+        settings.put(
+                BackupSettings.PID,
+                Map.of("publicKeys", List.of(), "intervalHours", List.of("24"), "keep", List.of("7")));
+        site = new SiteBackups(machine.backups, settings, machine.group, machine.host);
+        shell = new CommandRunner(
+                List.of(
+                        BackupCommands.BackUpHost.class,
+                        BackupCommands.RestoreHost.class,
+                        BackupCommands.CreateKey.class),
+                machine.backups,
+                site);
         file = base.resolve("backup").toString();
         assertThat(shell.run("host:backup", "-o", file).code()).isZero();
     }
@@ -41,6 +56,20 @@ class BackupCommandsTest {
         assertThat(shell.run("host:backup", "--no-content", "-o", file).error()).contains("exists");
 
         assertThat(Path.of(file)).hasBinaryContent(first);
+    }
+
+    @Test
+    void onceThereIsAKeyAHostBackupNeedsIt() throws Exception {
+        Path key = Files.writeString(
+                base.resolve("key"), shell.run("site:backup-key").out());
+        shell.run("host:backup", "-o", file + ".age");
+
+        assertThat(shell.run("host:restore", file + ".age", "-y").error()).contains("--key");
+        assertThat(machine.restarts).hasValue(0);
+        assertThat(shell.run("host:restore", file + ".age", "--key", key.toString(), "-y")
+                        .code())
+                .isZero();
+        assertThat(machine.restarts).hasValue(1);
     }
 
     @Test

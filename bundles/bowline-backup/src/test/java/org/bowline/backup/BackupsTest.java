@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupsTest {
+    private static final RestoreOptions PLAIN = new RestoreOptions(false, "", "");
     private static final Actor ADMIN = new Actor("admin", "rest");
     private static final String KEY = "data/identity/host.key";
     private static final String CHUNK = "data/store/chunks/e3/" + Sha256.hex(new byte[0]);
@@ -76,7 +77,7 @@ class BackupsTest {
 
     private byte[] backup(boolean content) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        old.backups.write(content, out, ADMIN);
+        old.backups.write(content ? BackupScope.CONTENT : BackupScope.HOST, List.of(), out, ADMIN);
         return out.toByteArray();
     }
 
@@ -90,7 +91,7 @@ class BackupsTest {
     }
 
     private void assertRefused(byte[] backup, RefusalType reason) {
-        assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN))
+        assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(reason));
         assertThat(fresh.base.resolve("data/staged")).doesNotExist();
@@ -102,7 +103,7 @@ class BackupsTest {
         byte[] backup = backup(true);
         old.close();
 
-        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN);
+        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
 
         assertThat(plan.host()).isEqualTo(old.identity.id());
         assertThat(unpacked())
@@ -123,7 +124,7 @@ class BackupsTest {
         byte[] backup = backup(false);
         old.close();
 
-        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN);
+        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
 
         assertThat(plan.effects()).anyMatch(effect -> effect.contains("no content"));
         assertThat(unpacked()).noneMatch(path -> path.contains("store/"));
@@ -175,7 +176,7 @@ class BackupsTest {
         byte[] backup = backup(false);
         old.close();
 
-        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN);
+        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
 
         assertThat(plan.effects()).anyMatch(effect -> effect.contains("data/hello"));
         assertThat(unpacked()).contains("data/hello/greetings");
@@ -225,12 +226,12 @@ class BackupsTest {
         byte[] backup = backup(true);
         old.close();
 
-        RestorePlan done = fresh.backups.restore(new ByteArrayInputStream(backup), ADMIN);
+        RestorePlan done = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
 
         assertThat(unpacked()).doesNotContain(CHUNK);
         assertThat(done.effects())
                 .hasSize(fresh.backups
-                                .plan(new ByteArrayInputStream(backup))
+                                .plan(new ByteArrayInputStream(backup), PLAIN)
                                 .effects()
                                 .size()
                         + 1);
@@ -275,7 +276,7 @@ class BackupsTest {
                         writer.add(BackupManifest.FILE, json);
                         writer.finish();
                     }
-                    try (BackupReader reader = new BackupReader(new ByteArrayInputStream(backup.toByteArray()))) {
+                    try (BackupReader reader = new BackupReader(new ByteArrayInputStream(backup.toByteArray()), "")) {
                         return reader.manifest();
                     }
                 },
@@ -294,7 +295,7 @@ class BackupsTest {
                 "etc/bowline.yaml/x")) {
             assertRefused(with(path), Backups.BACKUP_INVALID);
         }
-        fresh.backups.restore(new ByteArrayInputStream(with("data/identity/members.json/x")), ADMIN);
+        fresh.backups.restore(new ByteArrayInputStream(with("data/identity/members.json/x")), PLAIN, ADMIN);
         assertThat(unpacked()).containsExactly(KEY);
     }
 
@@ -310,7 +311,8 @@ class BackupsTest {
                 true,
                 false,
                 false,
-                List.of("identity", "ui"));
+                List.of("identity", "ui"),
+                null);
     }
 
     private byte[] with(String path) throws Exception {

@@ -54,12 +54,14 @@ final class Machine implements Closeable {
     final AtomicInteger restarts = new AtomicInteger();
     final LoopbackPeers peers;
     final Callable<Backups> module;
+    final TestHost host;
+    final MemoryGroup group;
     Backups backups;
 
     Machine(String name, Path folder, LoopbackNetwork network, MemoryGroup.World world) throws Exception {
         base = folder.resolve(name);
         Endpoint at = network.reserve();
-        TestHost host = TestHost.linkable(name, Files.createDirectories(base.resolve("data")), at);
+        host = TestHost.linkable(name, Files.createDirectories(base.resolve("data")), at);
         MemoryTrust trust = new MemoryTrust(identity.trusted(at));
         peers = new LoopbackPeers(network.join(at, identity, trust), trust);
         peers.host(new ProtocolHandler() {
@@ -73,7 +75,7 @@ final class Machine implements Closeable {
                 channel.input().read();
             }
         });
-        MemoryGroup group = new MemoryGroup(world, new Member(identity.id(), identity.key(), host.facts(), 0));
+        group = new MemoryGroup(world, new Member(identity.id(), identity.key(), host.facts(), 0));
         module = () -> new Backups(host, group, peers, audit, Optional.of(restarts::incrementAndGet));
         start(IDENTITY, new Part("ui", Kind.HOST), STORE);
     }

@@ -209,15 +209,22 @@ class AccessIT {
     void aBackupIsDownloadedAndRestored() throws IOException {
         ui.go("/host").signInAgain(PASSWORD);
         ui.press("Back up");
-        Path backup = Files.copy(ui.download("Download"), system.resolve("alpha.backup.tar.gz"));
-        ui.checkAndDismiss("backup", "Back up alpha", "private key");
+        ui.see("Back up alpha", "not encrypted");
+        ui.press("Create key");
+        String key = ui.find("dialog code").textContent();
+        ui.seeNo("not encrypted");
+        ui.pick("Contents", "The whole site, with the cluster and its volumes");
+        Path backup = Files.copy(ui.download("Download"), system.resolve("site.backup.tar.gz.age"));
+        ui.checkAndDismiss("backup", "Back up the site", "Store this key");
         alpha.rest().post("/users", Map.of("name", "later", "role", "viewer", "password", PASSWORD));
         long pid = alpha.pid();
 
         ui.upload(PEM.resolve("edge.crt"));
-        ui.checkAndDismiss("restore-refused", "not a complete host backup");
+        ui.checkAndDismiss("restore-refused", "not a complete backup");
         ui.upload(backup);
-        ui.see("Restore alpha on this host?", "standalone");
+        ui.see("Restore the site on this host?", "cannot be decrypted");
+        ui.type("Private key", key);
+        ui.see("becomes the only leader");
         ui.look("restore");
         ui.press("Confirm");
 
@@ -228,5 +235,9 @@ class AccessIT {
         assertThat(signIn("later", PASSWORD).status()).isEqualTo(401);
         ui.go("/hosts").signInAgain(PASSWORD);
         ui.see("This host is not linked to any other host");
+        Site.await(
+                "the site restore has ended",
+                Site.TIMEOUT,
+                () -> Files.notExists(alpha.base().resolve("data/backup/site-restore.json")));
     }
 }

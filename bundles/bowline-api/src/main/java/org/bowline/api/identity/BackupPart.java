@@ -40,6 +40,15 @@ public interface BackupPart {
         HOST,
         /** State of the group, which must not be older than the host's state. A restore replaces the directory. */
         GROUP,
+
+        /**
+         * State of the cluster and its applications. Only a site backup includes it, and only a site restore unpacks
+         * it. The module completes the restore from these files once this host is the group's only voter, and then
+         * deletes them.
+         *
+         * @since 1.7
+         */
+        SITE,
         /** Bulk data, which is stored uncompressed and can be excluded. A restore adds it to the directory. */
         CONTENT
     }
@@ -69,6 +78,14 @@ public interface BackupPart {
     default boolean isNamedByDigest(String path) {
         return false;
     }
+
+    /**
+     * Called before the first byte of a backup is written, so that a refusal still reaches the user. May block on other
+     * hosts.
+     *
+     * @since 1.7
+     */
+    default void prepareBackup() throws IOException {}
 
     /** Adds this part to a backup. By default, it adds all files that {@link #includes} accepts. */
     default void write(Path directory, Archive archive) throws IOException {

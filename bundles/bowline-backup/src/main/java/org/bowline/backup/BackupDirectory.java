@@ -1,0 +1,60 @@
+package org.bowline.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.hash.Sha256;
+import org.bowline.base.process.FileTree;
+
+/**
+ * The scheduled backups of one group. Their names contain a serial number, so retention does not depend on the clock.
+ */
+record BackupDirectory(Path path, String group) {
+    /** If the disk is not mounted, backups would fill the host's own disk, and be lost with it. */
+    void requireOtherDisk(Path data) throws IOException {
+        if (!Files.isDirectory(path)
+                || List.of(device(data), device(path.getRoot())).contains(device(path))) {
+            throw new IOException(path + " is not a directory on a separately mounted disk");
+        }
+    }
+
+    private static Object device(Path file) throws IOException {
+        return Files.getAttribute(file, "unix:dev");
+    }
+
+    /** Writes a backup, and returns its name. The oldest ones are deleted only once it is on disk. */
+    String add(int keep, AtomicFiles.Content content) throws IOException {
+        String prefix =
+                "site-" + Sha256.hex(group.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
+        List<String> old = FileTree.children(path).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.matches(prefix + "\\d{6}-[\\d-]{10}\\.tar\\.gz\\.age"))
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        int serial = old.isEmpty() ? 1 : Integer.parseInt(old.get(0).split("-")[2]) + 1;
+        String name = "%s%06d-%s.tar.gz.age".formatted(prefix, serial, LocalDate.now(ZoneOffset.UTC));
+        Path partial = path.resolve(prefix + "partial");
+        try {
+            Files.deleteIfExists(partial);
+            try (OutputStream out = Files.newOutputStream(partial, StandardOpenOption.CREATE_NEW)) {
+                content.writeTo(out);
+            }
+            AtomicFiles.force(partial);
+            AtomicFiles.move(partial, path.resolve(name));
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+        for (String expired : old.stream().skip(keep - 1L).toList()) {
+            Files.delete(path.resolve(expired));
+        }
+        return name;
+    }
+}

@@ -1,0 +1,256 @@
+package org.bowline.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Entry;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.Slice;
+import org.bowline.api.identity.Host;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.settings.Setting;
+import org.bowline.api.settings.Settings;
+import org.bowline.base.thread.Backoff;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.spi.metrics.MetricSource;
+import org.bowline.spi.metrics.Metrics;
+import org.bowline.spi.monitoring.SiteCheck;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Encrypts backups with the group's keys, and writes site backups on a schedule. The result of the last one is in the
+ * group's state, so the other nodes warn if the host with the disk is down.
+ *
+ * <p>Thread-safe. Owns the thread {@code bowline-backup}.
+ */
+@Component(
+        immediate = true,
+        service = {SiteBackups.class, SiteCheck.class, MetricSource.class})
+public final class SiteBackups implements SiteCheck, MetricSource {
+    private static final Logger LOG = LoggerFactory.getLogger(SiteBackups.class);
+    private static final RefusalType INCOMPLETE = RefusalType.of(
+            "backup-incomplete",
+            409,
+            "The backup would be incomplete",
+            "Wait until this host is Synced, or use another control-plane node.");
+    private static final String KEY = "last";
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /**
+     * The state of the site's backups.
+     *
+     * @param destination {@code HOST:DIRECTORY}; empty if there is no schedule
+     * @param time when the last scheduled backup to that destination began
+     * @param file the name of that backup
+     * @param problem what is wrong with the schedule; empty if nothing is
+     */
+    public record BackupStatus(
+            List<String> publicKeys, String destination, Optional<Instant> time, String file, String problem) {}
+
+    private record Last(String destination, @Nullable Instant time, String file, String failure) {}
+
+    private final Backups backups;
+    private final Settings settings;
+    private final Group group;
+    private final Host host;
+    private final Slice<Last> slice;
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-backup", this::round);
+    private final Subscription watch;
+    private volatile boolean closed;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable Pairing pairing;
+
+    // Confined to the loop's thread.
+    private final Backoff retry = new Backoff(System::nanoTime, INTERVAL, Duration.ofHours(1));
+    private BackupSettings.@Nullable Values tried;
+
+    @Activate
+    public SiteBackups(
+            @Reference Backups backups, @Reference Settings settings, @Reference Group group, @Reference Host host) {
+        this.backups = backups;
+        this.settings = settings;
+        this.group = group;
+        this.host = host;
+        slice = group.slice("site-backup", Last.class);
+        watch = settings.watch(loop::wake);
+        retry.recordFailure(); // lets the other modules and the cluster start first
+        loop.start();
+    }
+
+    @Deactivate
+    void close() {
+        closed = true;
+        watch.close();
+        loop.close();
+    }
+
+    /** Generates a key pair, and adds its public key to the settings. Blocks on the group's commit. */
+    public BackupKey createKey(Actor actor) throws IOException {
+        BackupKey key = Age.generate();
+        long revision = settings.all().stream()
+                .filter(one -> one.pid().equals(BackupSettings.PID))
+                .mapToLong(Setting::revision)
+                .findFirst()
+                .orElse(0);
+        settings.change(
+                BackupSettings.PID,
+                Map.of(
+                        BackupSettings.KEYS,
+                        Stream.concat(status().publicKeys().stream(), Stream.of(key.publicKey()))
+                                .toList()),
+                revision,
+                actor);
+        return key;
+    }
+
+    /** See {@link Backups#write}. */
+    public void write(BackupScope scope, OutputStream out, Actor actor) throws IOException {
+        Pairing hosts = pairing;
+        if (scope == BackupScope.SITE
+                && (hosts == null
+                        || hosts.hosts().stream()
+                                .noneMatch(row -> row.id().equals(group.view().self())
+                                        && row.content().state().equals("synced")))) {
+            throw new RefusedException(INCOMPLETE, "This host does not have all of the group's content");
+        }
+        backups.write(scope, status().publicKeys(), out, actor);
+    }
+
+    private Last last(BackupSettings.Values values) {
+        String destination = values.directory().isEmpty() ? "" : values.host() + ":" + values.directory();
+        return slice.get(KEY)
+                .map(Entry::value)
+                .filter(last -> last.destination().equals(destination))
+                .orElse(new Last(destination, null, "", ""));
+    }
+
+    private static boolean isOlder(Last last, Duration age) {
+        return last.time() == null
+                || Duration.between(last.time(), Instant.now()).abs().compareTo(age) > 0;
+    }
+
+    /** Does not block. */
+    public BackupStatus status() throws RefusedException {
+        BackupSettings.Values values = BackupSettings.Values.read(settings);
+        Last last = last(values);
+        String problem = "";
+        if (!last.failure().isEmpty()) {
+            problem = "The site backup to %s failed. %s".formatted(last.destination(), last.failure());
+        } else if (!last.destination().isEmpty()
+                && isOlder(last, values.interval().multipliedBy(3).dividedBy(2))) {
+            problem = "No site backup has been written to " + last.destination()
+                    + (last.time() == null ? " yet" : " since " + last.time());
+        }
+        return new BackupStatus(
+                values.keys(), last.destination(), Optional.ofNullable(last.time()), last.file(), problem);
+    }
+
+    private Optional<BackupStatus> scheduled() {
+        try {
+            return Optional.of(status()).filter(status -> !status.destination().isEmpty());
+        } catch (RefusedException e) {
+            return Optional.empty(); // this module's form is not registered yet
+        }
+    }
+
+    @Override
+    public List<Problem> problems() {
+        return scheduled().map(BackupStatus::problem).filter(problem -> !problem.isEmpty()).stream()
+                .map(problem -> new Problem(
+                        "site-backup",
+                        problem,
+                        "Check that the host is a running control-plane node, and that the disk is mounted and has space.",
+                        "/host",
+                        false,
+                        true))
+                .toList();
+    }
+
+    @Override
+    public void collect(Metrics metrics) {
+        scheduled()
+                .ifPresent(status -> metrics.gauge(
+                        "bowline_site_backup_timestamp_seconds",
+                        "When the last scheduled site backup began, or 0.",
+                        status.time().orElse(Instant.EPOCH).getEpochSecond()));
+    }
+
+    private Duration round() {
+        try {
+            BackupSettings.Values values = BackupSettings.Values.read(settings);
+            if (tried != null && !values.equals(tried)) {
+                retry.reset();
+            }
+            tried = values;
+            if (!values.directory().isEmpty()
+                    && values.host().equals(host.facts().name())
+                    && retry.isDue()
+                    && isOlder(last(values), values.interval())) {
+                RefusedException.throwIf(group.view().cannotChange(Instant.now()));
+                retry.recordFailure();
+                group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, writeScheduled(values))));
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot run the backup schedule now", e);
+        }
+        return INTERVAL;
+    }
+
+    private Last writeScheduled(BackupSettings.Values values) {
+        Last last = last(values);
+        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        try {
+            BackupDirectory directory = new BackupDirectory(
+                    Path.of(values.directory()), group.view().id());
+            directory.requireOtherDisk(host.data());
+            String file = directory.add(
+                    values.keep(),
+                    out -> write(
+                            BackupScope.SITE,
+                            new BufferedOutputStream(out) {
+                                @Override
+                                public synchronized void write(byte[] bytes, int offset, int length)
+                                        throws IOException {
+                                    if (closed) {
+                                        throw new InterruptedIOException("The backup module has stopped");
+                                    }
+                                    super.write(bytes, offset, length);
+                                }
+                            },
+                            Actor.SYSTEM));
+            retry.reset();
+            LOG.info("Wrote the site backup {} to {}", file, values.directory());
+            return new Last(last.destination(), start, file, "");
+        } catch (IOException e) {
+            String reason = e instanceof RefusedException refused
+                    ? refused.detail()
+                    : e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
+            LOG.warn("Cannot write the site backup to {}; will retry: {}", values.directory(), reason);
+            return new Last(last.destination(), last.time(), last.file(), reason);
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package org.bowline.backup.shell;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.FileCompleter;
+import org.bowline.backup.BackupKey;
+import org.bowline.backup.BackupScope;
+import org.bowline.backup.Backups;
+import org.bowline.backup.RestoreOptions;
+import org.bowline.backup.RestorePlan;
+import org.bowline.backup.SiteBackups;
+import org.bowline.backup.SiteRestore;
+import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ConfirmedCommand;
+import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.UsageException;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that back up and restore a host or a site. */
+public final class BackupCommands {
+    private BackupCommands() {}
+
+    /** A command that writes a backup. */
+    public abstract static class BackupCommand extends BowlineCommand {
+        @Option(
+                name = "-o",
+                aliases = "--output",
+                description = "The file to create on the agent's machine. Default: standard output.")
+        @Completion(FileCompleter.class)
+        @Nullable
+        String output;
+
+        final int backUp(CommandOutput out, BackupScope scope) throws Exception {
+            SiteBackups backups = service(SiteBackups.class);
+            write(out, output, bytes -> backups.write(scope, bytes, out.actor()));
+            return OK;
+        }
+    }
+
+    /** {@code host:backup} */
+    @Service
+    @RequiresRole(Role.ADMIN)
+    @Command(
+            scope = "host",
+            name = "backup",
+            description = "Writes a backup of this host and its group's state. It contains the host's private key.")
+    public static final class BackUpHost extends BackupCommand {
+        @Option(
+                name = "--no-content",
+                description = "Omits the content; the restored host will fetch it from other hosts.")
+        boolean noContent;
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return backUp(out, noContent ? BackupScope.HOST : BackupScope.CONTENT);
+        }
+    }
+
+    /** {@code site:backup} */
+    @Service
+    @RequiresRole(Role.ADMIN)
+    @Command(
+            scope = "site",
+            name = "backup",
+            description = "Writes an encrypted backup of the group, the cluster and the volumes.")
+    public static final class BackUpSite extends BackupCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return backUp(out, BackupScope.SITE);
+        }
+    }
+
+    /** {@code site:backup-key} */
+    @Service
+    @RequiresRole(Role.ADMIN)
+    @Command(
+            scope = "site",
+            name = "backup-key",
+            description = "Creates a key for backups, and prints the private key once.")
+    public static final class CreateKey extends BowlineCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            BackupKey key = service(SiteBackups.class).createKey(out.actor());
+            out.line("# public key: %s", key.publicKey());
+            out.line(key.privateKey());
+            out.warn(
+                    "Store this key outside the site. Bowline does not keep it, and you cannot restore a backup without it.");
+            return OK;
+        }
+    }
+
+    /** {@code site:backup-status} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(
+            scope = "site",
+            name = "backup-status",
+            description = "Shows the last scheduled backup, and the progress of a site restore.")
+    public static final class ShowStatus extends BowlineCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            SiteBackups.BackupStatus status = service(SiteBackups.class).status();
+            out.line("Public keys: %s", CommandOutput.text(status.publicKeys()));
+            out.line("Schedule:    %s", status.destination().isEmpty() ? "none" : status.destination());
+            status.time().ifPresent(time -> out.line("Last backup: %s (%s)", status.file(), time));
+            List<SiteCheck.Problem> problems = Stream.of(
+                            service(SiteBackups.class).problems(),
+                            service(SiteRestore.class).problems())
+                    .flatMap(List::stream)
+                    .toList();
+            problems.forEach(one -> out.warn(CommandOutput.sentence(one.reason(), one.fix())));
+            return problems.isEmpty() ? OK : PARTIAL_FAILURE;
+        }
+    }
+
+    /** A command that restores a backup onto this machine. */
+    public abstract static class RestoreCommand extends ConfirmedCommand {
+        private static final int MAX_KEY_FILE = 8192; // bytes
+
+        @Option(
+                name = "--key",
+                description = "The file with the private key, on the agent's machine. Use - to be asked for the key.")
+        @Completion(FileCompleter.class)
+        String key = "";
+
+        @Argument(name = "file", description = "The backup. Use @FILE if the agent cannot read it.", multiValued = true)
+        @Completion(FileCompleter.class)
+        List<String> words;
+
+        private String readKey(CommandOutput out, boolean site) throws IOException, UsageException {
+            if (key.equals("-") || key.isEmpty() && site && out.isInteractive()) {
+                return out.promptSecret("Private key: ");
+            }
+            if (key.isEmpty()) {
+                return "";
+            }
+            if (key.startsWith("AGE-") || !Files.isReadable(file(key))) {
+                throw new UsageException(
+                        "--key must name a file that the agent can read. To type the key instead, use --key -.");
+            }
+            try (InputStream in = Files.newInputStream(file(key))) {
+                return new String(in.readNBytes(MAX_KEY_FILE), StandardCharsets.US_ASCII);
+            }
+        }
+
+        final int restore(CommandOutput out, boolean site, String virtualIp, String next) throws Exception {
+            String file = required(words, "file");
+            Backups backups = service(Backups.class);
+            RestoreOptions options = new RestoreOptions(site, readKey(out, site), virtualIp);
+            try (InputStream in = open(file)) {
+                byte[] head = in.readNBytes(Backups.HEAD);
+                RestorePlan plan = backups.plan(new ByteArrayInputStream(head), options);
+                List<String> lines = new ArrayList<>(plan.effects());
+                lines.add(0, "A backup of %s, made at %s.".formatted(plan.name(), plan.time()));
+                return confirmAndRun(out, new Plan(plan, lines, plan.refused()), "Restore this backup?", () -> {
+                    RestorePlan done = backups.restore(
+                            new SequenceInputStream(new ByteArrayInputStream(head), in), options, out.actor());
+                    done.effects().stream()
+                            .filter(effect -> !lines.contains(effect))
+                            .forEach(out::warn);
+                    return "The agent is restarting. Run " + next + " once it is back up.";
+                });
+            }
+        }
+    }
+
+    /** {@code host:restore} */
+    @Service
+    @RequiresRole(Role.ADMIN)
+    @Command(
+            scope = "host",
+            name = "restore",
+            description = "Restores the backup of a lost host onto this new machine, and restarts the agent.")
+    public static final class RestoreHost extends RestoreCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return restore(out, false, "", "link:status");
+        }
+    }
+
+    /** {@code site:restore} */
+    @Service
+    @RequiresRole(Role.ADMIN)
+    @Command(
+            scope = "site",
+            name = "restore",
+            description = "Restores a site that has lost all of its hosts onto this new machine.")
+    public static final class RestoreSite extends RestoreCommand {
+        @Option(
+                name = "--virtual-ip",
+                description = "The cluster's new virtual IP. Required if the subnet has changed.")
+        String virtualIp = "";
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return restore(out, true, virtualIp, "site:backup-status and volume:list");
+        }
+    }
+}

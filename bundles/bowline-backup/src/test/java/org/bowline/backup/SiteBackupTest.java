@@ -1,0 +1,160 @@
+package org.bowline.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.base.process.FileTree;
+import org.bowline.testkit.LoopbackNetwork;
+import org.bowline.testkit.MemoryGroup;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SiteBackupTest {
+    private static final Actor ADMIN = new Actor("admin", "rest");
+    private static final BackupPart VOLUMES = new Machine.Part("volumes", BackupPart.Kind.SITE);
+
+    @TempDir
+    private Path folder;
+
+    @AutoClose
+    private Machine old;
+
+    @AutoClose
+    private Machine fresh;
+
+    private BackupKey key;
+    private byte[] backup;
+
+    @BeforeEach
+    void backUp() throws Exception {
+        LoopbackNetwork network = new LoopbackNetwork();
+        old = new Machine("old", folder, network, new MemoryGroup.World());
+        fresh = new Machine("fresh", folder, network, new MemoryGroup.World());
+        old.write("data/identity/host.key", "key");
+        old.write("data/volumes/rows", "secret".repeat(30_000));
+        old.backups.addPart(VOLUMES);
+        fresh.backups.addPart(VOLUMES);
+        key = Age.generate();
+        backup = write(BackupScope.SITE, Age.generate().publicKey(), key.publicKey());
+        old.close();
+    }
+
+    private byte[] write(BackupScope scope, String... keys) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        old.backups.write(scope, List.of(keys), out, ADMIN);
+        return out.toByteArray();
+    }
+
+    /** Delivers the file in small pieces, as a network does. */
+    private void restore(byte[] file, boolean site, String privateKey) throws IOException {
+        InputStream in = new FilterInputStream(new ByteArrayInputStream(file)) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                return super.read(bytes, offset, Math.min(length, 100));
+            }
+
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
+        fresh.backups.restore(in, new RestoreOptions(site, privateKey, ""), ADMIN);
+    }
+
+    private void assertRefused(Audit.Work work, RefusalType... reasons) {
+        assertThatThrownBy(work::run)
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isIn(List.of(reasons)));
+        assertThat(fresh.base.resolve("data/staged")).doesNotExist();
+    }
+
+    @Test
+    void anyOneKeyRestoresTheSite() throws IOException {
+        assertThat(new String(backup, StandardCharsets.ISO_8859_1)).doesNotContain("secret");
+        restore(backup, true, "# a comment\n" + key.privateKey());
+        assertThat(fresh.base.resolve("data/staged/files/data/volumes/rows"))
+                .hasSameBinaryContentAs(old.base.resolve("data/volumes/rows"));
+    }
+
+    @Test
+    void restoringOneHostNeverRevertsTheCluster() throws IOException {
+        restore(backup, false, key.privateKey());
+        assertThat(FileTree.children(fresh.base.resolve("data/staged/files/data")))
+                .singleElement()
+                .asString()
+                .endsWith("identity");
+    }
+
+    @Test
+    void wrongKeysAreRefused() throws IOException {
+        for (String wrong :
+                List.of("", key.publicKey(), Age.generate().privateKey(), "AGE-SECRET-KEY-1" + "Q".repeat(58))) {
+            assertRefused(() -> restore(backup, true, wrong), Age.WRONG_KEY);
+        }
+        assertThat(List.of("", "age1", "é", key.privateKey(), key.publicKey() + "q"))
+                .noneMatch(Age::isRecipient);
+    }
+
+    @Test
+    void damagedAndTruncatedFilesAreRefused() {
+        int payload = new String(backup, StandardCharsets.ISO_8859_1).indexOf("---") + 64;
+        for (int at : List.of(
+                5,
+                21,
+                40,
+                150,
+                payload - 30,
+                payload - 3,
+                payload,
+                payload + 3,
+                payload + 65552,
+                payload + 65555,
+                backup.length - 1)) {
+            byte[] damaged = backup.clone();
+            damaged[at] ^= 1;
+            assertRefused(() -> restore(damaged, true, key.privateKey()), Backups.BACKUP_INVALID, Age.WRONG_KEY);
+            assertRefused(() -> restore(Arrays.copyOf(backup, at), true, key.privateKey()), Backups.BACKUP_INVALID);
+        }
+    }
+
+    @Test
+    void aSiteBackupIsNeverUnencryptedOrIncomplete() {
+        assertRefused(() -> write(BackupScope.SITE), Backups.NO_KEY);
+        assertRefused(() -> restore(write(BackupScope.CONTENT), true, ""), Backups.RESTORE_FAILED);
+        old.backups.removePart(VOLUMES);
+        assertRefused(() -> write(BackupScope.SITE, key.publicKey()), Refusal.BEING_UPDATED);
+    }
+
+    @Test
+    void retentionDeletesOnlyItsOwnFilesAndOnlyAfterASuccess(@TempDir Path disk) throws IOException {
+        BackupDirectory directory = new BackupDirectory(disk, "group");
+        String foreign = new BackupDirectory(disk, "other").add(1, out -> out.write(1));
+        directory.add(2, out -> out.write(1));
+        String second = directory.add(2, out -> out.write(1));
+        String third = directory.add(2, out -> out.write(1));
+
+        assertThatThrownBy(() -> directory.add(1, out -> {
+                    throw new IOException("full");
+                }))
+                .hasMessage("full");
+        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(foreign, second, third);
+        assertThatThrownBy(() -> directory.requireOtherDisk(folder)).hasMessageContaining("mounted");
+    }
+}
