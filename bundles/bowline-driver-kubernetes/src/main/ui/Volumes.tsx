@@ -90,7 +90,7 @@ function DeleteDialog({ volume, onDeleted, onClose }: Props) {
       onClose={onClose}
     >
       <p>
-        This erases {bytes(volume.bytes)} of data on {volume.hostName}. Bowline has no copy of it.
+        This erases {bytes(volume.bytes)} of data on {volume.hostName}. Any snapshots of it are kept.
       </p>
       <Field label={`Type “${volume.claim}” to confirm`} value={typed} onInput={setTyped} autofocus />
     </Confirm>

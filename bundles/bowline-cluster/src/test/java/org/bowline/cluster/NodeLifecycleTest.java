@@ -85,6 +85,8 @@ class NodeLifecycleTest extends FiveHosts {
                 new ClusterChange.Replace(b.id(), d.id()),
                 new ClusterChange.Delete())) {
             assertThat(a.clusters().plan(change).warnings())
+                    .hasSize(change instanceof ClusterChange.Delete ? 2 : 3)
+                    .elements(0, 1)
                     .satisfiesExactly(
                             first -> assertThat(first).startsWith("Volume one stays on b"),
                             second -> assertThat(second).startsWith("Volume two stays on b"));

@@ -87,6 +87,16 @@ public interface RoleDriver {
     }
 
     /**
+     * Returns a sentence about what the removal of a node means for the users of its {@link #retainedData}. Must not
+     * block.
+     *
+     * @since 2.2
+     */
+    default String describeDataRemoval(boolean reachable) {
+        return "That data will be unavailable to the cluster";
+    }
+
+    /**
      * Checks whether this host could run content that {@link #inspect} has accepted. It is called on each affected host
      * to build a plan, so it must not change anything, must not run code from the content, and should finish within a
      * few seconds. A host that takes more than a minute is reported as unreachable.

@@ -3,7 +3,7 @@
  * records serialised as JSON.
  */
 @NullMarked
-@Version("2.1.0")
+@Version("2.2.0")
 package org.bowline.api.cluster;
 
 import org.jspecify.annotations.NullMarked;

@@ -81,8 +81,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
     /** Returns a warning for each piece of user data that stays on a departing host. */
     private List<String> retained(Cluster cluster, HostId host) {
         return driver(cluster).map(driver -> driver.retainedData(host)).orElse(List.of()).stream()
-                .map(data -> "%s stays on %s. It is not erased, but it will be unavailable to the cluster"
-                        .formatted(data, name(host)))
+                .map(data -> "%s stays on %s. It is not erased".formatted(data, name(host)))
                 .toList();
     }
 
@@ -117,6 +116,13 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         String what = checks.reachable(host)
                 ? "goes back to Ready; " + cleanup(retained)
                 : "goes back to Ready immediately because it is unreachable; when it reconnects, " + cleanup(retained);
+        List<String> data = join(
+                retained,
+                driver(next)
+                        .filter(driver -> !retained.isEmpty())
+                        .map(driver -> driver.describeDataRemoval(checks.reachable(host)))
+                        .stream()
+                        .toList());
         boolean holdsUpgrade = snapshot.cluster().flatMap(Cluster::upgrading).equals(Optional.of(host));
         List<String> upgrade = holdsUpgrade
                 ? List.of("The upgrade is waiting for " + name + ". Removing it lets the upgrade continue")
@@ -124,7 +130,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         return new Texts(
                 List.of(new Change(name, what)),
                 List.of(name + " stays linked", CONTENT_UNCHANGED),
-                join(retained, join(warnings(next), upgrade)));
+                join(data, join(warnings(next), upgrade)));
     }
 
     /** Describes an upgrade, listing the nodes in the order in which they are upgraded. */

@@ -17,14 +17,13 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.base.release.Pem;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
-import org.bowline.driver.kubernetes.client.Rpc;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
@@ -284,15 +283,7 @@ public final class Kubernetes {
                     if (group.view().leaderLost().isPresent()) {
                         pairing.takeOver(actor);
                     }
-                    // The generation orders two recoveries that were made without knowledge of each other.
-                    long epoch = Math.max(
-                                    group.view().generation() * 1000,
-                                    driver.recovery(spec).map(Recovery::epoch).orElse(0L))
-                            + 1;
-                    Recovery recovery = new Recovery(
-                            spec.assignment().cluster(), epoch, spec.self().host(), snapshot);
-                    group.commit(Commit.of(
-                            actor, group.slice(Recovery.SLICE, Recovery.class).put(Recovery.KEY, recovery)));
+                    Recovery.start(group, spec, snapshot, actor);
                     return plan;
                 },
                 plan -> String.join(". ", plan.steps()));

@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
@@ -32,6 +34,7 @@ import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.file.StateFile;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.client.JsonClient;
@@ -82,6 +85,7 @@ public final class KubernetesDriver implements RoleDriver {
     private final NodeNetwork network;
     private final ControlPlaneClient controlPlane;
     private final StateFile identityFile;
+    private final List<KubernetesAccess.RemovalGuard> guards = new CopyOnWriteArrayList<>();
 
     // Written while holding the lock.
     private volatile @Nullable LocalNode node;
@@ -170,6 +174,16 @@ public final class KubernetesDriver implements RoleDriver {
     }
 
     @Override
+    public String describeDataRemoval(boolean reachable) {
+        if (guards.isEmpty()) {
+            return RoleDriver.super.describeDataRemoval(reachable);
+        }
+        return reachable
+                ? "Volumes that are in use are first copied to another node without loss, unless they are excluded from snapshots"
+                : "Applications that use these volumes stay down until you restore them from a snapshot; see volume:list";
+    }
+
+    @Override
     public synchronized RoleState reconcile(Assignment assignment) throws IOException {
         if (closed) {
             return RoleState.starting("The Kubernetes driver is being updated");
@@ -191,6 +205,7 @@ public final class KubernetesDriver implements RoleDriver {
         Optional<String> problem;
         boolean broken = false;
         try {
+            KubernetesBackupPart.completeRestore(host, group, spec, paths());
             problem = local.reconcile(spec, recovery(spec), registry.view().address());
         } catch (IOException e) {
             LOG.debug("The node is not running yet", e);
@@ -285,6 +300,9 @@ public final class KubernetesDriver implements RoleDriver {
                 throw new IOException("Waiting for the nodes that are joining");
             }
             if (!api.get(path).isMissingNode()) {
+                for (KubernetesAccess.RemovalGuard guard : guards) {
+                    guard.check(leaving.host());
+                }
                 drain(leaving);
             }
         }
@@ -311,6 +329,11 @@ public final class KubernetesDriver implements RoleDriver {
         }
     }
 
+    Subscription guardRemoval(KubernetesAccess.RemovalGuard guard) {
+        guards.add(guard);
+        return () -> guards.remove(guard);
+    }
+
     NodePaths paths() {
         return bundles.paths();
     }
@@ -324,10 +347,7 @@ public final class KubernetesDriver implements RoleDriver {
     }
 
     Optional<Recovery> recovery(NodeSpec spec) {
-        return group.slice(Recovery.SLICE, Recovery.class)
-                .get(Recovery.KEY)
-                .map(Entry::value)
-                .filter(one -> one.cluster().equals(spec.assignment().cluster()));
+        return Recovery.latest(group, spec);
     }
 
     /** Like {@link #active}, but throws {@code USE_THE_LEADER} on a worker. */

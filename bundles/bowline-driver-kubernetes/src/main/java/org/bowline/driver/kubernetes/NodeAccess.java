@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.group.Group;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesClient;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.volume.Volumes;
@@ -84,6 +87,45 @@ public final class NodeAccess implements KubernetesAccess {
                 .map(one -> new Volume(
                         one.name(), one.claim(), one.host(), group.view().name(one.host()), one.bytes()))
                 .toList();
+    }
+
+    @Override
+    public List<Volume> currentVolumes() throws IOException {
+        Map<String, String> current = KubernetesObjects.currentVolumes(client());
+        return volumes().stream()
+                .filter(one -> current.getOrDefault(one.claim(), one.name()).equals(one.name()))
+                .toList();
+    }
+
+    @Override
+    public Path volumePath(String name) {
+        return volumes.path(name);
+    }
+
+    @Override
+    public Path volumeStagingPath() {
+        return volumes.stagingPath();
+    }
+
+    @Override
+    public void importVolume(String name, String claim, Path files) throws IOException {
+        volumes.importFiles(
+                name, claim, clusterId().orElseThrow(() -> new IOException("the cluster was deleted")), files);
+    }
+
+    @Override
+    public List<String> execCommand(String containerId) {
+        return List.of(
+                driver.paths().bin().resolve("runc").toString(),
+                "--root",
+                NodePaths.RUNC.toString(),
+                "exec",
+                containerId);
+    }
+
+    @Override
+    public Subscription guardRemoval(RemovalGuard guard) {
+        return driver.guardRemoval(guard);
     }
 
     @Override

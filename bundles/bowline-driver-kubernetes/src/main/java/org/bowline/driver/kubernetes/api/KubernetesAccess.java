@@ -5,15 +5,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
+import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Gives other modules administrative access to the Kubernetes cluster.
  *
- * <p>Thread-safe. Only {@link #eraseVolume} blocks. Methods that throw do so with a
- * {@link org.bowline.api.RefusedException}: {@code NO_CLUSTER}, {@code STARTING}, {@code USE_THE_LEADER} unless this
- * host is a control-plane node, or {@code kubernetes-unavailable}.
+ * <p>Thread-safe. Only {@link #currentVolumes}, {@link #eraseVolume} and {@link #importVolume} block. Methods that
+ * throw do so with a {@link org.bowline.api.RefusedException}: {@code NO_CLUSTER}, {@code STARTING},
+ * {@code USE_THE_LEADER} unless this host is a control-plane node, or {@code kubernetes-unavailable}.
  */
 @ProviderType
 public interface KubernetesAccess {
@@ -35,12 +37,46 @@ public interface KubernetesAccess {
     /** Returns the volumes that this cluster has created, including those on unreachable or removed nodes. */
     List<Volume> volumes();
 
+    /** Like {@link #volumes}, but omits those that a restore or a move has replaced. Blocks on the API server. */
+    List<Volume> currentVolumes() throws IOException;
+
     /**
      * Erases a volume whose claim has been deleted, and records that in the audit log. Blocks on the volume's host.
      *
      * @throws org.bowline.api.RefusedException also {@code volume-in-use} or {@code volume-not-erased}
      */
     void eraseVolume(Volume volume, Actor actor) throws IOException;
+
+    /** Returns the directory that contains the files of a volume on this host. Works on any host. */
+    Path volumePath(String name);
+
+    /** Returns a path for assembling volumes, on their file system. It may not exist. Works on any host. */
+    Path volumeStagingPath();
+
+    /**
+     * Atomically turns a directory below {@link #volumeStagingPath} into a volume. Works on any node.
+     *
+     * @param name {@code pvc-} followed by a new UUID
+     * @param claim the claim that the volume is for, as {@code namespace/name}
+     */
+    void importVolume(String name, String claim, Path files) throws IOException;
+
+    /** Returns the start of a command line that runs a program in a container on this host. Works on any node. */
+    List<String> execCommand(String containerId);
+
+    /** Registers a guard for the removal of nodes. Works on any host. */
+    Subscription guardRemoval(RemovalGuard guard);
+
+    /** Delays the removal of a node that is not lost. */
+    @ConsumerType
+    interface RemovalGuard {
+        /**
+         * Called repeatedly on the leader before it drains the node. May block on the API server.
+         *
+         * @throws IOException while the removal has to wait; users see the message
+         */
+        void check(HostId host) throws IOException;
+    }
 
     /**
      * A node of the cluster.

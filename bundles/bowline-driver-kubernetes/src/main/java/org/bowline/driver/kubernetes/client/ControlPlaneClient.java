@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.peers.Peers;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;

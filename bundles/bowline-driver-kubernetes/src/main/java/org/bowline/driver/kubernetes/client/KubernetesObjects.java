@@ -2,10 +2,16 @@ package org.bowline.driver.kubernetes.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.bowline.driver.kubernetes.api.KubernetesClient;
 
 /** Reads the common fields of Kubernetes objects. */
 public final class KubernetesObjects {
@@ -65,5 +71,23 @@ public final class KubernetesObjects {
                                 .abs()
                                 .compareTo(within)
                         < 0;
+    }
+
+    /**
+     * Returns the name of the volume that each claim uses or used last, by {@code namespace/name}. Blocks on the API
+     * server.
+     */
+    public static Map<String, String> currentVolumes(KubernetesClient api) throws IOException {
+        List<JsonNode> all = new ArrayList<>();
+        api.forEach(VOLUMES, all::add);
+        all.sort(Comparator.comparing(
+                        (JsonNode one) -> one.at("/status/phase").asText().equals("Bound"))
+                .thenComparing(one -> one.at("/metadata/creationTimestamp").asText()));
+        Map<String, String> names = new HashMap<>();
+        all.forEach(one -> names.put(
+                one.at("/spec/claimRef/namespace").asText() + "/"
+                        + one.at("/spec/claimRef/name").asText(),
+                name(one)));
+        return names;
     }
 }

@@ -157,6 +157,17 @@ public final class ClusterController {
         }
     }
 
+    /** The scheduler may ask for a new volume just before Kubernetes binds the claim to its restored one. */
+    private static boolean hasReservedVolume(JsonClient api, JsonNode claim) throws IOException {
+        List<JsonNode> references = new ArrayList<>();
+        api.forEach(KubernetesObjects.VOLUMES, volume -> references.add(volume.at("/spec/claimRef")));
+        JsonNode own = claim.path("metadata");
+        return references.stream()
+                .anyMatch(to -> to.path("namespace").equals(own.path("namespace"))
+                        && to.path("name").equals(own.path("name"))
+                        && (!to.has("uid") || to.path("uid").equals(own.path("uid"))));
+    }
+
     /**
      * Creates a volume on the node that the scheduler has chosen. A claim that asks for existing data stays pending.
      */
@@ -174,7 +185,8 @@ public final class ClusterController {
                 || !annotations
                         .path("volume.kubernetes.io/storage-provisioner")
                         .asText()
-                        .equals(PROVISIONER)) {
+                        .equals(PROVISIONER)
+                || hasReservedVolume(api, claim)) {
             return;
         }
         String name = "pvc-" + claim.at("/metadata/uid").asText();

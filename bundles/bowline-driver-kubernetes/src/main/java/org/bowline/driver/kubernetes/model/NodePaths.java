@@ -22,12 +22,20 @@ public record NodePaths(Path root) {
     /** The socket and state of containerd. The directory exists only while containers may be running. */
     public static final Path RUNTIME = RUN.resolve("runtime");
 
+    /** The state of runc, with one directory for each container. */
+    public static final Path RUNC = RUNTIME.resolve("runc/k8s.io");
+
     /** The kubelet's default directory, which CSI drivers and monitoring agents expect. */
     public static final Path KUBELET = Path.of("/var/lib/kubelet");
 
     /** Returns the directory that exists while this host is a node. */
     public Path node() {
         return root.resolve("node");
+    }
+
+    /** Returns the file with the cluster's keys, which only control-plane nodes have. */
+    public Path keys() {
+        return node().resolve("keys.json");
     }
 
     /** Returns the symbolic link to the current programs. Containers outlive an upgrade, so they must use this path. */

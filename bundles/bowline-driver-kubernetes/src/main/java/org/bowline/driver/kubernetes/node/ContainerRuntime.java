@@ -25,7 +25,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 record ContainerRuntime(NodePaths paths) {
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(30); // the default of Kubernetes
     private static final long POLL_INTERVAL = 100; // ms
-    private static final Path RUNC = NodePaths.RUNTIME.resolve("runc/k8s.io");
+
     static final Path SOCKET = NodePaths.RUNTIME.resolve("containerd.sock");
 
     static boolean hasSystemd() {
@@ -55,7 +55,7 @@ record ContainerRuntime(NodePaths paths) {
     /** Sends SIGTERM to every container, and waits until all have exited or the grace period has passed. */
     void terminate() throws IOException {
         List<Long> pids = new ArrayList<>();
-        for (Path container : FileTree.children(RUNC)) {
+        for (Path container : FileTree.children(NodePaths.RUNC)) {
             try {
                 JsonNode state = Json.MAPPER.readTree(Files.readAllBytes(container.resolve("state.json")));
                 ProcessTable.row(state.path("init_process_pid").asLong())
@@ -76,8 +76,14 @@ record ContainerRuntime(NodePaths paths) {
 
     /** Kills all containers and their shims. The kubelet and containerd must be stopped. Can be repeated. */
     void kill() throws IOException {
-        for (Path container : FileTree.children(RUNC)) {
-            HostPrograms.run(paths.bin().resolve("runc"), "--root", RUNC, "delete", "--force", container.getFileName());
+        for (Path container : FileTree.children(NodePaths.RUNC)) {
+            HostPrograms.run(
+                    paths.bin().resolve("runc"),
+                    "--root",
+                    NodePaths.RUNC,
+                    "delete",
+                    "--force",
+                    container.getFileName());
         }
         ProcessHandle.allProcesses()
                 .filter(process -> process.info()

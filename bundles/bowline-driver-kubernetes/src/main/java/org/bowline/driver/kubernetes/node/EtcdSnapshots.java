@@ -95,7 +95,8 @@ public final class EtcdSnapshots {
         }
     }
 
-    Path file(String name) {
+    /** Returns the location of a snapshot, which may not exist. */
+    public Path file(String name) {
         return paths.node().resolve("snapshots").resolve(name);
     }
 }

@@ -36,7 +36,7 @@ public final class NodeCredentials {
     public record SigningRequest(String address, byte[] publicKey) {}
 
     public NodeCredentials(NodePaths paths, ControlPlaneClient controlPlane) {
-        this.keysFile = new StateFile(paths.node().resolve("keys.json"));
+        this.keysFile = new StateFile(paths.keys());
         this.controlPlane = controlPlane;
     }
 

@@ -45,6 +45,7 @@ public final class StatusReader {
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> workloadProblems = new ArrayList<>();
     private final Map<String, JsonNode> objects = new HashMap<>();
+    private final Map<String, String> currentVolumes = new HashMap<>();
     private final Set<String> renewed = new HashSet<>();
     private final List<Workload> workloads = new ArrayList<>();
 
@@ -65,6 +66,9 @@ public final class StatusReader {
         Optional<Problem> apiDown = Optional.empty();
         try {
             readObjects(api.get());
+            if (!spec.nodes().stream().allMatch(reports::isReachable)) {
+                currentVolumes.putAll(KubernetesObjects.currentVolumes(api.get()));
+            }
         } catch (IOException e) {
             objects.clear();
             workloads.clear();
@@ -183,6 +187,9 @@ public final class StatusReader {
         String claims = volumes.stream()
                 .filter(volume -> volume.host().equals(node.host())
                         && volume.cluster().equals(spec.assignment().cluster()))
+                .filter(volume -> currentVolumes
+                        .getOrDefault(volume.claim(), volume.name())
+                        .equals(volume.name()))
                 .map(Volumes.HostVolume::claim)
                 .collect(Collectors.joining(", "));
         return new Problem(

@@ -65,6 +65,21 @@ record LocalVolumes(Path root) {
         return data;
     }
 
+    Path data(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("invalid volume");
+        }
+        return root.resolve(name).resolve("data");
+    }
+
+    /** Creates a volume from flushed files. It is assembled next to them, and appears with one rename. */
+    void importFiles(Volume volume, Path files) throws IOException {
+        Path staged = Files.createDirectory(files.resolveSibling(volume.name()));
+        Files.move(files, staged.resolve("data"));
+        AtomicFiles.replace(staged.resolve(DESCRIPTION), Json.bytes(volume));
+        AtomicFiles.move(staged, root.resolve(volume.name()));
+    }
+
     /** Lists and measures the volumes, which reads the metadata of all their files. */
     List<Volume> list() throws IOException {
         List<Volume> volumes = new ArrayList<>();

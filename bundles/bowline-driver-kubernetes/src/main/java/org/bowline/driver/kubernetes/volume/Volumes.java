@@ -19,8 +19,8 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.driver.kubernetes.client.Rpc;
 import org.bowline.driver.kubernetes.volume.LocalVolumes.Volume;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -112,6 +112,21 @@ public final class Volumes implements ProtocolHandler {
     /** Creates a volume on a host unless it exists, and returns its path there. Blocks on that host. */
     public String create(HostId host, String name, String claim, Assignment cluster) throws IOException {
         return call(host, Operation.CREATE, new Volume(name, claim, cluster.cluster(), 0), String.class);
+    }
+
+    /** Returns the directory with the files of a volume on this host. */
+    public Path path(String name) {
+        return local.data(name);
+    }
+
+    public Path stagingPath() {
+        return local.root().resolve("staging");
+    }
+
+    /** Moves files from below {@link #stagingPath} into a new volume on this host. */
+    public void importFiles(String name, String claim, String cluster, Path files) throws IOException {
+        local.importFiles(new Volume(name, claim, cluster, 0), files);
+        measuring.wake();
     }
 
     /** Erases a volume's data. Blocks on its host. */

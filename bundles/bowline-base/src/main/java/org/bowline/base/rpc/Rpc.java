@@ -1,4 +1,4 @@
-package org.bowline.driver.kubernetes.client;
+package org.bowline.base.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Rpc(Peers peers, String protocol) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_REQUEST = 16 << 10; // bytes
+    private static final int MAX_REQUEST = 64 << 10; // bytes
     private static final int MAX_RESPONSE = 1 << 20; // bytes
 
     /** A request, which is untrusted on the server. */

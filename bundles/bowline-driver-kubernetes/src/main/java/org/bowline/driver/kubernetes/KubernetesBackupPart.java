@@ -1,0 +1,119 @@
+package org.bowline.driver.kubernetes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Set;
+import org.bowline.api.Actor;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.api.identity.Host;
+import org.bowline.api.identity.HostId;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
+import org.bowline.driver.kubernetes.node.EtcdSnapshots;
+import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.driver.kubernetes.pki.ClusterKeys;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Adds the cluster's keys and an etcd snapshot to a site backup. Its directory is empty, except during a backup or a
+ * restore.
+ */
+@Component
+public final class KubernetesBackupPart implements BackupPart {
+    private static final String DIRECTORY = "kubernetes-backup";
+    private static final String KEYS = "keys.json"; // exists only after a restore
+    private static final String ETCD = "etcd.db";
+    private static final String RESTORED_SNAPSHOT = "000001-restored";
+    private static final long MAX_ETCD = 8L << 30; // bytes; the largest size that etcd recommends
+
+    private final KubernetesDriver driver;
+
+    @Activate
+    public KubernetesBackupPart(@Reference KubernetesDriver driver) {
+        this.driver = driver;
+    }
+
+    @Override
+    public String directory() {
+        return DIRECTORY;
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.SITE;
+    }
+
+    @Override
+    public boolean includes(String path) {
+        return path.equals(KEYS) || path.equals(ETCD);
+    }
+
+    @Override
+    public long maxSize(String path) {
+        return path.equals(ETCD) ? MAX_ETCD : SMALL_FILE;
+    }
+
+    @Override
+    public void prepareBackup() throws IOException {
+        if (driver.cluster().isPresent()) {
+            driver.controlPlane().api();
+        }
+    }
+
+    @Override
+    public synchronized void write(Path directory, Archive archive) throws IOException {
+        if (driver.cluster().isPresent()) {
+            ActiveNode self = driver.controlPlane();
+
+            EtcdSnapshots snapshots = self.node().snapshots();
+            Path file = Files.createDirectories(directory).resolve(ETCD);
+            try {
+                Files.move(snapshots.file(snapshots.take("backup").name()), file, StandardCopyOption.REPLACE_EXISTING);
+                archive.copy(ETCD);
+                archive.add(KEYS, Json.bytes(self.node().keys()));
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    @Override
+    public void prepareRestore(Path directory, HostId host) throws IOException {
+        if (Files.exists(directory)
+                && (Files.size(directory.resolve(ETCD)) == 0
+                        || Json.parse(Files.readString(directory.resolve(KEYS)), ClusterKeys.class)
+                                .isEmpty())) {
+            throw new IOException(directory + " is damaged");
+        }
+    }
+
+    /**
+     * After a site restore, gives the node its keys, and recovers etcd from the backup. Can be repeated after a crash.
+     */
+    static void completeRestore(Host host, Group group, NodeSpec spec, NodePaths paths) throws IOException {
+        Path directory = host.data().resolve(DIRECTORY);
+        if (!Files.exists(directory.resolve(KEYS))) {
+            return;
+        }
+        if (!group.view().voters().equals(Set.of(group.view().self()))) { // never roll back a cluster that has survived
+            throw new NotReadyException("The site restore is waiting for this host to take over");
+        }
+        new StateFile(paths.keys()).write(Files.readAllBytes(directory.resolve(KEYS)));
+        Path snapshot = new EtcdSnapshots(paths).file(RESTORED_SNAPSHOT);
+        Files.createDirectories(snapshot.getParent());
+        AtomicFiles.replace(snapshot, out -> Files.copy(directory.resolve(ETCD), out));
+        Recovery.start(group, spec, RESTORED_SNAPSHOT, Actor.SYSTEM);
+        Files.delete(directory.resolve(KEYS));
+        Files.delete(directory.resolve(ETCD));
+        AtomicFiles.force(directory);
+    }
+}
