@@ -125,6 +125,12 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
+      <artifactId>bowline-snapshots</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bowline</groupId>
       <artifactId>bowline-join-tokens</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

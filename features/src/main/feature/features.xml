@@ -30,6 +30,7 @@
     <feature version="${project.version}">bowline-shell</feature>
     <feature version="${project.version}">bowline-registry</feature>
     <feature version="${project.version}">bowline-applications</feature>
+    <feature version="${project.version}">bowline-snapshots</feature>
   </feature>
 
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
@@ -159,7 +160,7 @@
     <bundle>mvn:org.bowline/bowline-monitoring/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-backup" version="${project.version}" description="Host backup and restore">
+  <feature name="bowline-backup" version="${project.version}" description="Backs up and restores a site or a host">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
     <bundle>mvn:org.bowline/bowline-backup/${project.version}</bundle>
   </feature>
@@ -173,6 +174,13 @@
     <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-applications/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-snapshots" version="${project.version}" description="Snapshots and restores volumes">
+    <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
+    <bundle dependency="true">mvn:com.github.luben/zstd-jni/${version.zstd}</bundle>
+    <bundle dependency="true">mvn:net.java.dev.jna/jna/${version.jna}</bundle>
+    <bundle>mvn:org.bowline/bowline-snapshots/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-time" version="${project.version}" description="Serves the leaders' time to the group">

@@ -50,6 +50,7 @@ class ArchitectureTest {
             Map.entry("update", 6),
             Map.entry("driver", 8),
             Map.entry("applications", 9),
+            Map.entry("snapshots", 9),
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
             Map.entry("power", 7),
@@ -72,11 +73,18 @@ class ArchitectureTest {
 
     /** Large libraries, mapped to a pattern of the modules that may use them. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(
-            "org.bouncycastle", "identity|driver-kubernetes",
-            "org.apache.sshd", "transport-ssh",
-            "org.apache.ratis", "group",
-            "org.apache.felix.hc", "monitoring",
-            "com.github.luben.zstd", "content");
+            "org.bouncycastle",
+            "identity|driver-kubernetes",
+            "org.apache.sshd",
+            "transport-ssh",
+            "org.apache.ratis",
+            "group",
+            "org.apache.felix.hc",
+            "monitoring",
+            "com.sun.jna",
+            "snapshots",
+            "com.github.luben.zstd",
+            "content|snapshots");
 
     /** Metaphors that must not be used as names, and the terms to use instead. */
     private static final Map<String, String> METAPHORS = Map.ofEntries(
@@ -285,7 +293,8 @@ class ArchitectureTest {
                     .results()
                     .forEach(found -> commands.add(found.group(1) + ":" + found.group(2)));
         }
-        Pattern named = Pattern.compile("\\b(link|content|cluster|kubernetes|update|site|user|diag):[a-z][a-z-]*");
+        Pattern named =
+                Pattern.compile("\\b(link|content|cluster|kubernetes|volume|update|site|user|diag):[a-z][a-z-]*");
         List<Path> texts = files("bundles", ".ts", ".tsx");
         texts.addAll(files("", ".md"));
         for (Path text : texts) {

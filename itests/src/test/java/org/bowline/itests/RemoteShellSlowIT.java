@@ -188,6 +188,9 @@ class RemoteShellSlowIT {
         assertThat(sameAsRest("app:list", "/applications").path("items")).isEmpty();
         assertThat(sameAsRest("app:packages", "/application-packages").path("items"))
                 .isEmpty();
+        assertThat(sameAsRest("volume:list", "/volumes").path("items")).isEmpty();
+        assertThat(sameAsRest("volume:snapshots", "/volumes/snapshots").path("items"))
+                .isEmpty();
         laptop.json(0, "alpha", "cluster:delete --wait 300 -y");
     }
 
@@ -266,8 +269,11 @@ class RemoteShellSlowIT {
         List<String> printing = Stream.of(Shell.run(alpha, script).output().split("DESCRIPTION"))
                 .filter(Pattern.compile("--output\\s[^-]*json").asPredicate())
                 .map(help -> help.strip().split("\\s")[0])
-                // The other kubernetes:* and app:* commands print nothing without a Kubernetes cluster.
-                .filter(command -> !command.matches("(kubernetes|app):(?!volumes|list|packages).*"))
+                // The other commands of these scopes print nothing without a Kubernetes cluster.
+                .filter(command ->
+                        !command.matches("(kubernetes|app):(?!volumes|list|packages).*|volume:(?!list|snapshots).*"))
+                .filter(command ->
+                        !command.equals("site:restore")) // needs a local key file, and prints the plan of host:restore
                 .toList();
 
         assertThat(laptop.validated()).as("commands of the tour").containsExactlyInAnyOrderElementsOf(printing);

@@ -1,0 +1,231 @@
+package org.bowline.snapshots.node;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.Host;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.settings.Settings;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.snapshots.state.HolderReport;
+import org.bowline.snapshots.state.Policy;
+import org.bowline.snapshots.state.SnapshotCatalog;
+import org.bowline.snapshots.tree.MalformedTreeException;
+import org.bowline.snapshots.tree.TreeWalk;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The chunks of this host's snapshots. Each group has its own directory, so a host that is unlinked deletes nothing.
+ * Thread-safe. Owns the thread {@code bowline-snapshots-store}, which collects garbage and verifies the chunks daily.
+ */
+@Component(service = LocalStore.class)
+public final class LocalStore {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalStore.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(15);
+    private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
+    private static final Duration PIN = Duration.ofMinutes(10);
+    private static final int IDLE_FACTOR = 20; // collecting takes at most a twentieth of the time
+
+    /** Work during which no chunk is collected. */
+    public interface Work<T> {
+        T run(ChunkStore store) throws IOException;
+    }
+
+    private record Opened(ChunkStore chunks, Path directory, long diskSize) {}
+
+    private final ChunkStore.Factory factory;
+    private final Group group;
+    private final Settings settings;
+    private final SnapshotCatalog catalog;
+    private final Path data;
+    private final ReadWriteLock collecting = new ReentrantReadWriteLock();
+    private final Map<Digest, Long> pins = new ConcurrentHashMap<>(); // by System.nanoTime
+    private final Set<Digest> abandoned = ConcurrentHashMap.newKeySet();
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-store", this::maintain);
+    private volatile @Nullable Opened opened;
+    private volatile long quota;
+    private boolean closed; // guarded by this
+    private Object collectedAt = ""; // confined to the loop
+
+    @Activate
+    public LocalStore(
+            @Reference ChunkStore.Factory factory,
+            @Reference Host host,
+            @Reference Group group,
+            @Reference Settings settings,
+            @Reference SnapshotCatalog catalog) {
+        this.factory = factory;
+        this.group = group;
+        this.settings = settings;
+        this.catalog = catalog;
+        data = host.data();
+        loop.start();
+    }
+
+    @Deactivate
+    void close() throws IOException {
+        loop.close();
+        synchronized (this) {
+            closed = true;
+            if (opened != null) {
+                opened.chunks().close();
+            }
+        }
+    }
+
+    private Path directory() {
+        return data.resolve("snapshots").resolve(group.view().id());
+    }
+
+    /** Returns the directory that a site restore unpacks into. Nothing is collected while it exists. */
+    public Path restoreDirectory() {
+        return data.resolve("snapshots-backup");
+    }
+
+    /** Returns the store, for reading single chunks. */
+    synchronized ChunkStore open() throws IOException {
+        if (closed) {
+            throw new InterruptedIOException("the snapshots module is stopping");
+        }
+        Path directory = directory();
+        Opened now = opened;
+        if (now == null || !now.directory().equals(directory)) {
+            if (now != null) {
+                now.chunks().close();
+            }
+            now = new Opened(
+                    factory.open(directory, () -> quota),
+                    directory,
+                    Files.getFileStore(directory).getTotalSpace());
+            opened = now;
+        }
+        quota = now.diskSize() / 100 * Policy.read(settings).diskPercent();
+        return now.chunks();
+    }
+
+    /** Returns the store if this host has needed one. Does not block. */
+    Optional<ChunkStore> ifOpen() {
+        return Optional.ofNullable(opened).map(Opened::chunks);
+    }
+
+    public <T> T use(Work<T> work) throws IOException {
+        collecting.readLock().lock();
+        try {
+            return work.run(open());
+        } finally {
+            collecting.readLock().unlock();
+        }
+    }
+
+    /** Keeps a new tree until the control plane has had time to add it to the catalog. */
+    void pin(Digest root) {
+        pins.put(root, System.nanoTime());
+    }
+
+    /** Sets whether to collect an incomplete copy, so that a snapshot that does not fit leaves space for the others. */
+    void setAbandoned(Digest root, boolean collect) {
+        if (collect) {
+            abandoned.add(root);
+        } else {
+            abandoned.remove(root);
+        }
+    }
+
+    private Duration maintain() {
+        long spent = 0;
+        try {
+            if (catalog.serial() > 0 && Files.exists(directory()) || opened != null) {
+                long start = System.nanoTime();
+                collect(open());
+                spent = System.nanoTime() - start;
+                verifyIfDue(open());
+            }
+        } catch (RefusedException e) {
+            LOG.debug("A module that the snapshot store needs is starting or stopping", e);
+        } catch (IOException e) {
+            LOG.warn("Cannot maintain the snapshots in {}; will retry: {}", directory(), e.toString());
+        }
+        return ReconcileLoop.min(INTERVAL.plusNanos(IDLE_FACTOR * spent), PIN);
+    }
+
+    private void collect(ChunkStore store) throws IOException {
+        if (!hasCurrentState()
+                || Files.exists(restoreDirectory())
+                || !collecting.writeLock().tryLock()) {
+            return;
+        }
+        Set<Digest> roots = new HashSet<>();
+        try {
+            catalog.assignedTo(group.view().self()).forEach(one -> roots.add(one.root()));
+            abandoned.retainAll(roots);
+            roots.removeAll(abandoned);
+            pins.values().removeIf(since -> System.nanoTime() - since > PIN.toNanos());
+            roots.addAll(pins.keySet());
+            if (collectedAt.equals(List.of(roots, store.space().used())) || store != open()) {
+                return; // nothing has changed, or the host has just left the group
+            }
+            store.retain(needed -> mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots));
+        } finally {
+            collecting.writeLock().unlock();
+        }
+        store.compact();
+        collectedAt = List.of(roots, store.space().used());
+    }
+
+    /** After a start, the catalog lacks the newest snapshots until the host has caught up with the group. */
+    private boolean hasCurrentState() {
+        GroupView view = group.view();
+        long serial = catalog.serial();
+        Map<HostId, HolderReport> reports = catalog.copies().reports();
+        return view.hasState()
+                && view.leaderLost().isEmpty()
+                && view.leader()
+                        .map(reports::get)
+                        .filter(leader -> leader.to() <= serial)
+                        .isPresent();
+    }
+
+    private static void mark(TreeWalk walk, Set<Digest> roots) throws IOException {
+        for (Digest root : roots) {
+            try {
+                walk.walk(root);
+            } catch (MalformedTreeException e) {
+                LOG.debug("The snapshot {} can never be restored, which the replicator reports", root, e);
+            }
+        }
+    }
+
+    private void verifyIfDue(ChunkStore store) throws IOException {
+        Path marker = directory().resolve("verified");
+        if (!Files.exists(marker)
+                || Duration.between(Files.getLastModifiedTime(marker).toInstant(), Instant.now())
+                                .abs()
+                                .compareTo(VERIFY_INTERVAL)
+                        > 0) {
+            store.verify();
+            Files.write(marker, new byte[0]);
+        }
+    }
+}

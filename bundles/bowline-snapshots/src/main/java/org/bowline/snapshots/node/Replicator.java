@@ -1,0 +1,306 @@
+package org.bowline.snapshots.node;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.bowline.api.ConditionWait;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.content.ContentStore;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Peers;
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.api.transport.Frames;
+import org.bowline.base.json.Json;
+import org.bowline.base.thread.Backoff;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.snapshots.state.Copies;
+import org.bowline.snapshots.state.HolderReport;
+import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.SnapshotCatalog;
+import org.bowline.snapshots.state.SnapshotRefusals;
+import org.bowline.snapshots.tree.TreeWalk;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the snapshots that are assigned to this host complete, and reports which ones are. A repair is the same as a
+ * first copy: missing chunks are fetched from the other holders.
+ *
+ * <p>Thread-safe. Owns the threads {@code bowline-snapshots-copy} and {@code bowline-snapshots-report}.
+ */
+@Component(
+        immediate = true,
+        service = {Replicator.class, ProtocolHandler.class})
+public final class Replicator implements ProtocolHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(2);
+    private static final Duration TURN =
+            Duration.ofMinutes(1); // so that a large or slow copy does not block the others
+
+    private static final class TurnEndedException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private record Failure(Backoff backoff, String reason) {}
+
+    private final Group group;
+    private final Peers peers;
+    private final SnapshotCatalog catalog;
+    private final LocalStore local;
+    private final KubernetesAccess kubernetes;
+    private final Map<Assigned, Long> complete = new ConcurrentHashMap<>(); // with ChunkStore.lost() before the check
+    private final Map<Assigned, Failure> failures = new ConcurrentHashMap<>();
+    private final ReconcileLoop copying = new ReconcileLoop("bowline-snapshots-copy", this::copyAll);
+    private final ReconcileLoop reporting = new ReconcileLoop("bowline-snapshots-report", this::report);
+    private final Subscription watch;
+    private volatile boolean closed;
+    private @Nullable HolderReport published; // confined to the reporting thread
+
+    private record Assigned(Digest root, long serial) {}
+
+    @Activate
+    public Replicator(
+            @Reference Group group,
+            @Reference Peers peers,
+            @Reference SnapshotCatalog catalog,
+            @Reference LocalStore local,
+            @Reference KubernetesAccess kubernetes) {
+        this.group = group;
+        this.peers = peers;
+        this.catalog = catalog;
+        this.local = local;
+        this.kubernetes = kubernetes;
+        watch = group.watch(() -> {
+            if (catalog.serial() > 0 || kubernetes.clusterId().isPresent()) {
+                copying.wake();
+                reporting.wake();
+            }
+        });
+        copying.start();
+        reporting.start();
+    }
+
+    @Deactivate
+    void close() {
+        closed = true;
+        watch.close();
+        copying.close();
+        reporting.close();
+        catalog.publish(null);
+    }
+
+    private Assigned assigned(Snapshot snapshot) {
+        return new Assigned(
+                snapshot.root(), snapshot.holders().getOrDefault(group.view().self(), 0L));
+    }
+
+    /** Returns whether the snapshot has been checked since the store last lost a chunk. */
+    boolean isComplete(Snapshot snapshot) {
+        return local.ifOpen()
+                .filter(store -> store.lost() == complete.getOrDefault(assigned(snapshot), -1L))
+                .isPresent();
+    }
+
+    private Duration report() {
+        long serial = catalog.serial(); // first, so that the report covers no assignment that it has not seen
+        if (serial == 0 && kubernetes.clusterId().isEmpty() && published == null) {
+            return ReconcileLoop.IDLE;
+        }
+        List<Long> missing = catalog.assignedTo(group.view().self()).stream()
+                .filter(one -> !isComplete(one))
+                .map(one -> assigned(one).serial())
+                .toList();
+        String problem =
+                failures.values().stream().map(Failure::reason).findAny().orElse("");
+        ContentStore.Space space = new ContentStore.Space(0, 0, 0);
+        try {
+            space = local.ifOpen().isPresent() ? local.open().space() : space;
+        } catch (IOException e) {
+            problem = SnapshotRefusals.detail(e);
+        }
+        HolderReport report = new HolderReport(
+                0,
+                serial,
+                missing,
+                rounded(space.used()),
+                rounded(space.free()),
+                space.used() > 9 * space.free(),
+                problem);
+        if (!report.equals(published)) {
+            catalog.publish(report);
+            published = report;
+        }
+        return INTERVAL;
+    }
+
+    /** Keeps three digits, so that the report rarely changes. */
+    private static long rounded(long bytes) {
+        return new BigDecimal(bytes).round(new MathContext(3)).longValue();
+    }
+
+    private Duration copyAll() {
+        List<Snapshot> all = catalog.assignedTo(group.view().self());
+        Set<Assigned> keys = all.stream().map(this::assigned).collect(Collectors.toSet());
+        complete.keySet().retainAll(keys);
+        failures.keySet().retainAll(keys);
+        Set<String> unfinished = new HashSet<>(); // claims that have had their turn
+        for (Snapshot snapshot : all) {
+            Failure last = failures.get(assigned(snapshot));
+            if (!closed
+                    && !isComplete(snapshot)
+                    && (last == null || last.backoff().isDue())
+                    && !unfinished.contains(snapshot.source().claim())) {
+                try {
+                    if (!copyOneTurn(snapshot)) {
+                        unfinished.add(snapshot.source().claim());
+                    }
+                } catch (IOException e) {
+                    recordFailure(snapshot, last, SnapshotRefusals.detail(e));
+                }
+            }
+        }
+        return all.isEmpty() ? ReconcileLoop.IDLE : unfinished.isEmpty() ? INTERVAL : Duration.ZERO;
+    }
+
+    private void recordFailure(Snapshot snapshot, @Nullable Failure last, String reason) {
+        Backoff backoff =
+                last == null ? new Backoff(System::nanoTime, Duration.ofSeconds(1), MAX_RETRY_DELAY) : last.backoff();
+        backoff.recordFailure();
+        failures.put(assigned(snapshot), new Failure(backoff, reason));
+        if (last == null && !closed) {
+            LOG.warn(
+                    "Cannot copy the snapshot {} of {}; will retry: {}",
+                    snapshot.name(),
+                    snapshot.source().claim(),
+                    reason);
+        }
+    }
+
+    /** Blocks until this host has the whole snapshot, which must be assigned to it. */
+    public void copy(Snapshot snapshot) throws IOException {
+        while (!isComplete(snapshot) && !copyOneTurn(snapshot)) {
+            LOG.debug(
+                    "Still copying the snapshot {} of {}",
+                    snapshot.name(),
+                    snapshot.source().claim());
+        }
+    }
+
+    private boolean copyOneTurn(Snapshot snapshot) throws IOException {
+        try {
+            return local.use(store -> {
+                long lost = store.lost();
+                local.setAbandoned(snapshot.root(), false);
+                fetch(store, snapshot);
+                store.flush();
+                complete.put(assigned(snapshot), lost);
+                failures.remove(assigned(snapshot));
+                reporting.wake();
+                return true;
+            });
+        } catch (TurnEndedException e) {
+            return false;
+        }
+    }
+
+    private void fetch(ChunkStore store, Snapshot snapshot) throws IOException {
+        Copies copies = catalog.copies();
+        List<HostId> sources = new ArrayList<>(snapshot.holders().keySet());
+        sources.removeIf(host -> host.equals(group.view().self()) || !copies.isReachable(host));
+        Collections.shuffle(sources);
+        sources.sort(Comparator.comparing(host -> !copies.of(snapshot).contains(host)
+                && !host.equals(snapshot.source().host())));
+        String problem = "no reachable host has all of its chunks";
+        for (Iterator<HostId> next = sources.iterator(); !TreeWalk.isComplete(store, snapshot.root()); ) {
+            if (!next.hasNext()) {
+                throw new IOException(problem);
+            }
+            HostId source = next.next();
+            try {
+                fetchFrom(source, store, snapshot);
+            } catch (IOException e) {
+                boolean full = e instanceof RefusedException refused && refused.refusal() == Refusal.STORE_FULL;
+                local.setAbandoned(snapshot.root(), full && !complete.containsKey(assigned(snapshot)));
+                if (full || closed || e instanceof TurnEndedException) {
+                    throw e;
+                }
+                problem = "cannot fetch from " + group.view().name(source) + ": " + SnapshotRefusals.detail(e);
+            }
+        }
+    }
+
+    private void fetchFrom(HostId source, ChunkStore store, Snapshot snapshot) throws IOException {
+        long start = System.nanoTime();
+        try (Channel channel = peers.open(source, ChunkProtocol.NAME)) {
+            Frames.send(channel, Json.bytes(catalog.serial()));
+            ChunkProtocol.fetch(channel, store, snapshot.root(), () -> {
+                if (closed || System.nanoTime() - start > TURN.toNanos()) {
+                    throw closed
+                            ? new InterruptedIOException("the snapshots module is stopping")
+                            : new TurnEndedException();
+                }
+            });
+        }
+    }
+
+    /** Waits briefly until this host has seen the same catalog as a peer. */
+    void awaitSerial(long serial) throws IOException {
+        try {
+            if (!ConditionWait.until(group::watch, () -> catalog.serial() >= serial, INTERVAL)) {
+                throw new IOException("the host is catching up with the group's state");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    @Override
+    public String protocol() {
+        return ChunkProtocol.NAME;
+    }
+
+    /**
+     * Serves a node, which first sends its serial number. Every host knows all roots, but the other hashes can only be
+     * learned from a root's chunk. So a node can read only the snapshots that are assigned to it.
+     */
+    @Override
+    public void handle(Channel channel) throws IOException {
+        awaitSerial(Json.read(Frames.receive(channel, 32, INTERVAL), Long.class));
+        if (group.slice(Cluster.SLICE, Cluster.class)
+                .get(Cluster.KEY)
+                .flatMap(cluster -> cluster.value().node(channel.peer()))
+                .isEmpty()) {
+            throw new IOException(channel.peer() + " is not a node of the cluster");
+        }
+        Set<Digest> roots =
+                catalog.assignedTo(channel.peer()).stream().map(Snapshot::root).collect(Collectors.toSet());
+        ChunkProtocol.serve(channel, local.open(), roots);
+    }
+}

@@ -1,0 +1,263 @@
+import {
+  ago,
+  Button,
+  bytes,
+  call,
+  Card,
+  Chip,
+  Choice,
+  Confirm,
+  dateTime,
+  Link,
+  Loading,
+  Notice,
+  PageHead,
+  post,
+  ProblemNotice,
+  sentence,
+  Table,
+  useAction,
+  useAgent,
+  useDryRun,
+  usePolled,
+  useRole,
+  useState,
+  useStatus,
+  whyNot,
+  type Extension,
+  type Items,
+  type Tone,
+} from 'bowline';
+import type { Operation, SnapshotRow, VolumePlan, VolumeStatus as Volume } from 'rest';
+
+const STATES: Record<Volume['state'], [Tone, string]> = {
+  protected: ['good', 'Protected'],
+  pending: ['calm', 'First copy pending'],
+  degraded: ['warn', 'Degraded'],
+  stale: ['warn', 'Copy too old'],
+  unprotected: ['bad', 'Unprotected'],
+  unavailable: ['bad', 'Unavailable'],
+  local: ['calm', 'Local snapshots only'],
+  excluded: ['calm', 'Excluded'],
+  replaced: ['calm', 'Replaced'],
+  unused: ['calm', 'Unused'],
+  unknown: ['calm', 'Unknown'],
+};
+
+const TRIGGERS: Record<SnapshotRow['trigger'], string> = {
+  scheduled: 'Scheduled',
+  manual: 'Manual',
+  'before-upgrade': 'Before an upgrade',
+  transfer: 'For a restore, move or backup',
+  backup: 'From a site backup',
+  released: 'Last state of a replaced volume',
+};
+
+const PAGE_SIZE = 15;
+
+/** A change that needs confirmation. The target is a namespace, or `namespace/claim`. */
+interface Change {
+  action: 'Restore' | 'Move' | 'Delete';
+  target: string;
+  snapshot?: string;
+}
+
+interface Page {
+  stale: boolean;
+  open: (change: Change) => void;
+  started: (plan: VolumePlan) => Promise<unknown>;
+}
+
+const namespaceOf = (claim: string) => claim.split('/')[0];
+
+function VolumesPage() {
+  const { status: volumes, failed, stale, reload } = useStatus<Items<Volume>>('/volumes');
+  const [snapshots, , reloadSnapshots] = usePolled<Items<SnapshotRow>>('/volumes/snapshots');
+  const [change, open] = useState<Change | null>(null);
+  const [operation, setOperation] = useState('');
+  const started = (plan: VolumePlan) => {
+    setOperation(plan.operation);
+    return Promise.all([reload(), reloadSnapshots()]);
+  };
+  const page = { stale, open, started };
+  const all = volumes ? volumes.items : [];
+  return (
+    <>
+      <PageHead title="Volumes" />
+      <Card
+        title="Protection"
+        hint="Snapshots are copied to other nodes. If a host is lost, so are the changes since the newest copy."
+        actions={<Link href="/config">Change the schedule</Link>}
+      >
+        <ProblemNotice problem={failed} />
+        {operation && <Progress key={operation} id={operation} />}
+        {all.map((one) => one.problem && <Notice kind="warn">{`${sentence(one.problem)} ${one.fix}`}</Notice>)}
+        {!volumes && !failed && <Loading text="Reading the volumes" />}
+        {volumes && all.length === 0 && <p>No application has a volume.</p>}
+        {all.length > 0 && (
+          <Table label="Volumes" columns={['Claim', 'Node', 'State', 'Newest copy']} actions>
+            {all.map((volume) => (
+              <VolumeRow key={volume.volume} page={page} volume={volume} />
+            ))}
+          </Table>
+        )}
+      </Card>
+      {snapshots && snapshots.items.length > 0 && <Snapshots page={page} all={snapshots.items} />}
+      {change && <ChangeDialog page={page} change={change} onClose={() => open(null)} />}
+    </>
+  );
+}
+
+function Progress({ id }: { id: string }) {
+  const [operation] = usePolled<Operation>(`/operations/${id}`);
+  if (!operation) return null;
+  const { title, reason, status } = operation;
+  if (reason) return <ProblemNotice problem={{ ...reason, title: `${title} failed` }} />;
+  return <Notice kind="info">{`${title}: ${status === 'completed' ? 'completed' : 'in progress'}.`}</Notice>;
+}
+
+function VolumeRow({ page, volume }: { page: Page; volume: Volume }) {
+  const { claim, newest, state } = volume;
+  const [tone, text] = STATES[page.stale ? 'unknown' : state];
+  const running = volume.activity ? 'An operation is running.' : null;
+  const notOperator = useRole('operator') ?? running;
+  const blocked = useRole('deployer') ?? running;
+  const path = `/volumes/${namespaceOf(claim)}/snapshots`;
+  const [busy, failed, take] = useAction(() => post<VolumePlan>(path).then(page.started));
+  const inUse = !['replaced', 'unused', 'unknown'].includes(state);
+  return (
+    <tr>
+      <th scope="row">
+        {claim}
+        <small>{bytes(volume.bytes)}</small>
+        <ProblemNotice problem={failed} />
+      </th>
+      <td data-label="Node">{volume.hostName}</td>
+      <td data-label="State">
+        <Chip tone={tone} text={text} />
+        {inUse && volume.activity && <span class="cell-why">{sentence(volume.activity)}</span>}
+        {state === 'replaced' && <span class="cell-why">Kept until you delete it on the Cluster page.</span>}
+      </td>
+      <td data-label="Newest copy">
+        {newest ? ago(newest.time) : 'None'}
+        {newest && <span class="cell-why">on {newest.copies.join(', ')}</span>}
+      </td>
+      <td class="end" style={{ whiteSpace: 'nowrap' }}>
+        {inUse && state !== 'unavailable' && (
+          <Button label={`Snapshot ${claim}`} busy={busy} reason={notOperator} onClick={take}>
+            Snapshot
+          </Button>
+        )}{' '}
+        {(state === 'unavailable' || state === 'replaced') && (
+          <Button
+            kind={inUse ? 'primary' : undefined}
+            label={`Restore ${claim} of ${volume.hostName}`}
+            reason={blocked ?? (newest ? null : 'No reachable host has a snapshot of this volume.')}
+            onClick={() => page.open({ action: 'Restore', target: claim, snapshot: newest?.name })}
+          >
+            Restore
+          </Button>
+        )}{' '}
+        {inUse && (
+          <Button label={`Move ${claim}`} reason={blocked} onClick={() => page.open({ action: 'Move', target: claim })}>
+            Move
+          </Button>
+        )}
+      </td>
+    </tr>
+  );
+}
+
+function Snapshots({ page, all }: { page: Page; all: SnapshotRow[] }) {
+  const claims: Record<string, string> = {};
+  all.forEach((one) => (claims[one.claim] = one.claim));
+  const [picked, pick] = useState(all[0].claim);
+  const [limit, setLimit] = useState(PAGE_SIZE);
+  const claim = claims[picked] ?? all[0].claim;
+  const rows = all.filter((one) => one.claim === claim);
+  const blocked = useRole('deployer');
+  const button = (action: Change['action'], snapshot: string) => (
+    <Button
+      label={`${action} the snapshot ${snapshot}`}
+      reason={blocked}
+      onClick={() => page.open({ action, target: claim, snapshot })}
+    >
+      {action}
+    </Button>
+  );
+  return (
+    <Card title="Snapshots">
+      <Choice label="Claim" value={claim} options={claims} onPick={pick} />
+      <Table label="Snapshots" columns={['Time', 'Reason', 'Size', 'Stored on']} actions>
+        {rows.slice(0, limit).map((one) => (
+          <tr key={one.name}>
+            <th scope="row">
+              {dateTime(one.time)}
+              <small>{one.name}</small>
+            </th>
+            <td data-label="Reason">{TRIGGERS[one.trigger]}</td>
+            <td data-label="Size">{bytes(one.bytes)}</td>
+            <td data-label="Stored on">{one.copies.join(', ') || 'No reachable host'}</td>
+            <td class="end" style={{ whiteSpace: 'nowrap' }}>
+              {button('Restore', one.name)} {button('Delete', one.name)}
+            </td>
+          </tr>
+        ))}
+      </Table>
+      {rows.length > limit && <Button onClick={() => setLimit(rows.length)}>Show all {rows.length}</Button>}
+    </Card>
+  );
+}
+
+function ChangeDialog({ page, change, onClose }: { page: Page; change: Change; onClose: () => void }) {
+  const { action, target, snapshot } = change;
+  const [namespace, claim] = target.split('/');
+  const [node, setNode] = useState('');
+  const nodes: Record<string, string> = { '': 'Choose automatically' };
+  useAgent().hosts?.forEach((host) => (nodes[host.name] = host.name));
+  const deleting = action === 'Delete';
+  const path = `/volumes/${namespace}/${deleting ? `snapshots/${snapshot}` : action.toLowerCase()}`;
+  const body = deleting ? undefined : { claim, snapshot, node };
+  const send = (dryRun: boolean, more = {}) =>
+    call<VolumePlan>(deleting ? 'DELETE' : 'POST', `${path}?dryRun=${dryRun}`, body, more);
+  const planned = useDryRun(path + node, (more) => send(true, more).then((plan) => ({ ...plan, refused: null })));
+  return (
+    <Confirm
+      wide
+      title={deleting ? `Delete the snapshot ${snapshot}?` : `${action} ${target}?`}
+      danger={action !== 'Move'}
+      reason={whyNot(planned)}
+      action={() => send(false).then(page.started)}
+      onClose={onClose}
+    >
+      {!deleting && <Choice label="Node" value={node} options={nodes} onPick={setNode} />}
+      {!planned && <Loading text="Calculating the changes" />}
+      {planned && 'failed' in planned && <ProblemNotice problem={planned.failed} />}
+      {planned && 'effects' in planned && planned.effects.map((effect) => <p>{effect}.</p>)}
+    </Confirm>
+  );
+}
+
+const HELP = {
+  doc: 'snapshots',
+  about:
+    'Each volume is stored on one node. Bowline takes snapshots of it on a schedule and copies them to other nodes. ' +
+    'This is not synchronous replication. A restore creates a new volume, and keeps the old one.',
+  commands: {
+    'volume:list': 'Show the age and location of the copies',
+    'volume:snapshots': 'List the snapshots',
+    'volume:snapshot NAMESPACE': 'Take a snapshot now',
+    'volume:restore NAMESPACE': 'Restore a snapshot',
+    'volume:move NAMESPACE': 'Move volumes to another node',
+  },
+};
+
+export default {
+  pages: [{ order: 46, path: '/volumes', title: 'Volumes', icon: 'table', component: VolumesPage, help: HELP }],
+  auditTitles: {
+    'volume.move': 'Volume move',
+    'volume.restore': 'Volume restore',
+    'volume.snapshot': 'Volume snapshot',
+    'volume.snapshot-delete': 'Snapshot deletion',
+  },
+} satisfies Extension;

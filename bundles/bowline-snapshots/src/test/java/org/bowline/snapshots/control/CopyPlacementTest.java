@@ -1,0 +1,83 @@
+package org.bowline.snapshots.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.snapshots.TestCluster.A;
+import static org.bowline.snapshots.TestCluster.B;
+import static org.bowline.snapshots.TestCluster.C;
+import static org.bowline.snapshots.TestCluster.D;
+import static org.bowline.snapshots.state.Snapshot.Trigger.BEFORE_UPGRADE;
+import static org.bowline.snapshots.state.Snapshot.Trigger.MANUAL;
+import static org.bowline.snapshots.state.Snapshot.Trigger.SCHEDULED;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bowline.api.identity.HostId;
+import org.bowline.snapshots.TestCluster;
+import org.bowline.snapshots.state.Snapshot;
+import org.junit.jupiter.api.Test;
+
+class CopyPlacementTest {
+    private final TestCluster cluster = new TestCluster();
+
+    private Map<Snapshot, Set<HostId>> place() {
+        return new CopyPlacement(cluster.view(), TestCluster.POLICY, cluster.full).place(cluster.snapshots);
+    }
+
+    private void addTenDays(HostId... holders) {
+        for (int minutes = 10 * 24 * 60; minutes > 0; minutes -= 15) {
+            cluster.add(SCHEDULED, minutes, holders);
+        }
+    }
+
+    @Test
+    void thinsOutOnlyScheduledSnapshots() {
+        Snapshot manual = cluster.add(MANUAL, 90_000, A, B, C);
+        Snapshot upgrade = cluster.add(BEFORE_UPGRADE, 80_000, A, B, C);
+        addTenDays(A, B, C);
+
+        Map<Snapshot, Set<HostId>> kept = place();
+        kept.values().removeIf(Set::isEmpty);
+        assertThat(kept.keySet())
+                .contains(manual, upgrade)
+                .containsAll(cluster.snapshots.subList(0, 4))
+                .hasSizeBetween(2 + 24 + 5, 2 + 24 + 7 + 4);
+    }
+
+    @Test
+    void keepsTheLastSnapshotThatReachedAnotherNode() {
+        Snapshot copied = cluster.add(SCHEDULED, 90_000, A, B);
+        addTenDays(A);
+        cluster.lost.addAll(List.of(A, B));
+        assertThat(place().get(copied)).contains(B);
+    }
+
+    @Test
+    void copiesOnlyTheNewestSnapshotAgainWhenAHolderIsLost() {
+        Snapshot older = cluster.add(SCHEDULED, 16, A, B, C);
+        Snapshot newest = cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.lost.add(C);
+        assertThat(place()).isEqualTo(Map.of(older, Set.of(A, B, C), newest, Set.of(A, B, C, D)));
+    }
+
+    @Test
+    void aRemovedHostKeepsItsCopyUntilANodeHasOne() {
+        Snapshot only = cluster.add(SCHEDULED, 16, A);
+        Snapshot copied = cluster.add(SCHEDULED, 1, A, B);
+        cluster.nodes.remove(A);
+        assertThat(place()).isEqualTo(Map.of(only, Set.of(A, B, C, D), copied, Set.of(B, C, D)));
+    }
+
+    @Test
+    void aFullNodeGivesUpItsOldestScheduledSnapshot() {
+        cluster.add(MANUAL, 60, A, B, C);
+        Snapshot oldest = cluster.add(SCHEDULED, 31, A, B, C);
+        cluster.add(SCHEDULED, 16, A, B, C);
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.full.add(B);
+
+        Map<Snapshot, Set<HostId>> changed = place();
+        changed.values().removeIf(Set.of(A, B, C)::equals);
+        assertThat(changed).isEqualTo(Map.of(oldest, Set.of(A, C)));
+    }
+}
