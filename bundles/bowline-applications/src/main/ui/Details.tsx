@@ -22,7 +22,7 @@ import {
 import type { ApplicationEvent, ApplicationStatus as Application, HistoryEntry, Operation } from 'rest';
 import { isInstalled, restPath, ROW, shade, whyBlocked, type Context } from './context';
 import { DeployDialog } from './Deploy';
-import { PlanDialog, UninstallDialog } from './Plan';
+import { RollbackDialog, UninstallDialog } from './Plan';
 import { Health, isUnknown, Links, readiness } from './Status';
 
 interface Props {
@@ -205,18 +205,8 @@ const ACTIONS = { install: 'Install', upgrade: 'Upgrade', rollback: 'Rollback', 
 
 function History({ page, application }: Props) {
   const [history, failed] = usePolled<Items<HistoryEntry>>(`${restPath(application)}/history`);
-  const rollBack = ({ revision }: HistoryEntry) => {
-    const title = `Roll back ${application.id} to revision ${revision}`;
-    page.open(
-      <PlanDialog
-        page={page}
-        title={title}
-        verb="Roll back"
-        path={`${restPath(application)}/rollback`}
-        body={{ revision }}
-      />,
-    );
-  };
+  const rollBack = ({ revision }: HistoryEntry) =>
+    page.open(<RollbackDialog page={page} application={application} revision={revision} />);
   return (
     <Card title="History" hint={history?.items.length === 0 && 'No operation has finished yet.'}>
       <ProblemNotice problem={failed} />

@@ -1,6 +1,7 @@
 import {
   Button,
   bytes,
+  Choice,
   Dialog,
   Field,
   Loading,
@@ -150,6 +151,30 @@ function Section({ title, lines }: { title: string; lines: ComponentChildren[] }
   );
 }
 
+export function RollbackDialog(props: { page: Context; application: Application; revision: number }) {
+  const { page, application, revision } = props;
+  const [data, setData] = useState('keep');
+  return (
+    <PlanDialog
+      page={page}
+      danger={data === 'restore'}
+      title={`Roll back ${application.id} to revision ${revision}`}
+      verb="Roll back"
+      path={`${restPath(application)}/rollback`}
+      body={{ revision, withData: data === 'restore' }}
+    >
+      {application.volumes.length > 0 && (
+        <Choice
+          label="Data"
+          value={data}
+          options={{ keep: 'Keep the current data', restore: 'Restore the data from before the upgrade' }}
+          onPick={setData}
+        />
+      )}
+    </PlanDialog>
+  );
+}
+
 export function UninstallDialog({ page, application }: { page: Context; application: Application }) {
   const [typed, setTyped] = useState<Record<string, string>>({});
   const claims = application.volumes.map((volume) => volume.claim);
@@ -167,7 +192,7 @@ export function UninstallDialog({ page, application }: { page: Context; applicat
       reason={mistyped && `Type “${mistyped}” exactly, or clear the field to keep the volume.`}
     >
       {claims.length > 0 && (
-        <Notice kind="info">A volume is kept unless you type its name. Bowline has no copy of its data.</Notice>
+        <Notice kind="info">A volume is kept unless you type its name. Its snapshots are always kept.</Notice>
       )}
       {claims.map((claim) => (
         <Field

@@ -29,7 +29,8 @@ public final class ApplicationRoutes implements Routes {
     private static final String ONE = "/applications/{id}";
     private static final String CONTAINER = ONE + "/pods/{pod}/containers/{container}";
 
-    private record RollbackRequest(Optional<Integer> revision, Optional<Integer> timeoutSeconds) {}
+    private record RollbackRequest(
+            Optional<Integer> revision, Optional<Boolean> withData, Optional<Integer> timeoutSeconds) {}
 
     private record UninstallRequest(Optional<List<String>> deleteVolumes) {}
 
@@ -103,7 +104,7 @@ public final class ApplicationRoutes implements Routes {
                                 exchange.actor())),
                 change(
                         ONE + "/rollback",
-                        "Restores an earlier revision of an application.",
+                        "Restores an earlier revision of an application, and optionally its data.",
                         RollbackRequest.class,
                         this::rollback),
                 change(
@@ -138,7 +139,12 @@ public final class ApplicationRoutes implements Routes {
     private ApplicationPlan rollback(Exchange exchange) throws IOException {
         RollbackRequest request = exchange.body(RollbackRequest.class);
         return applications.rollback(
-                release(exchange), request.revision(), request.timeoutSeconds(), exchange.dryRun(), exchange.actor());
+                release(exchange),
+                request.revision(),
+                request.withData().orElse(false),
+                request.timeoutSeconds(),
+                exchange.dryRun(),
+                exchange.actor());
     }
 
     private ApplicationPlan uninstall(Exchange exchange) throws IOException {

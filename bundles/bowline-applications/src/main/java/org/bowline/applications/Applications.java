@@ -109,10 +109,14 @@ public final class Applications {
                 () -> planner.deploy(Action.UPGRADE, state(release), source, request, actor));
     }
 
-    /** @param revision the Helm revision to restore; empty for the previous successful one */
+    /**
+     * @param revision the Helm revision to restore; empty for the previous successful one
+     * @param withData whether to restore the volumes as they were when that revision was replaced
+     */
     public ApplicationPlan rollback(
             ReleaseName release,
             Optional<Integer> revision,
+            boolean withData,
             Optional<Integer> timeoutSeconds,
             boolean dryRun,
             Actor actor)
@@ -122,7 +126,7 @@ public final class Applications {
                 release,
                 dryRun,
                 actor,
-                () -> planner.rollback(state(release), revision, timeoutSeconds, actor));
+                () -> planner.rollback(state(release), revision, withData, timeoutSeconds, actor));
     }
 
     /** @param deleteVolumes the names of the claims whose data is erased; all other volumes are kept */

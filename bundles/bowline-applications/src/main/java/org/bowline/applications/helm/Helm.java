@@ -117,10 +117,12 @@ public final class Helm {
     }
 
     /** Like {@link #upgrade}, but applies an earlier revision. */
-    public void rollback(ReleaseName release, int revision, Values values, Duration timeout, Watcher watcher)
+    public void rollback(
+            ReleaseName release, int revision, boolean hooks, Values values, Duration timeout, Watcher watcher)
             throws IOException {
         run(
-                "rollback " + release.name() + " " + revision + " " + REPLACE + timeout(timeout),
+                "rollback " + release.name() + " " + revision + " --no-hooks=" + !hooks + " " + REPLACE
+                        + timeout(timeout),
                 release,
                 values,
                 limit(timeout),

@@ -15,7 +15,7 @@ import org.bowline.api.Reason;
  * @param restarts the workloads whose pods are replaced, such as {@code Deployment web}
  * @param added the objects that are created
  * @param removed the objects that are deleted
- * @param volumes the existing volumes that are reused, kept or erased
+ * @param volumes the existing volumes that are reused, snapshotted, kept or erased
  * @param missingImages the images that are not in the group's content
  * @param warnings risks that do not prevent the operation
  * @param refused why the operation is not possible; empty if it is
@@ -51,7 +51,7 @@ public record ApplicationPlan(
      * What happens to a volume.
      *
      * @param claim the name of its PersistentVolumeClaim, without the namespace
-     * @param effect {@code reused}, {@code kept} or {@code erased}
+     * @param effect {@code reused}, {@code snapshotted}, {@code kept} or {@code erased}
      */
     public record VolumeEffect(String claim, String hostName, long bytes, String effect) {}
 

@@ -22,6 +22,7 @@ import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.Application.Running;
+import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.ReleaseState;
@@ -57,6 +58,7 @@ public final class OperationSteps {
     private final Helm helm;
     private final Releases releases;
     private final Troubleshooter troubleshooter;
+    private final ApplicationData volumes;
     private final Audit audit;
 
     @Activate
@@ -68,6 +70,7 @@ public final class OperationSteps {
             @Reference Helm helm,
             @Reference Releases releases,
             @Reference Troubleshooter troubleshooter,
+            @Reference ApplicationData volumes,
             @Reference Audit audit) {
         this.kubernetes = kubernetes;
         this.slice = slice;
@@ -76,6 +79,7 @@ public final class OperationSteps {
         this.helm = helm;
         this.releases = releases;
         this.troubleshooter = troubleshooter;
+        this.volumes = volumes;
         this.audit = audit;
     }
 
@@ -144,6 +148,11 @@ public final class OperationSteps {
             } else if (running.attempts() > MAX_ATTEMPTS) {
                 fail("The operation was interrupted " + MAX_ATTEMPTS + " times");
             } else {
+                Optional<String> failure = prepareVolumes();
+                if (failure.isPresent()) {
+                    fail(failure.get());
+                    return;
+                }
                 try {
                     run(data);
                 } catch (HelmException e) {
@@ -157,6 +166,28 @@ public final class OperationSteps {
             }
         }
 
+        /** Takes or restores the request's snapshot unless Helm has already started, and returns why that failed. */
+        private Optional<String> prepareVolumes() throws IOException {
+            if (request.snapshot().isEmpty()
+                    || state.newest() > request.base()
+                    || state.current().isEmpty()) {
+                return Optional.empty();
+            }
+            return request.restoresData()
+                    ? volumes.restore(
+                            application, releases.read(state.current().get()).rendered(), request, this::checkOwnership)
+                    : volumes.snapshot(release, request, this::checkOwnership);
+        }
+
+        private String describeData(boolean restored) {
+            if (request.restoresData()) {
+                return restored ? ", with its data" : ", and the data was not changed";
+            }
+            return request.snapshot().isEmpty()
+                    ? ""
+                    : ". The data was not reverted; its earlier state is in the snapshot " + request.snapshot();
+        }
+
         private void run(OperationData data) throws IOException {
             Claims claims = new Claims(kubernetes, application);
             claims.retain();
@@ -167,7 +198,8 @@ public final class OperationSteps {
             }
             claims.rebind(data.claims());
             if (request.action() == Action.ROLLBACK) {
-                helm.rollback(release, request.target(), data.toValues(), timeout, this::watch);
+                helm.rollback(
+                        release, request.target(), !request.restoresData(), data.toValues(), timeout, this::watch);
                 return;
             }
             byte[] chart = packages.archive(Objects.requireNonNull(request.chart()));
@@ -189,7 +221,7 @@ public final class OperationSteps {
             if (request.action() == Action.UNINSTALL) {
                 return state.newest() == 0 ? "The release was deleted" : "The release may be partly deleted";
             }
-            if (state.newest() <= request.base()) {
+            if (state.newest() <= request.base() && !request.restoresData()) {
                 return "Nothing was changed";
             }
             if (running.attempts() > MAX_ATTEMPTS) {
@@ -200,16 +232,19 @@ public final class OperationSteps {
                     helm.uninstall(release, false, values, timeout, this::checkOwnership);
                     return "The application was removed again, and any volumes were kept";
                 }
+                // The version must match the data.
+                boolean restored = volumes.cancelRestore(release, request, this::checkOwnership);
                 Optional<Releases.Stored> fallback = state.revisions().stream()
-                        .filter(one -> one.number() == request.fallback())
+                        .filter(one -> one.number() == (restored ? request.target() : request.fallback()))
                         .findFirst();
                 if (fallback.isEmpty()) {
                     return "There is no successful revision to roll back to";
                 }
                 Revision previous = releases.read(fallback.get());
                 new Claims(kubernetes, application).rebind(previous.rendered().claims());
-                helm.rollback(release, previous.number(), previous.values(), timeout, this::watch);
-                return "Rolled back to " + previous.version();
+                helm.rollback(
+                        release, previous.number(), !request.restoresData(), previous.values(), timeout, this::watch);
+                return "Rolled back to " + previous.version() + describeData(restored);
             } catch (HelmException e) {
                 if (e.isTransient()) {
                     throw e;

@@ -33,6 +33,7 @@ import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
@@ -63,6 +64,7 @@ public final class Planner {
     private final ImageCheck images;
     private final StatusMonitor monitor;
     private final Settings settings;
+    private final ApplicationData data;
 
     /** What an operation would leave installed. */
     private record Target(
@@ -71,7 +73,8 @@ public final class Planner {
             @Nullable Digest chart,
             boolean signed,
             int revision,
-            List<String> erase) {}
+            List<String> erase,
+            String snapshot) {}
 
     @Activate
     public Planner(
@@ -81,7 +84,8 @@ public final class Planner {
             @Reference Releases releases,
             @Reference ImageCheck images,
             @Reference StatusMonitor monitor,
-            @Reference Settings settings) {
+            @Reference Settings settings,
+            @Reference ApplicationData data) {
         this.kubernetes = kubernetes;
         this.packages = packages;
         this.helm = helm;
@@ -89,6 +93,7 @@ public final class Planner {
         this.images = images;
         this.monitor = monitor;
         this.settings = settings;
+        this.data = data;
     }
 
     /** Plans an installation or an upgrade. */
@@ -121,8 +126,15 @@ public final class Planner {
             reportUnsigned(plan, "The signature does not cover " + String.join(", ", unsigned));
         }
         check(plan, state, rendered);
-        Target target =
-                new Target(source.version(), source.id(), source.layer(), trusted && unsigned.isEmpty(), 0, List.of());
+        String snapshot = "";
+        if (action == Action.UPGRADE && data.isCovered(release)) {
+            snapshot = "upgrade-" + randomId();
+            state.application()
+                    .volumes(kubernetes.currentVolumes())
+                    .forEach(volume -> plan.addVolume(volume, "snapshotted"));
+        }
+        Target target = new Target(
+                source.version(), source.id(), source.layer(), trusted && unsigned.isEmpty(), 0, List.of(), snapshot);
         return new Planned(
                 plan.build(source.version(), signature.text(), values, rendered),
                 state.application(),
@@ -151,7 +163,8 @@ public final class Planner {
     }
 
     /** @param revision the revision to restore; empty for the previous successful one */
-    public Planned rollback(ReleaseState state, Optional<Integer> revision, Optional<Integer> timeout, Actor actor)
+    public Planned rollback(
+            ReleaseState state, Optional<Integer> revision, boolean withData, Optional<Integer> timeout, Actor actor)
             throws IOException {
         PlanBuilder plan = begin(Action.ROLLBACK, state);
         Revision to = releases.read(state.restorable().stream()
@@ -176,9 +189,7 @@ public final class Planner {
         if (!signed && requiresSignature()) {
             plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
         }
-        if (!plan.from().rendered().claims().isEmpty()) {
-            plan.warn("A rollback does not revert the data in the volumes");
-        }
+        String snapshot = planData(plan, state.application(), to.number(), withData);
         return new Planned(
                 plan.build(
                         to.version(),
@@ -189,10 +200,30 @@ public final class Planner {
                 request(
                         Action.ROLLBACK,
                         state,
-                        new Target(to.version(), id.orElse(null), null, signed, to.number(), List.of()),
+                        new Target(to.version(), id.orElse(null), null, signed, to.number(), List.of(), snapshot),
                         timeout,
                         actor),
                 OperationData.of(to.values(), Map.of(), to.rendered().claims()));
+    }
+
+    /** Returns the snapshot that a rollback restores, or an empty string. */
+    private String planData(PlanBuilder plan, Application application, int revision, boolean withData)
+            throws IOException {
+        if (!withData) {
+            if (!plan.from().rendered().claims().isEmpty()) {
+                plan.warn("The data in the volumes is not reverted, unless you roll back with data");
+            }
+            return "";
+        }
+        String snapshot = application
+                .lastSnapshotOf(revision)
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.NOT_FOUND,
+                        "No snapshot was taken when revision " + revision
+                                + " was replaced. Roll back without data, and use volume:restore"));
+        data.describeRestore(application, snapshot).forEach(plan::warn);
+        plan.warn("The application is down during the rollback, and the chart's rollback hooks are skipped");
+        return snapshot;
     }
 
     /** @param erase the names of the claims whose volumes are erased */
@@ -211,6 +242,9 @@ public final class Planner {
             }
         }
         volumes.forEach(volume -> plan.addVolume(volume, erase.contains(volume.claimName()) ? "erased" : "kept"));
+        if (!erase.isEmpty()) {
+            plan.warn("Any snapshots of the erased volumes are kept until you delete them");
+        }
         List<String> names = volumes.stream()
                 .filter(volume -> erase.contains(volume.claimName()))
                 .map(Volume::name)
@@ -221,7 +255,7 @@ public final class Planner {
                 request(
                         Action.UNINSTALL,
                         state,
-                        new Target(plan.from().version(), null, null, false, 0, names),
+                        new Target(plan.from().version(), null, null, false, 0, names, ""),
                         Optional.empty(),
                         actor),
                 OperationData.of(state.values(releases, kubernetes), Map.of(), claims));
@@ -264,7 +298,7 @@ public final class Planner {
                 .map(ApplicationStatus.Pod::hostName)
                 .collect(Collectors.toSet());
         images.check(plan, rendered.images(), kubernetes.nodes(), occupied);
-        for (Volume volume : kubernetes.volumes()) {
+        for (Volume volume : kubernetes.currentVolumes()) {
             boolean before = Rendered.match(plan.from().rendered().claims().keySet(), volume.claim())
                     .isPresent();
             boolean after =
@@ -299,6 +333,10 @@ public final class Planner {
         }
     }
 
+    private static String randomId() {
+        return HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 12);
+    }
+
     private static Request request(
             Action action, ReleaseState state, Target target, Optional<Integer> timeout, Actor actor)
             throws RefusedException {
@@ -309,7 +347,7 @@ public final class Planner {
                     "The timeout must be from %d to %d seconds".formatted(MIN_TIMEOUT, MAX_TIMEOUT));
         }
         return new Request(
-                "app-" + HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 12),
+                "app-" + randomId(),
                 action,
                 target.version(),
                 target.source(),
@@ -320,6 +358,7 @@ public final class Planner {
                 target.revision(),
                 !hasFailedToUninstall(state),
                 target.erase(),
+                target.snapshot(),
                 seconds,
                 actor,
                 Instant.now());

@@ -108,13 +108,16 @@ public final class ChangeCommands {
     @Command(
             scope = "app",
             name = "rollback",
-            description = "Restores an application's earlier version and values, but not its data.")
+            description = "Restores an application's earlier version and values, and optionally its data.")
     public static final class Rollback extends OperationCommand {
         @Option(
                 name = "--revision",
                 description = "The revision, from app:history. Defaults to the previous successful one.")
         @Nullable
         String revision;
+
+        @Option(name = "--with-data", description = "Also restores the volumes from the snapshot before the upgrade.")
+        boolean withData;
 
         @Option(name = "--timeout", description = "The seconds to wait for the pods to become ready.")
         String timeout = "300";
@@ -131,7 +134,9 @@ public final class ChangeCommands {
             Optional<Integer> seconds = Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE));
             ReleaseName release = application(required(words, "application"));
             return execute(
-                    out, dryRun -> service(Applications.class).rollback(release, target, seconds, dryRun, out.actor()));
+                    out,
+                    dryRun -> service(Applications.class)
+                            .rollback(release, target, withData, seconds, dryRun, out.actor()));
         }
     }
 

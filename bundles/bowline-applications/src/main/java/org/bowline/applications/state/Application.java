@@ -1,6 +1,7 @@
 package org.bowline.applications.state;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +86,18 @@ public record Application(
         return history.stream()
                 .filter(one -> one.revisions().contains(revision))
                 .findFirst();
+    }
+
+    /** Returns the name of the snapshot that was taken when a successful upgrade replaced a revision. */
+    public Optional<String> lastSnapshotOf(int revision) {
+        return history.stream()
+                .filter(one -> one.failure().isEmpty() && !one.revisions().isEmpty())
+                .map(Finished::request)
+                .filter(request -> request.base() >= revision)
+                .min(Comparator.comparing(Request::base))
+                .filter(request -> request.action() == Action.UPGRADE
+                        && !request.snapshot().isEmpty())
+                .map(Request::snapshot);
     }
 
     /** Returns the packages of the last successful operation and of the running one. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the revision that a rollback applies, or 0
  * @param hooks whether an uninstallation runs the chart's hooks
  * @param erase the names of the volumes to erase after uninstalling
+ * @param snapshot the snapshot of the volumes that an upgrade takes or a rollback restores; empty if there is none
  */
 public record Request(
         String id,
@@ -33,12 +34,17 @@ public record Request(
         int target,
         boolean hooks,
         List<String> erase,
+        String snapshot,
         int timeoutSeconds,
         Actor actor,
         Instant startedAt) {
 
     public Request {
         erase = List.copyOf(erase);
+    }
+
+    public boolean restoresData() {
+        return action == Action.ROLLBACK && !snapshot.isEmpty();
     }
 
     /** Returns a title such as "Upgrade shop to 1.2.0". */

@@ -37,6 +37,6 @@ record ClusterSnapshot(List<Node> nodes, List<Volume> volumes, Map<String, JsonN
         List<Node> nodes = kubernetes.nodes();
         List<PodState> pods = new ArrayList<>();
         api.forEach("/api/v1/pods", pod -> pods.add(PodState.of(pod, nodes)));
-        return new ClusterSnapshot(nodes, kubernetes.volumes(), objects, pods);
+        return new ClusterSnapshot(nodes, kubernetes.currentVolumes(), objects, pods);
     }
 }

@@ -87,7 +87,8 @@ record PodState(
         return new Cause(
                 Rank.HOST,
                 host + " is unreachable" + consequence,
-                "Check the power and the network of " + host + ". If it is lost for good, replace or remove the node.");
+                "Check the power and the network of " + host
+                        + ". If it is lost for good, restore its volumes, and replace or remove the node.");
     }
 
     private static String owner(JsonNode metadata) {

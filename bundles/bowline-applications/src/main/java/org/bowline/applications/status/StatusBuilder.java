@@ -196,7 +196,7 @@ record StatusBuilder(
                     return Optional.of(new Cause(
                             Rank.HOST,
                             volume.hostName() + " is not in the cluster" + consequence,
-                            "Add the host to the cluster again."));
+                            "Add the host to the cluster again, or restore the volume on the Volumes page."));
                 }
                 if (node.get().lost()) {
                     return Optional.of(PodState.hostLost(volume.hostName(), consequence));
