@@ -27,7 +27,9 @@
     <tests.at.once>2</tests.at.once>
     <!-- The agents of tests live for a minute, in which the JVM's second compiler costs much and brings little.
       Without it, TLS carries only about 10 MB a second. -->
-    <agent.jvm.options>-XX:TieredStopAtLevel=1 -Xms96m ${agent.timers}</agent.jvm.options>
+    <agent.jvm.options>-XX:TieredStopAtLevel=1 ${agent.startup} ${agent.timers}</agent.jvm.options>
+    <!-- The last two options save about 7 % of the CPU time of a start. -->
+    <agent.startup>-Xms96m -XX:+UseTransparentHugePages -XX:-BytecodeVerificationRemote</agent.startup>
     <!-- In seconds; see docs/testing.md. -->
     <agent.timers>-Dbowline.timer.canary=1 -Dbowline.timer.watch=5</agent.timers>
     <!-- The profiles follow a default build, which has run the unit tests. -->
@@ -459,7 +461,7 @@
         <!-- One cluster keeps two cores busy. -->
         <tests.at.once>1</tests.at.once>
         <!-- A bundle has hundreds of megabytes, so TLS and hashing need the second compiler. -->
-        <agent.jvm.options>-XX:TieredStopAtLevel=4 -Xms96m ${agent.timers}</agent.jvm.options>
+        <agent.jvm.options>-XX:TieredStopAtLevel=4 ${agent.startup} ${agent.timers}</agent.jvm.options>
         <tests.left.out>none</tests.left.out>
         <tests.run>**/kubernetes/*IT.java</tests.run>
       </properties>

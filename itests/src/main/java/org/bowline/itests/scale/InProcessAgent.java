@@ -29,7 +29,7 @@ import org.bowline.itests.Site;
  * One of many agents in this JVM. It has no REST API, Local UI or shell, but it has its own key, directory and port,
  * and uses real TLS on loopback. All its threads are in one thread group, so that its CPU time can be measured.
  */
-final class InProcessAgent implements AutoCloseable {
+public final class InProcessAgent implements AutoCloseable {
     static final Actor OPERATOR = new Actor("operator", "rest");
 
     private static final Duration READY = Duration.ofSeconds(60);
@@ -89,7 +89,7 @@ final class InProcessAgent implements AutoCloseable {
         return this;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -97,11 +97,11 @@ final class InProcessAgent implements AutoCloseable {
         return group().view().self();
     }
 
-    Group group() {
+    public Group group() {
         return service(Group.class);
     }
 
-    Pairing pairing() {
+    public Pairing pairing() {
         return service(Pairing.class);
     }
 
@@ -114,7 +114,7 @@ final class InProcessAgent implements AutoCloseable {
     }
 
     /** Makes the agent a leader if necessary, and returns its current token. */
-    String token() throws IOException {
+    public String token() throws IOException {
         return call(() -> pairing().startLeading(OPERATOR))
                 .token()
                 .orElseThrow()
@@ -122,12 +122,12 @@ final class InProcessAgent implements AutoCloseable {
     }
 
     /** Starts linking without waiting for the result. */
-    Operation link(String token) throws IOException {
+    public Operation link(String token) throws IOException {
         return call(() -> pairing().link(token, OPERATOR));
     }
 
     /** Waits for the last link attempt to finish, and returns its result. */
-    Operation linked(Duration limit) throws IOException {
+    public Operation linked(Duration limit) throws IOException {
         Site.await(name + " finishes linking", limit, () -> last().status().finished());
         return last();
     }
@@ -152,7 +152,7 @@ final class InProcessAgent implements AutoCloseable {
     }
 
     /** The number of live threads. */
-    int threadCount() {
+    public int threadCount() {
         return threadList().length;
     }
 

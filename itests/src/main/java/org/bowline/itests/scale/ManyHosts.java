@@ -27,7 +27,7 @@ import org.bowline.itests.Site;
  * A leader and its followers in this JVM, each on its own loopback address. All connections originate from 127.0.0.1,
  * so the per-address limits are raised. Timeouts are longer too, because all hosts share the CPU.
  */
-final class ManyHosts implements AutoCloseable {
+public final class ManyHosts implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int STARTERS = 3;
     private static final int MAX_ATTEMPTS = 5;
@@ -56,13 +56,13 @@ final class ManyHosts implements AutoCloseable {
      *     real hardware they would not compete with hundreds of hosts for the CPU. The JVM honours priorities when it
      *     runs as root with {@code -XX:ThreadPriorityPolicy=1}.
      */
-    ManyHosts(Path folder, int leaders) throws IOException {
+    public ManyHosts(Path folder, int leaders) throws IOException {
         this.folder = folder;
         this.leaders = leaders;
         leader = host(line::around).start();
     }
 
-    InProcessAgent leader() {
+    public InProcessAgent leader() {
         return leader;
     }
 
@@ -81,7 +81,7 @@ final class ManyHosts implements AutoCloseable {
     }
 
     /** Starts new standalone hosts. */
-    List<InProcessAgent> started(int count) throws IOException {
+    public List<InProcessAgent> started(int count) throws IOException {
         ExecutorService starters = Executors.newFixedThreadPool(STARTERS);
         try {
             List<Future<InProcessAgent>> starting = new ArrayList<>();

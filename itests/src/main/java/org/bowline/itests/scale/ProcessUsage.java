@@ -55,7 +55,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
     }
 
     /** The number of sockets that the process has open. */
-    static int sockets(long pid) throws IOException {
+    public static int sockets(long pid) throws IOException {
         return open(pid, true);
     }
 

@@ -1,4 +1,4 @@
-package org.bowline.itests.scale;
+package org.bowline.itests.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +14,9 @@ import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkView.Operation;
 import org.bowline.itests.Site;
+import org.bowline.itests.scale.InProcessAgent;
+import org.bowline.itests.scale.ManyHosts;
+import org.bowline.itests.scale.ProcessUsage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
