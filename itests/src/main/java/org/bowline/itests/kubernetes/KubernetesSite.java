@@ -207,6 +207,39 @@ public final class KubernetesSite extends Site {
         }
     }
 
+    /** Starts an operation on the first running host, and waits until it has completed. */
+    public void complete(String path, Object request) throws IOException {
+        String operation = "/operations/"
+                + rest().post(path, request).required("operation").asText();
+        await(
+                path + " has finished",
+                SETTLE,
+                () -> rest().get(operation + "?wait=10").path("status").asText().matches("completed|failed"));
+        if (rest().get(operation).hasNonNull("reason")) {
+            throw new IOException(path + " failed: "
+                    + rest().get(operation).at("/reason/detail").asText());
+        }
+    }
+
+    /** Returns the status of the volume that a claim uses. */
+    public JsonNode volume(String claim) throws IOException {
+        return rest().get("/volumes")
+                .path("items")
+                .valueStream()
+                .filter(one -> one.path("claim").asText().equals(claim))
+                .findFirst()
+                .orElseThrow(() -> new IOException(claim + " has no volume"));
+    }
+
+    public Agent volumeHost(String claim) throws IOException {
+        return agent(volume(claim).path("hostName").asText());
+    }
+
+    /** Returns the directory of a claim's files on its host. */
+    public String volumePath(String claim) throws IOException {
+        return "/var/lib/bowline-volumes/" + volume(claim).path("volume").asText() + "/data";
+    }
+
     /** Runs a shell command on a host and returns its standard output; fails if the exit code is not zero. */
     public String on(Agent agent, String shellCommand) throws IOException {
         return host(agent).run(shellCommand);

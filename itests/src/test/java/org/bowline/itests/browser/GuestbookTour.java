@@ -66,6 +66,18 @@ public final class GuestbookTour implements AutoCloseable {
         ui.look("application-down");
     }
 
+    /** Restores the database's volume after its host was lost. */
+    public void restoreVolume(String claim, String host) {
+        ui.menu("Volumes");
+        ui.see("Unavailable", "Before an upgrade");
+        ui.look("volumes");
+        ui.press("Restore " + claim + " of " + host);
+        ui.see("loses the changes since", "If " + host + " returns");
+        ui.look("volume-restore");
+        ui.press("Confirm");
+        ui.see(Duration.ofMinutes(3), "Restore " + claim + ": completed");
+    }
+
     @Override
     public void close() {
         chromium.close();

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.bowline.base.json.Json;
@@ -65,6 +66,31 @@ abstract class ApplicationScenario extends KubernetesScenario {
         return operation.at("/reason/detail").asText();
     }
 
+    /** Takes a snapshot, and returns its name. */
+    String snapshot(String namespace) throws Exception {
+        return shell(0, "volume:snapshot " + namespace).replaceFirst("(?s).*Took the snapshot (\\S+).*", "$1");
+    }
+
+    void awaitVolume(String claim, String state) {
+        eventually(() -> assertThat(site.volume(claim).path("state").asText())
+                .as("%s", site.volume(claim))
+                .isEqualTo(state));
+    }
+
+    /** Waits for the snapshot of a volume that has been replaced, and returns its name. */
+    String awaitOffer(String volume) throws Exception {
+        Callable<String> offer = () -> rest().get("/volumes")
+                .path("items")
+                .valueStream()
+                .filter(one -> one.path("volume").asText().equals(volume)
+                        && one.path("state").asText().equals("replaced"))
+                .map(one -> one.at("/newest/name").asText())
+                .findFirst()
+                .orElse("");
+        eventually(() -> assertThat(offer.call()).isNotEmpty());
+        return offer.call();
+    }
+
     /** Returns each release as {@code NAME CHART STATUS}, according to Helm on another machine. */
     List<String> helmList() throws IOException {
         return Json.MAPPER
@@ -77,8 +103,11 @@ abstract class ApplicationScenario extends KubernetesScenario {
 
     /** Sends a request to the guestbook, and returns its entries. A non-empty entry is added first. */
     String guestbook(String entry) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create("http://" + site.virtualIp() + ":8080/cgi-bin/entries"))
+        return guestbook(site.virtualIp(), entry);
+    }
+
+    static String guestbook(String address, String entry) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + address + ":8080/cgi-bin/entries"))
                 .timeout(Duration.ofSeconds(20));
         HttpResponse<String> response = HttpClient.newBuilder()
                 .proxy(HttpClient.Builder.NO_PROXY)

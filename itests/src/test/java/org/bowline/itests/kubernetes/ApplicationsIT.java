@@ -33,6 +33,11 @@ class ApplicationsIT extends ApplicationScenario {
     private static final String SECRET_LINE = "second-line-4f9c1b";
     private static final String LICENCE = "licence: |\n  first-line-77ab20\n  " + SECRET_LINE + "\n";
 
+    private static final String CLAIM = GuestbookDatabase.CLAIM;
+
+    private Agent lost;
+    private String oldVolume;
+
     @BeforeAll
     void start() throws IOException {
         site = TestAgents.kubernetesSite(
@@ -216,6 +221,18 @@ class ApplicationsIT extends ApplicationScenario {
 
     @Test
     @Order(8)
+    void aRollbackWithDataUndoesADestructiveMigration() throws Exception {
+        String read = "exec -n probe probe-0 -- /bin/busybox cat /data/log";
+        long starts = kubectl(read).lines().count();
+        assertThat(shell(0, "app:upgrade probe --set mode=bad-migration -y")).contains("snapshotted");
+        awaitFailure(read, "No such file");
+
+        assertThat(shell(0, "app:rollback probe --with-data -y")).contains("loses the changes since");
+        assertThat(kubectl(read).lines().count()).isEqualTo(starts + 1);
+    }
+
+    @Test
+    @Order(9)
     void aVolumeSurvivesItsClaimUntilItIsErasedByName() throws Exception {
         String before = shell(0, "app:logs probe --pod probe").replaceFirst("(?s).*start (\\d+).*", "$1");
         String id = operation(edge(3).rest().send("POST", "/applications/probe/uninstall", Rest.json(Map.of())));
@@ -236,7 +253,7 @@ class ApplicationsIT extends ApplicationScenario {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void packagesOfOldVersionsAreRemoved() throws Exception {
         shell(0, "site:config-set bowline.applications keepVersions=1 -y");
         Path manifest = save(
@@ -261,9 +278,14 @@ class ApplicationsIT extends ApplicationScenario {
     }
 
     @Test
-    @Order(10)
-    void theLostDatabaseHostIsNamedAsTheCause() throws Exception {
-        Agent lost = site.agent(status("guestbook").at("/volumes/0/hostName").asText());
+    @Order(11)
+    void theLostDatabaseHostIsNamedAsTheCauseAndItsVolumeIsRestored() throws Exception {
+        guestbook("copied entry");
+        snapshot("guestbook");
+        awaitVolume(CLAIM, "protected");
+        guestbook("late entry");
+        oldVolume = site.volume(CLAIM).path("volume").asText();
+        lost = site.agent(status("guestbook").at("/volumes/0/hostName").asText());
         assertThat(rest().get("/health").path("outage").asBoolean()).isFalse();
 
         HttpServer webhook = HttpServer.create(new InetSocketAddress(site.lab().address(1), 0), 0);
@@ -284,20 +306,55 @@ class ApplicationsIT extends ApplicationScenario {
             site.powerOff(lost);
 
             eventually(() -> assertThat(alerts)
-                    .anyMatch(alert -> alert.contains("application/guestbook") && alert.contains(cause)));
+                    .anyMatch(alert -> alert.contains("application/guestbook") && alert.contains(cause))
+                    .anyMatch(alert -> alert.contains("volume/" + CLAIM)));
         } finally {
             webhook.stop(0);
         }
         assertThat(status("guestbook").at("/problems/0/reason").asText()).startsWith(cause);
-        try (GuestbookTour tour = new GuestbookTour(site.running().get(0), PASSWORD)) {
-            tour.seeOutage(cause);
-        }
+
         assertThat(rest().get("/health").path("outage").asBoolean()).isTrue();
         try (InputStream metrics = rest().open("/metrics")) {
             assertThat(metrics)
                     .asString(StandardCharsets.UTF_8)
-                    .containsPattern("bowline_application_up\\{application=\"guestbook\".*} 0");
+                    .containsPattern("bowline_application_up\\{application=\"guestbook\".*} 0")
+                    .containsPattern("bowline_volume_protected\\{claim=\"guestbook.*} 0");
         }
         shell(9, "app:status guestbook");
+
+        try (GuestbookTour tour = new GuestbookTour(site.running().get(0), PASSWORD)) {
+            tour.seeOutage(cause);
+            tour.restoreVolume(CLAIM, lost.name());
+        }
+        eventually(() -> assertThat(guestbook("")).contains("copied entry").doesNotContain("late entry"));
+    }
+
+    @Test
+    @Order(12)
+    void theReturningHostRunsNoSecondWriterAndOffersItsNewerData() throws Exception {
+        site.powerOn(lost);
+        String newer = awaitOffer(oldVolume);
+        awaitHealthy(3);
+        assertThat(site.on(lost, "pgrep -x postgres || true")).isEmpty();
+
+        shell(0, "volume:restore guestbook -y --snapshot " + newer);
+        eventually(() -> assertThat(guestbook("")).contains("late entry"));
+    }
+
+    @Test
+    @Order(13)
+    void theSiteReturnsFromItsBackupOnAnotherSubnet() throws Exception {
+        SiteRestoreSteps restore = new SiteRestoreSteps(this);
+        eventually(() -> guestbook("last entry"));
+        restore.backUp();
+        String address = restore.wipeAndRestore();
+
+        eventually(() -> assertThat(guestbook(address, "")).contains("first entry", "last entry"));
+        assertThat(rest().get("/hosts").path("items")).hasSize(1);
+        assertThat(rest().get("/application-packages/guestbook:1.0.0/form?application=guestbook")
+                        .path("valuesYaml")
+                        .asText())
+                .contains("dark");
+        awaitVolume(CLAIM, "unprotected");
     }
 }

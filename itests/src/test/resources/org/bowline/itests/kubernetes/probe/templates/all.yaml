@@ -26,6 +26,8 @@ spec:
           args:
             {{- if eq .Values.mode "crash" }}
             - exit 3
+            {{- else if eq .Values.mode "bad-migration" }}
+            - /bin/busybox rm -f /data/log; exec /bin/busybox sleep 9999
             {{- else }}
             - echo started >>/data/log; echo "start $(/bin/busybox wc -l </data/log) with $LICENCE"; exec /bin/busybox sleep 9999
             {{- end }}

@@ -1,0 +1,58 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.bowline.itests.Agent;
+import org.bowline.itests.ExternalProgram;
+
+/** Backs up a scenario's site, and replaces it with one new host on another subnet. */
+record SiteRestoreSteps(ApplicationScenario test) {
+    private Path file(String name) {
+        return test.site.lab().directory().resolve(name);
+    }
+
+    /** Lets the schedule write a backup to a mounted disk, and checks that Debian's age decrypts it. */
+    void backUp() throws Exception {
+        Agent host = test.site.running().get(0);
+        assertThat(test.shell(ApplicationScenario.REFUSED, "site:backup -o " + file("site.age")))
+                .contains("site:backup-key");
+        test.shell(host, "site:backup-key >" + file("key"));
+        test.site.on(host, "mkdir /opt/usb; mount -t tmpfs usb /opt/usb");
+        test.shell(0, "site:config-set bowline.backup -y directory=/opt/usb host=" + host.name());
+        KubernetesScenario.eventually(() -> {
+            JsonNode status = host.rest().get("/site/backup/status");
+            assertThat(status.path("file").asText()).as("%s", status).isNotEmpty();
+        });
+        test.site.on(host, "mv /opt/usb/* " + file("site.age"));
+        assertThat(ExternalProgram.run(
+                        "bash",
+                        "-o",
+                        "pipefail",
+                        "-c",
+                        "age -d -i %s %s | tar -tz".formatted(file("key"), file("site.age"))))
+                .contains("etcd.db", "snapshots.json");
+    }
+
+    /** Returns the new virtual IP. */
+    String wipeAndRestore() throws Exception {
+        KubernetesSite site = test.site;
+        for (Agent agent : site.running()) {
+            site.powerOff(agent);
+            ExternalProgram.run("rm", "-rf", agent.base().resolve("data").toString());
+        }
+        site.beforeFirstStart(agent -> agent.withTimer("leader-lost", Duration.ofSeconds(15)));
+        Agent fresh = site.startHost("new-1", "");
+        site.changeAddress(fresh, site.lab().addressElsewhere(21));
+        fresh.awaitReady();
+        String virtualIp = site.lab().addressElsewhere(100);
+        String restore = "site:restore -y " + file("site.age");
+        assertThat(test.shell(2, restore)).contains("--key");
+        assertThat(test.shell(ApplicationScenario.REFUSED, restore + " --key " + file("key")))
+                .contains("--virtual-ip");
+        test.shell(0, restore + " --key " + file("key") + " --virtual-ip " + virtualIp);
+        return virtualIp;
+    }
+}
