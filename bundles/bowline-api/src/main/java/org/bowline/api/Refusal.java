@@ -122,6 +122,7 @@ public enum Refusal implements RefusalType {
             "The control plane has lost quorum, so nothing was changed",
             "Bring the unreachable control-plane nodes back online, or take over if they will not return."),
     STALE_REVISION(412, 5, "Someone else made a conflicting change", "Review the current state and try again."),
+    PLAN_CHANGED(412, 5, "The plan has changed since it was shown", "Review the new plan and confirm it again."),
     CONTENT_UNKNOWN(404, 4, "No such content", "Check the Content page."),
     CONTENT_NOT_HERE(
             409,

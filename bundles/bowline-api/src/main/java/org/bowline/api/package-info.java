@@ -1,6 +1,6 @@
 /** Types that all modules use: actors, refusals, subscriptions and name validation. */
 @NullMarked
-@Version("2.0.0")
+@Version("2.1.0")
 package org.bowline.api;
 
 import org.jspecify.annotations.NullMarked;

@@ -34,7 +34,7 @@ public abstract class OperationCommand extends ConfirmedCommand {
     /** Returns 0 if the operation succeeds. A failed operation is reported as a refusal. */
     final int execute(CommandOutput out, Change change) throws Exception {
         ApplicationPlan plan = change.apply(true);
-        return confirmAndRun(out, new Plan(plan, lines(plan), plan.refused()), "Continue?", () -> {
+        return confirmAndRun(out, new Preview(plan, lines(plan), plan.refused()), "Continue?", () -> {
             String id = change.apply(false).operation();
             return noWait ? "Started the operation " + id + "." : await(out, id);
         });

@@ -167,7 +167,7 @@ public final class BackupCommands {
                 RestorePlan plan = backups.plan(new ByteArrayInputStream(head), options);
                 List<String> lines = new ArrayList<>(plan.effects());
                 lines.add(0, "A backup of %s, made at %s.".formatted(plan.name(), plan.time()));
-                return confirmAndRun(out, new Plan(plan, lines, plan.refused()), "Restore this backup?", () -> {
+                return confirmAndRun(out, new Preview(plan, lines, plan.refused()), "Restore this backup?", () -> {
                     RestorePlan done = backups.restore(
                             new SequenceInputStream(new ByteArrayInputStream(head), in), options, out.actor());
                     done.effects().stream()

@@ -18,7 +18,7 @@ public final class PowerCommands {
             Power power = service(Power.class);
             Power.Plan plan = power.plan();
             return confirmAndRun(
-                    out, new Plan(plan, plan.warnings(), plan.refused()), verb + " " + plan.host() + "?", () -> {
+                    out, new Preview(plan, plan.warnings(), plan.refused()), verb + " " + plan.host() + "?", () -> {
                         power.schedule(action, plan.host(), out.actor())
                                 .warnings()
                                 .forEach(out::warn);

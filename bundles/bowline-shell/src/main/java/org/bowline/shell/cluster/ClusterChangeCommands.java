@@ -45,7 +45,7 @@ public final class ClusterChangeCommands {
             ClusterPlan plan = clusters.plan(change);
             return carryOut(
                     out,
-                    new Plan(plan, lines(plan), plan.refused()),
+                    new Preview(plan, lines(plan), plan.refused()),
                     question,
                     () -> {
                         clusters.change(change, out.actor(), allowed); // the cluster may have changed since the check

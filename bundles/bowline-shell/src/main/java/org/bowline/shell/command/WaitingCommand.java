@@ -20,7 +20,7 @@ public abstract class WaitingCommand extends ConfirmedCommand {
 
     /** Shows the plan, asks for confirmation, starts the change, and waits up to {@code --wait} seconds. */
     protected final int carryOut(
-            CommandOutput out, Plan plan, String question, Callable<String> action, Follower follower)
+            CommandOutput out, Preview plan, String question, Callable<String> action, Follower follower)
             throws Exception {
         Duration limit = waitTime(wait);
         int code = confirmAndRun(out, plan, question, action);

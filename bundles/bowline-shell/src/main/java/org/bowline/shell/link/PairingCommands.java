@@ -38,7 +38,7 @@ public final class PairingCommands {
             List<String> lines = new ArrayList<>();
             plan.changes().forEach(change -> lines.add(change.host() + ": " + change.what()));
             plan.stays().forEach(line -> lines.add("Unchanged: " + line));
-            return confirmAndRun(out, new Plan(plan, lines, plan.refused()), question, work);
+            return confirmAndRun(out, new Preview(plan, lines, plan.refused()), question, work);
         }
     }
 

@@ -16,7 +16,7 @@ import org.bowline.spi.shell.CommandOutput;
 abstract class SettingChangeCommand extends WaitingCommand {
     /** Shows the plan, asks for confirmation, makes the change, and waits up to {@code --wait} seconds. */
     final int change(CommandOutput out, SettingPlan plan, String question, Callable<String> action) throws Exception {
-        Plan shown = new Plan(plan, SettingTexts.lines(plan), plan.refused());
+        Preview shown = new Preview(plan, SettingTexts.lines(plan), plan.refused());
         boolean appliedNowhere = plan.notApplied().size() == plan.hosts().size();
         Callable<String> change = () -> {
             String result = action.call();

@@ -38,7 +38,7 @@ public final class RolloutCommands {
             String[] id = {""};
             return carryOut(
                     out,
-                    new Plan(plan, ReleaseLookup.lines(plan), plan.refused()),
+                    new Preview(plan, ReleaseLookup.lines(plan), plan.refused()),
                     question,
                     () -> {
                         id[0] = start.call();

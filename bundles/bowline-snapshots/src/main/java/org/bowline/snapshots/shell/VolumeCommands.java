@@ -183,7 +183,7 @@ public final class VolumeCommands {
                     : words.subList(1, words.size());
             List<String> effects = snapshots.delete(namespace, names, true, out.actor());
             return confirmAndRun(
-                    out, new Plan(new VolumePlan(effects, ""), effects, Optional.empty()), "Delete?", () -> {
+                    out, new Preview(new VolumePlan(effects, ""), effects, Optional.empty()), "Delete?", () -> {
                         snapshots.delete(namespace, names, false, out.actor());
                         return "Deleted.";
                     });
@@ -209,7 +209,10 @@ public final class VolumeCommands {
             List<String> lines =
                     planned.effects().stream().map(effect -> effect + ".").toList();
             return confirmAndRun(
-                    out, new Plan(new VolumePlan(planned.effects(), ""), lines, Optional.empty()), "Continue?", () -> {
+                    out,
+                    new Preview(new VolumePlan(planned.effects(), ""), lines, Optional.empty()),
+                    "Continue?",
+                    () -> {
                         Job job = service(Snapshots.class).start(planned.job(Job.newId(), out.actor()));
                         if (noWait) {
                             return "Started the operation " + job.id() + ".";

@@ -8,6 +8,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -90,6 +91,11 @@ public interface Exchange {
     /** Returns whether the client requested a dry run; see {@link Route#withDryRun}. */
     default boolean dryRun() throws RefusedException {
         return flag("dryRun");
+    }
+
+    /** Returns the plan that the client confirmed, or {@link Approval#ANY}; see {@link Route#withPlan}. */
+    default Approval approval() throws RefusedException {
+        return query("plan").map(Approval::ofFingerprint).orElse(Approval.ANY);
     }
 
     /** Returns a boolean query parameter, or false if it is absent. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bowline.api.plan.Plan;
 
 /**
  * An HTTP method and path, with the required role and a description for OpenAPI. Immutable; create one with
@@ -98,6 +99,16 @@ public record Route(
     public Route withDryRun(Class<?> plan) {
         return withQuery("dryRun", "If true, returns the plan without changing anything.")
                 .returns(plan);
+    }
+
+    /**
+     * Adds the query parameters of a change that has a {@link Plan}. In a {@linkplain Exchange#dryRun dry run}, the
+     * handler must respond with the plan. Otherwise it must pass {@link Exchange#approval} to the code that makes the
+     * change.
+     */
+    public Route withPlan() {
+        return withDryRun(Plan.class)
+                .withQuery("plan", "The fingerprint from a dry run. The request is refused if the plan has changed.");
     }
 
     /** Adds a JSON request body, which the handler reads with {@link Exchange#body}. */

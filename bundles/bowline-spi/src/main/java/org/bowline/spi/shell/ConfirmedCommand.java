@@ -1,11 +1,14 @@
 package org.bowline.spi.shell;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.karaf.shell.api.action.Option;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 
 /** A command that shows its plan and then asks for confirmation. */
 public abstract class ConfirmedCommand extends DetailCommand {
@@ -22,8 +25,8 @@ public abstract class ConfirmedCommand extends DetailCommand {
      * @param lines the plan as human-readable lines
      * @param refused why the action would be refused; empty if it is allowed
      */
-    protected record Plan(Object record, List<String> lines, Optional<Reason> refused) {
-        public Plan {
+    protected record Preview(Object record, List<String> lines, Optional<Reason> refused) {
+        public Preview {
             lines = List.copyOf(lines);
         }
     }
@@ -34,7 +37,7 @@ public abstract class ConfirmedCommand extends DetailCommand {
      * @param action makes the change, and returns a one-line result message
      * @return the exit code
      */
-    protected final int confirmAndRun(CommandOutput out, Plan plan, String question, Callable<String> action)
+    protected final int confirmAndRun(CommandOutput out, Preview plan, String question, Callable<String> action)
             throws Exception {
         print(out, plan.record(), () -> plan.lines().forEach(out::line));
         RefusedException.throwIf(plan.refused());
@@ -47,6 +50,50 @@ public abstract class ConfirmedCommand extends DetailCommand {
             out.line(result);
         }
         return OK;
+    }
+
+    /** Makes a confirmed change. */
+    @FunctionalInterface
+    protected interface ConfirmedAction {
+        /** Passes the approval to the module that makes the change, and returns a one-line result message. */
+        String run(Approval approval) throws Exception;
+    }
+
+    /**
+     * Shows the plan, asks for confirmation, and runs the action. Blocks until the user answers.
+     *
+     * @return the exit code
+     * @throws RefusedException if the plan is refused, even in a dry run
+     */
+    protected final int confirmAndRun(CommandOutput out, Plan plan, String question, ConfirmedAction action)
+            throws Exception {
+        print(out, plan, () -> PlanText.lines(plan).forEach(out::line));
+        RefusedException.throwIf(plan.refused());
+        if (isDryRun()) {
+            return OK;
+        }
+        String result = action.run(confirm(out, plan, question));
+        if (isHumanReadable()) { // JSON and YAML output must contain only the plan
+            out.line(result);
+        }
+        return OK;
+    }
+
+    /**
+     * Asks the user to confirm a plan that has been shown, unless {@code -y} is set. Blocks until the user answers.
+     *
+     * @throws UsageException if there is no terminal, or if the user does not type the plan's phrase
+     */
+    protected final Approval confirm(CommandOutput out, Plan plan, String question) throws IOException, UsageException {
+        if (yes || plan.phrase().isEmpty() || !out.isInteractive()) {
+            out.confirm(yes, question);
+        } else {
+            String typed = out.prompt(question + " Type \"" + plan.phrase() + "\" to confirm: ");
+            if (!typed.equals(plan.phrase())) {
+                throw new UsageException("The confirmation must be \"" + plan.phrase() + "\". Nothing was changed.");
+            }
+        }
+        return Approval.of(plan);
     }
 
     /** Whether this is a dry run, which only shows the plan. */
