@@ -53,9 +53,9 @@ export function Details({ page, application, notices }: Props & { notices: Compo
       </PageHead>
       {notices}
       <Card title="Status" actions={<Health application={application} stale={page.stale} />}>
-        {problems.map(({ reason, fix }, index) => (
+        {problems.map(({ detail, fix }, index) => (
           <Notice kind={index === 0 && application.health === 'down' ? 'bad' : 'warn'}>
-            {index === 0 ? <strong>{sentence(reason)}</strong> : sentence(reason)}
+            {index === 0 ? <strong>{sentence(detail)}</strong> : sentence(detail)}
             {fix && <p class="fix">{fix}</p>}
           </Notice>
         ))}

@@ -63,7 +63,7 @@ export function ApplicationTable(props: { applications: Application[]; stale: bo
               <Health application={one} stale={stale} />
               {one.operation && !stale && <Chip tone="busy" icon="sync" text={one.activity} />}
               {one.lastFailure && !one.operation && <Chip tone="warn" icon="warn" text="The last operation failed" />}
-              {!compact && one.problems.length > 0 && <span class="cell-why">{sentence(one.problems[0].reason)}</span>}
+              {!compact && one.problems.length > 0 && <span class="cell-why">{sentence(one.problems[0].detail)}</span>}
             </span>
           </td>
           <td data-label="Pods">{readiness({ application: one, stale })}</td>

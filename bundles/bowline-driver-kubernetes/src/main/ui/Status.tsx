@@ -98,10 +98,10 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
 }
 
 function Problem({ status, index }: { status: Status; index: number }) {
-  const { reason, fix } = status.problems[index];
+  const { detail, fix } = status.problems[index];
   return (
     <Notice kind={status.health === 'down' && index === 0 ? 'bad' : 'warn'}>
-      {index === 0 ? <strong>{sentence(reason)}</strong> : sentence(reason)}
+      {index === 0 ? <strong>{sentence(detail)}</strong> : sentence(detail)}
       {fix && <p class="fix">{fix}</p>}
     </Notice>
   );

@@ -45,7 +45,7 @@ export type {
   SetAsideRow as AsideRow,
   SetupView as Setup,
   SiteCertificateView as ServedCertificate,
-  SiteCheckProblem as SiteProblem,
+  SiteCheckFinding as SiteProblem,
   SyncRow,
   TokenView as Token,
   Unpacked,

@@ -28,12 +28,12 @@ export function Overview() {
       {(step.icon === 'warn' || problems.length === 0) && (
         <StepCard label="Next step" tone={TONES[step.icon] ?? 'advice'} step={step} />
       )}
-      {problems.map(({ subject, reason, fix, page, outage }) => (
+      {problems.map(({ subject, reason: { detail, fix }, page, outage }) => (
         <StepCard
           key={subject}
           label={subject}
           tone={outage ? 'alarm' : 'caution'}
-          step={{ icon: outage ? 'alert' : 'warn', title: sentence(reason), text: fix, path: page, action: 'Details' }}
+          step={{ icon: outage ? 'alert' : 'warn', title: sentence(detail), text: fix, path: page, action: 'Details' }}
         />
       ))}
       <GroupAdminPrompt />

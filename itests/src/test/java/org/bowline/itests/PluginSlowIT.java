@@ -188,7 +188,8 @@ class PluginSlowIT {
                     public void start(BundleContext context) throws Exception {
                         Path file = Path.of(context.getProperty("karaf.log"), "motto");
                         Files.writeString(file, com.example.motto.Motto.text());
-                        var down = new SiteCheck.Problem("motto/main", "The motto is down", "Fix it.", "/", true);
+                        var reason = new org.bowline.api.Reason("The motto is down", "Fix it.");
+                        var down = new SiteCheck.Finding("motto/main", reason, "/", true);
                         context.registerService(SiteCheck.class, (SiteCheck) () -> List.of(down), null);
                         SupportSource source = sink -> sink.add("motto/log", "down");
                         context.registerService(SupportSource.class, source, null);

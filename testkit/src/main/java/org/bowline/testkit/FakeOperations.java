@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -41,7 +42,7 @@ public final class FakeOperations implements Operations {
                 since,
                 status.finished() ? Optional.of(since.plusSeconds(9)) : Optional.empty(),
                 List.of(new Operation.Step(Optional.of(FakeClusters.BETA), "beta", status, since, "")),
-                reason.isEmpty() ? Optional.empty() : Optional.of(new Operation.Cause("", reason, "Check beta.")),
+                reason.isEmpty() ? Optional.empty() : Optional.of(new Reason(reason, "Check beta.")),
                 status.finished() ? Optional.empty() : Optional.of("Reverts the change.")));
         watchers.forEach(Runnable::run);
     }

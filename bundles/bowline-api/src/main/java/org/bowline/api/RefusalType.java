@@ -44,7 +44,7 @@ public interface RefusalType {
      */
     static RefusalType of(String code, int status, String title, String fix) {
         record Declared(String code, int status, String title, String fix) implements RefusalType {}
-        if (!code.matches("[a-z0-9]+(-[a-z0-9]+)*") || status < 400 || status > 599) {
+        if (!code.matches("[a-z0-9]+(-[a-z0-9]+)*+") || status < 400 || status > 599) {
             throw new IllegalArgumentException("invalid refusal code or status: " + code + ", " + status);
         }
         return new Declared(code, status, title, fix);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.api.Reason;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
@@ -24,7 +25,6 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.identity.TrustedHost;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -180,12 +180,12 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
     }
 
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         return log.gap()
                 .map(gap -> "Writes to the audit log have been failing since %s; lines lost: %d (%s)"
                         .formatted(gap.from(), gap.lines(), gap.cause()))
                 .or(() -> log.lastError().map(cause -> "The audit log cannot be opened: " + cause))
-                .map(reason -> new Problem(reason, FIX));
+                .map(reason -> new Reason(reason, FIX));
     }
 
     @Override

@@ -75,7 +75,7 @@ class ChainedAuditTest {
 
         host.record(2);
         assertThat(host.audit().problem())
-                .hasValueSatisfying(problem -> assertThat(problem.reason()).contains("since 2026"));
+                .hasValueSatisfying(problem -> assertThat(problem.detail()).contains("since 2026"));
 
         Files.delete(audit);
         Files.move(moved, audit);

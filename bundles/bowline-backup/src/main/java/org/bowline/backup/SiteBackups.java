@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -178,12 +179,13 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     }
 
     @Override
-    public List<Problem> problems() {
+    public List<Finding> problems() {
         return scheduled().map(BackupStatus::problem).filter(problem -> !problem.isEmpty()).stream()
-                .map(problem -> new Problem(
+                .map(problem -> new Finding(
                         "site-backup",
-                        problem,
-                        "Check that the host is a running control-plane node, and that the disk is mounted and has space.",
+                        new Reason(
+                                problem,
+                                "Check that the host is a running control-plane node, and that the disk is mounted and has space."),
                         "/host",
                         false,
                         true))

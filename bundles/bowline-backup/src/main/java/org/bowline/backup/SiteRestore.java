@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterChange;
@@ -100,13 +101,14 @@ public final class SiteRestore implements SiteCheck {
     }
 
     @Override
-    public List<Problem> problems() {
+    public List<Finding> problems() {
         return Stream.of(progress)
                 .filter(step -> !step.isEmpty())
-                .map(step -> new Problem(
+                .map(step -> new Finding(
                         "site-restore",
-                        "The site is being restored. " + step,
-                        "Do not add hosts yet. If this step does not finish, check the agent's log.",
+                        new Reason(
+                                "The site is being restored. " + step,
+                                "Do not add hosts yet. If this step does not finish, check the agent's log."),
                         "/cluster",
                         true))
                 .toList();

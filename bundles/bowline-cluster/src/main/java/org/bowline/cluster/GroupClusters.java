@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.ChangeListeners;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -42,7 +43,6 @@ import org.bowline.api.operation.Operations;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
@@ -373,9 +373,9 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         return role().filter(role -> role.state() != RoleState.State.STARTING
                         && !role.reason().isEmpty())
-                .map(role -> new Problem("Cluster role: " + role.reason(), role.fix()));
+                .map(role -> new Reason("Cluster role: " + role.reason(), role.fix()));
     }
 }

@@ -2,13 +2,13 @@ package org.bowline.cluster;
 
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.osgi.service.component.annotations.Component;
 
 /** Assigns roles to hosts without running anything, for sites that start their own workload. */
@@ -33,7 +33,7 @@ public final class RolesOnlyDriver implements RoleDriver {
     }
 
     @Override
-    public Optional<Problem> health() {
+    public Optional<Reason> health() {
         return Optional.empty();
     }
 

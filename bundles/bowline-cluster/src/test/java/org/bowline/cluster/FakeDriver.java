@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.LogPage;
@@ -15,7 +16,6 @@ import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.peers.HealthCheck;
 
 /** An in-memory driver that tests can configure to fail. */
 final class FakeDriver implements RoleDriver {
@@ -29,7 +29,7 @@ final class FakeDriver implements RoleDriver {
     volatile Optional<Placement> checked = Optional.empty(); // the last preflight check
     volatile List<ClusterParameter> parameters = List.of();
     volatile Map<HostId, List<String>> retained = Map.of();
-    volatile Optional<HealthCheck.Problem> problem = Optional.empty();
+    volatile Optional<Reason> problem = Optional.empty();
     volatile Runnable onReconcile = () -> {};
     volatile boolean inOrder = true;
     volatile boolean slow;
@@ -105,7 +105,7 @@ final class FakeDriver implements RoleDriver {
     }
 
     @Override
-    public Optional<HealthCheck.Problem> health() {
+    public Optional<Reason> health() {
         return problem;
     }
 

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
-import org.bowline.api.peers.HealthCheck;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +100,7 @@ class NodeLifecycleTest extends FiveHosts {
         soon(() -> assertThat(cluster().degraded()).isEmpty());
         assertThat(cluster().nodes().get(2).facts()).isNotEmpty();
 
-        a.driver.problem = Optional.of(new HealthCheck.Problem("No database", "Start the database."));
+        a.driver.problem = Optional.of(new Reason("No database", "Start the database."));
         b.driver.broken = true;
         c.stop();
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
@@ -15,7 +16,6 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 
@@ -90,7 +90,7 @@ class WorkloadChoicesTest implements RoleDriver {
     }
 
     @Override
-    public Optional<Problem> health() {
+    public Optional<Reason> health() {
         return Optional.empty();
     }
 

@@ -3,10 +3,10 @@ package org.bowline.content;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.ContentStore.Space;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.content.store.ByteSizes;
 import org.bowline.content.store.DiskContentStore;
 import org.osgi.service.component.annotations.Activate;
@@ -34,19 +34,19 @@ public final class StoreHealth implements HealthCheck {
     }
 
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         if (!store.isWritable()) {
-            return Optional.of(new Problem(
+            return Optional.of(new Reason(
                     "The content store is not writable", "Check the disk and the ownership of the data directory."));
         }
         try {
             Space space = store.space();
             return space.free() > 0
                     ? Optional.empty()
-                    : Optional.of(new Problem(
+                    : Optional.of(new Reason(
                             "The store is full: " + ByteSizes.text(space.used()) + " used", Refusal.STORE_FULL.fix()));
         } catch (UncheckedIOException e) {
-            return Optional.of(new Problem("Cannot determine the free space of the content store", "Check the disk."));
+            return Optional.of(new Reason("Cannot determine the free space of the content store", "Check the disk."));
         }
     }
 }

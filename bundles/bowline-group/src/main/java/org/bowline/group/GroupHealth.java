@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bowline.api.Reason;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.peers.HealthCheck;
 import org.bowline.base.file.StateFile;
 import org.bowline.group.raft.RaftStorageCheck;
 
 /** The {@code group-state} health check, which fails while the group state cannot be opened or is being recovered. */
-record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
+record GroupHealth(Supplier<Optional<Reason>> check) implements HealthCheck {
     /** A newly linked host normally receives the state well within this time. */
     private static final Duration FIRST_FEED = Duration.ofSeconds(5);
 
@@ -30,26 +31,26 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
     }
 
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         return check.get();
     }
 
     /** Returns the problem with an open group's state, if there is one. */
-    static Optional<Problem> of(Membership membership, boolean restoring, Path directory) {
+    static Optional<Reason> of(Membership membership, boolean restoring, Path directory) {
         GroupView view = membership.view();
         String fix = view.leaderLost().isPresent()
                 ? "Start the leaders. If they are lost, or this host was the only leader, click \"Take over\" on a"
                         + " host that has the group state."
                 : "Wait a moment, and check that a majority of the control-plane nodes are running.";
         if (restoring) {
-            return Optional.of(new Problem(
+            return Optional.of(new Reason(
                     "This host has not yet rejoined its group after its state was damaged or restored", fix));
         }
         if (view.revision() == 0
                 && view.leaderLost()
                         .filter(lost -> lost.compareTo(FIRST_FEED) > 0)
                         .isPresent()) {
-            return Optional.of(new Problem("This host has not received the group state", fix));
+            return Optional.of(new Reason("This host has not received the group state", fix));
         }
         return membership.startFailure().map(failure -> cannotOpen(failure, directory));
     }
@@ -58,22 +59,22 @@ record GroupHealth(Supplier<Optional<Problem>> check) implements HealthCheck {
      * Explains why the group could not be opened. The suggested fix discards the state only if it is known to be
      * damaged.
      */
-    static Problem cannotOpen(Throwable thrown, Path directory) {
+    static Reason cannotOpen(Throwable thrown, Path directory) {
         Throwable cause = thrown;
         while (cause.getCause() != null && cause.getCause().toString().equals(cause.getMessage())) {
             cause = cause.getCause();
         }
         String reason = "The group cannot be opened: " + cause.getMessage();
         if (isDamage(thrown)) {
-            return new Problem(
+            return new Reason(
                     reason,
                     "Stop the agent and move " + directory + " elsewhere. The host will start unlinked, and you can"
                             + " link it again.");
         }
         if (isDenied(thrown) && !reason.contains("chown")) {
-            return new Problem(reason, "The agent's user cannot access that file; " + StateFile.ownerFix(directory));
+            return new Reason(reason, "The agent's user cannot access that file; " + StateFile.ownerFix(directory));
         }
-        return new Problem(reason, "The agent will keep retrying. Check this host's disk and system load.");
+        return new Reason(reason, "The agent will keep retrying. Check this host's disk and system load.");
     }
 
     private static boolean isDamage(Throwable thrown) {

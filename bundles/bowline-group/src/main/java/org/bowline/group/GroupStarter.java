@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.bowline.api.Reason;
 import org.bowline.api.StartupProblem;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
@@ -72,7 +72,7 @@ public final class GroupStarter {
     private final Thread thread = new NamedThreads("bowline-group-open", 0).newThread(this::open);
     private final List<ServiceRegistration<?>> registrations = new ArrayList<>(); // guarded by this
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile Optional<Problem> openFailure = Optional.empty(); // written only by the opening thread
+    private volatile Optional<Reason> openFailure = Optional.empty(); // written only by the opening thread
     private volatile boolean opened;
 
     @Activate // only wires up dependencies
@@ -140,7 +140,7 @@ public final class GroupStarter {
             group.open();
             return true;
         } catch (IOException | RuntimeException | Error e) { // for example, if thread creation fails
-            Problem complaint = GroupHealth.cannotOpen(e, directory);
+            Reason complaint = GroupHealth.cannotOpen(e, directory);
             if (!openFailure.equals(Optional.of(complaint))) {
                 openFailure = Optional.of(complaint);
                 LOG.error("{}", text(complaint), e);
@@ -153,8 +153,8 @@ public final class GroupStarter {
      * Formats the problem as a message. The fix is omitted if the reason already mentions chown, or if the disk is full
      * (in which case the installer adds its own advice).
      */
-    private static String text(Problem complaint) {
-        String reason = complaint.reason();
+    private static String text(Reason complaint) {
+        String reason = complaint.detail();
         return reason.contains("No space left") || reason.contains("chown") ? reason : reason + ". " + complaint.fix();
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -31,7 +32,6 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
-import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
@@ -370,7 +370,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     }
 
     /** Returns the problem with this host's copy of the state, if there is one. The group must be open. */
-    Optional<HealthCheck.Problem> problem() {
+    Optional<Reason> problem() {
         return GroupHealth.of(current(), restored.isRecovering(), storage.directory());
     }
 

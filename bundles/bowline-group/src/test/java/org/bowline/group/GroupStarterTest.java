@@ -13,10 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import org.bowline.api.Reason;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryPresence;
@@ -90,9 +90,9 @@ class GroupStarterTest {
         Path meta = data.resolve("group/raft-meta");
         Exception denied = new IOException(new AccessDeniedException(meta.toString()));
 
-        Problem problem = GroupHealth.cannotOpen(denied, data.resolve("group"));
+        Reason problem = GroupHealth.cannotOpen(denied, data.resolve("group"));
 
-        assertThat(problem.reason()).contains(meta.toString());
+        assertThat(problem.detail()).contains(meta.toString());
         assertThat(problem.fix())
                 .contains("chown -R", data.resolve("group").toString())
                 .doesNotContain("link it again");

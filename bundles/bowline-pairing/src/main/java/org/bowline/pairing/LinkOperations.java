@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -44,9 +45,7 @@ public final class LinkOperations implements Operations {
                 run.since(),
                 status.finished() ? Optional.of(lastTaken(steps)) : Optional.empty(),
                 steps,
-                link.reason()
-                        .map(reason -> new Operation.Cause(
-                                reason.code(), reason.title() + ": " + reason.detail(), reason.fix())),
+                link.reason().map(reason -> new Reason(reason.refusal(), reason.title() + ": " + reason.detail())),
                 Optional.empty());
     }
 

@@ -68,7 +68,7 @@ public final class Readiness implements Routes {
 
     private boolean outage() {
         SiteCheck check = site;
-        return check != null && check.problems().stream().anyMatch(SiteCheck.Problem::outage);
+        return check != null && check.problems().stream().anyMatch(SiteCheck.Finding::outage);
     }
 
     /** Returns a human-readable reason why this host is not ready, or an empty string if it is ready. */

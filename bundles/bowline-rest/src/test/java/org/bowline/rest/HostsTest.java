@@ -62,7 +62,8 @@ class HostsTest {
 
     @Test
     void anOutageIsReportedWithoutDetailsAndDoesNotAffectReadiness() throws Exception {
-        api.modules.site = () -> List.of(new SiteCheck.Problem("application/shop", "Down", "Fix it", "/shop", true));
+        api.modules.site =
+                () -> List.of(new SiteCheck.Finding("application/shop", new Reason("Down", "Fix it"), "/shop", true));
 
         var health = api.send(api.to("/health"));
 

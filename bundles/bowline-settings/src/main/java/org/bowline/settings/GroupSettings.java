@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.ChangeListeners;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -17,7 +18,6 @@ import org.bowline.api.group.Attempt;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Scope;
@@ -300,18 +300,18 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     /** Reports a setting that this host could not apply, or a form that was ignored. */
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         return views.hosts().faults().entrySet().stream()
                 .findFirst()
                 .map(fault -> {
                     String name = forms.find(fault.getKey()).map(Form::name).orElse(fault.getKey());
-                    return new Problem(
+                    return new Reason(
                             "The setting \"" + name + "\" could not be applied on this host: " + fault.getValue(),
                             "Fix the cause, or change the setting on the Configuration page.");
                 })
                 .or(() -> forms.problems().stream()
                         .findFirst()
-                        .map(problem -> new Problem(
+                        .map(problem -> new Reason(
                                 "A settings form was ignored. " + problem,
                                 "Update or remove the plug-in that registers the form.")));
     }

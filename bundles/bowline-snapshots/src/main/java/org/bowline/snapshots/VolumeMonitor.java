@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -164,12 +165,11 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
     }
 
     @Override
-    public List<Problem> problems() {
+    public List<Finding> problems() {
         return inUse().filter(one -> !one.problem().isEmpty())
-                .map(one -> new Problem(
+                .map(one -> new Finding(
                         "volume/" + one.claim(),
-                        one.problem(),
-                        one.fix(),
+                        new Reason(one.problem(), one.fix()),
                         "/volumes",
                         false,
                         one.state() != State.DEGRADED))

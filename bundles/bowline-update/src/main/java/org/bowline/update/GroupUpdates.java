@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
 import org.bowline.api.ChangeListeners;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -24,7 +25,6 @@ import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.Inventory;
@@ -363,17 +363,17 @@ public final class GroupUpdates implements Updates, HealthCheck {
 
     /** Reports a problem if this host failed to install the desired release or cannot read a publisher key. */
     @Override
-    public Optional<Problem> problem() {
-        Optional<Problem> failed = reporter.last()
+    public Optional<Reason> problem() {
+        Optional<Reason> failed = reporter.last()
                 .filter(report ->
                         report.state() == HostRollout.State.RETURNED || report.state() == HostRollout.State.REFUSED)
-                .map(report -> new Problem(
+                .map(report -> new Reason(
                         "The group's release is not installed on this host: " + report.reason(),
                         "Fix the cause shown on the Updates page, then resume the rollout, or start a new one if it"
                                 + " has ended. Alternatively, roll back."));
         return failed.or(() -> verifier.publishers().problems().stream()
                 .findFirst()
-                .map(fault -> new Problem(
+                .map(fault -> new Reason(
                         "Cannot read a publisher key: " + fault,
                         "Replace the file with an Ed25519 public key in PEM format, or delete it.")));
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.Subscription;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
@@ -88,7 +89,7 @@ public final class RolloutOperations implements Operations {
                 old.since(),
                 Optional.of(lastStepTime(old.steps(), old.since())),
                 old.steps(),
-                done ? Optional.empty() : Optional.of(new Operation.Cause("", reason, "")),
+                done ? Optional.empty() : Optional.of(new Reason(reason, "")),
                 Optional.empty());
     }
 
@@ -105,7 +106,7 @@ public final class RolloutOperations implements Operations {
                 since,
                 status.finished() ? Optional.of(lastStepTime(steps, since)) : Optional.empty(),
                 steps,
-                rollout.reason().map(explanation -> new Operation.Cause("", explanation, "")),
+                rollout.reason().map(explanation -> new Reason(explanation, "")),
                 status.finished()
                         ? Optional.empty()
                         : Optional.of(

@@ -273,7 +273,7 @@ class LateHostsTest {
                 .as("the rollout has already completed")
                 .isEqualTo(State.DONE);
         assertThat(follower.updates().problem()).hasValueSatisfying(problem -> {
-            assertThat(problem.reason()).contains("it stopped");
+            assertThat(problem.detail()).contains("it stopped");
             assertThat(problem.fix()).contains("start a new one");
         });
         follower.restart();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
@@ -64,7 +65,7 @@ class RolloutOperationsTest {
 
         assertThat(stopped.status()).isEqualTo(Status.PAUSED);
         assertThat(stopped.finished()).isFalse();
-        assertThat(stopped.reason()).map(Operation.Cause::detail).hasValue("It hung");
+        assertThat(stopped.reason()).map(Reason::detail).hasValue("It hung");
         assertThat(stopped.steps().get(0).status()).isEqualTo(Status.FAILED);
     }
 

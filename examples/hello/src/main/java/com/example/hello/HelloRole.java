@@ -2,11 +2,11 @@ package com.example.hello;
 
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.osgi.service.component.annotations.Component;
 
 /** A cluster driver that runs no programs. Its nodes only report a greeting. */
@@ -29,7 +29,7 @@ public final class HelloRole implements RoleDriver {
     }
 
     @Override
-    public Optional<Problem> health() {
+    public Optional<Reason> health() {
         return Optional.empty();
     }
 

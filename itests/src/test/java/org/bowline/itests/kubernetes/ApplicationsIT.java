@@ -311,7 +311,7 @@ class ApplicationsIT extends ApplicationScenario {
         } finally {
             webhook.stop(0);
         }
-        assertThat(status("guestbook").at("/problems/0/reason").asText()).startsWith(cause);
+        assertThat(status("guestbook").at("/problems/0/detail").asText()).startsWith(cause);
 
         assertThat(rest().get("/health").path("outage").asBoolean()).isTrue();
         try (InputStream metrics = rest().open("/metrics")) {

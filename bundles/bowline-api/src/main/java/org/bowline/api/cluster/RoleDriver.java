@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.peers.HealthCheck;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -119,7 +119,7 @@ public interface RoleDriver {
     RoleState reconcile(Assignment desired) throws IOException;
 
     /** Returns the role's current health problem, or empty if it is healthy. Must not block. */
-    Optional<HealthCheck.Problem> health();
+    Optional<Reason> health();
 
     /**
      * Returns the log output of the role's programs on this host, without waiting for new output.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 
 /**
@@ -28,7 +29,7 @@ public record Operation(
         Instant since,
         Optional<Instant> ended,
         List<Step> steps,
-        Optional<Cause> reason,
+        Optional<Reason> reason,
         Optional<String> cancelling) {
     public Operation {
         steps = List.copyOf(steps);
@@ -68,15 +69,6 @@ public record Operation(
      * @param message additional human-readable details; may be empty
      */
     public record Step(Optional<HostId> host, String title, Status status, Instant at, String message) {}
-
-    /**
-     * The reason an operation is paused or has failed.
-     *
-     * @param code the refusal code, such as {@code token-expired}; empty if there is none
-     * @param detail a human-readable description
-     * @param fix the suggested fix; may be empty
-     */
-    public record Cause(String code, String detail, String fix) {}
 
     /** Returns whether the operation has completed or failed. */
     public boolean finished() {

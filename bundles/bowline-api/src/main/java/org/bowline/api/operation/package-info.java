@@ -3,7 +3,7 @@
  * these records serialised as JSON.
  */
 @NullMarked
-@Version("1.0.0")
+@Version("2.0.0")
 package org.bowline.api.operation;
 
 import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package org.bowline.api.peers;
 
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -26,13 +27,5 @@ public interface HealthCheck {
      * Returns the current problem, or empty if the check passes. May be called from any thread, and must not wait for
      * another host.
      */
-    Optional<Problem> problem();
-
-    /**
-     * A health problem.
-     *
-     * @param reason a human-readable description of the problem
-     * @param fix the suggested fix
-     */
-    record Problem(String reason, String fix) {}
+    Optional<Reason> problem();
 }

@@ -3,6 +3,7 @@ package org.bowline.applications.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
+import org.bowline.api.Reason;
 
 /**
  * The state of an application, as of the last few seconds.
@@ -30,7 +31,7 @@ public record ApplicationStatus(
         Health health,
         int ready,
         int desired,
-        List<Problem> problems,
+        List<Reason> problems,
         String operation,
         String activity,
         String lastFailure,
@@ -48,7 +49,7 @@ public record ApplicationStatus(
         if (health == Health.NOT_INSTALLED) {
             return this;
         }
-        List<Problem> cause = List.of(new Problem(why, "Check the Cluster page or kubernetes:status."));
+        List<Reason> cause = List.of(new Reason(why, "Check the Cluster page or kubernetes:status."));
         return new ApplicationStatus(
                 id,
                 name,
@@ -90,9 +91,6 @@ public record ApplicationStatus(
         @JsonProperty("not-installed")
         NOT_INSTALLED
     }
-
-    /** A cause and its fix. */
-    public record Problem(String reason, String fix) {}
 
     /** @param service the Service's name and port, such as {@code web:80} */
     public record Link(String service, String url) {}

@@ -65,7 +65,7 @@ public final class Troubleshooter {
         return status.get().problems().stream()
                 .findFirst()
                 .filter(problem -> timedOut && !helmMessage.contains("hook"))
-                .map(problem -> "The application did not become ready in time. " + problem.reason())
+                .map(problem -> "The application did not become ready in time. " + problem.detail())
                 .orElse(helmMessage);
     }
 

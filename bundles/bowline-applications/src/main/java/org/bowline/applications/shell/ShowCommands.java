@@ -67,7 +67,7 @@ public final class ShowCommands {
                             "note",
                             one -> one.problems().isEmpty() || !one.activity().isEmpty()
                                     ? one.activity()
-                                    : one.problems().get(0).reason());
+                                    : one.problems().get(0).detail());
             print(
                     out,
                     table,
@@ -117,7 +117,7 @@ public final class ShowCommands {
                     status.ready(),
                     status.desired());
             status.problems()
-                    .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.reason(), problem.fix())));
+                    .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.detail(), problem.fix())));
             if (!status.activity().isEmpty()) {
                 out.line("%s (operation %s).", status.activity(), status.operation());
             } else if (!status.lastFailure().isEmpty()) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
-import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
@@ -150,11 +150,8 @@ public final class ApplicationSlice implements Operations, ContentUser {
                 Optional.empty());
     }
 
-    private static Optional<Operation.Cause> cause(String failure) {
-        RefusalType type = ApplicationRefusals.FAILED;
-        return failure.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Operation.Cause(type.code(), failure, type.fix()));
+    private static Optional<Reason> cause(String failure) {
+        return failure.isEmpty() ? Optional.empty() : Optional.of(new Reason(ApplicationRefusals.FAILED, failure));
     }
 
     private static boolean isCancellable(Application.Running running) {

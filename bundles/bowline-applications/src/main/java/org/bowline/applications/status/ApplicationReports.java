@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import org.bowline.api.Reason;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.base.json.Json;
@@ -32,22 +33,21 @@ public final class ApplicationReports implements SiteCheck, MetricSource, Suppor
     }
 
     @Override
-    public List<Problem> problems() {
+    public List<Finding> problems() {
         return monitor.latest().stream()
                 .filter(one ->
                         Set.of(Health.DOWN, Health.UNKNOWN, Health.DEGRADED).contains(one.health()))
                 .map(ApplicationReports::problem)
-                .sorted(Comparator.comparing(Problem::outage).reversed())
+                .sorted(Comparator.comparing(Finding::outage).reversed())
                 .toList();
     }
 
-    private static Problem problem(ApplicationStatus status) {
-        ApplicationStatus.Problem cause = status.problems().get(0);
+    private static Finding problem(ApplicationStatus status) {
+        Reason cause = status.problems().get(0);
         String state = status.health() == Health.UNKNOWN ? "in an unknown state" : CommandOutput.text(status.health());
-        return new Problem(
+        return new Finding(
                 "application/" + status.id(),
-                "The application %s is %s. %s".formatted(status.id(), state, cause.reason()),
-                cause.fix(),
+                new Reason("The application %s is %s. %s".formatted(status.id(), state, cause.detail()), cause.fix()),
                 "/applications?name=" + status.id(),
                 status.health() != Health.DEGRADED);
     }

@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bowline.api.Reason;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.ApplicationStatus.Link;
-import org.bowline.applications.model.ApplicationStatus.Problem;
 import org.bowline.applications.model.ApplicationStatus.Workload;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
@@ -58,10 +58,10 @@ record StatusBuilder(
         Redactor redactor =
                 new Redactor(Stream.concat(current.secrets(), newest.secrets()).toList());
         Set<String> hostFixes = new HashSet<>(); // a lost host is reported once, however many pods it had
-        List<Problem> problems = causes.stream()
+        List<Reason> problems = causes.stream()
                 .sorted(Comparator.comparing(Cause::rank))
                 .filter(cause -> cause.rank() != Rank.HOST || hostFixes.add(cause.fix()))
-                .map(cause -> new Problem(redactor.apply(cause.reason()), cause.fix()))
+                .map(cause -> new Reason(redactor.apply(cause.reason()), cause.fix()))
                 .distinct()
                 .limit(MAX_PROBLEMS)
                 .toList();
@@ -93,7 +93,7 @@ record StatusBuilder(
                         .toList());
     }
 
-    private Health health(List<Workload> workloads, List<Problem> problems) {
+    private Health health(List<Workload> workloads, List<Reason> problems) {
         Application.Running running = application.running();
         if (running != null
                 && (running.request().base() == 0 || running.request().action() == Action.UNINSTALL)) {

@@ -78,7 +78,7 @@ class StatusBuilderTest {
 
         assertThat(status.health()).isEqualTo(Health.DOWN);
         assertThat(status.ready()).isZero();
-        assertThat(status.problems().get(0).reason()).startsWith("b ").contains("db-0");
+        assertThat(status.problems().get(0).detail()).startsWith("b ").contains("db-0");
     }
 
     @Test

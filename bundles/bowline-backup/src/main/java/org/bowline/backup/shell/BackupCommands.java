@@ -118,12 +118,13 @@ public final class BackupCommands {
             out.line("Public keys: %s", CommandOutput.text(status.publicKeys()));
             out.line("Schedule:    %s", status.destination().isEmpty() ? "none" : status.destination());
             status.time().ifPresent(time -> out.line("Last backup: %s (%s)", status.file(), time));
-            List<SiteCheck.Problem> problems = Stream.of(
+            List<SiteCheck.Finding> problems = Stream.of(
                             service(SiteBackups.class).problems(),
                             service(SiteRestore.class).problems())
                     .flatMap(List::stream)
                     .toList();
-            problems.forEach(one -> out.warn(CommandOutput.sentence(one.reason(), one.fix())));
+            problems.forEach(one -> out.warn(
+                    CommandOutput.sentence(one.reason().detail(), one.reason().fix())));
             return problems.isEmpty() ? OK : PARTIAL_FAILURE;
         }
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.bowline.api.peers.HealthCheck.Problem;
+import org.bowline.api.Reason;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.supervisor.OneShotCommand.Outcome;
 import org.bowline.base.supervisor.ProcessRecords.SavedProcess;
@@ -302,9 +302,9 @@ final class ProcessReconciler {
         return ProcessStatus.starting(spec, spec.title() + " is starting" + (message.isEmpty() ? "" : "; " + message));
     }
 
-    private Optional<Problem> flood(ProcessSpec spec) {
+    private Optional<Reason> flood(ProcessSpec spec) {
         return log.isFlooded()
-                ? Optional.of(new Problem(
+                ? Optional.of(new Reason(
                         spec.title() + " is flooding its log; most of the output is discarded",
                         "Check " + log.output().file() + " and reduce the amount of output."))
                 : Optional.empty();

@@ -2,15 +2,15 @@ package org.bowline.base.supervisor;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.RoleState;
-import org.bowline.api.peers.HealthCheck.Problem;
 
 /**
  * The status of the process at the last check.
  *
  * @param spec the spec that the status refers to
  */
-record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Problem> problem) {
+record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Reason> problem) {
     static final ProcessStatus NOTHING = new ProcessStatus(Optional.empty(), RoleState.starting(""), Optional.empty());
 
     /**
@@ -26,14 +26,14 @@ record ProcessStatus(Optional<ProcessSpec> spec, RoleState state, Optional<Probl
         return new ProcessStatus(
                 Optional.of(spec),
                 RoleState.failed(failure.reason(), fix),
-                Optional.of(new Problem(failure.reason(), fix)));
+                Optional.of(new Reason(failure.reason(), fix)));
     }
 
     static ProcessStatus starting(ProcessSpec spec, String reason) {
         return new ProcessStatus(Optional.of(spec), RoleState.starting(reason), Optional.empty());
     }
 
-    static ProcessStatus running(ProcessSpec spec, Optional<Problem> complaint) {
+    static ProcessStatus running(ProcessSpec spec, Optional<Reason> complaint) {
         return new ProcessStatus(Optional.of(spec), RoleState.running(spec.facts()), complaint);
     }
 

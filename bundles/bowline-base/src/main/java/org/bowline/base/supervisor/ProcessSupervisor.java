@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.supervisor.OneShotCommand.Outcome;
 import org.bowline.base.supervisor.ProcessSpec.Stop;
 import org.bowline.base.thread.NamedThreads;
@@ -74,7 +74,7 @@ public final class ProcessSupervisor {
     }
 
     /** Returns the current health problem, if any. */
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         return reconciler.status().problem();
     }
 

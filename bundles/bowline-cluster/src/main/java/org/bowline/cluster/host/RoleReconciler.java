@@ -269,7 +269,7 @@ public final class RoleReconciler {
         return reported.state() != RoleState.State.RUNNING
                 ? reported
                 : driver.health()
-                        .map(problem -> reported.with(problem.reason(), problem.fix()))
+                        .map(problem -> reported.with(problem.detail(), problem.fix()))
                         .orElse(reported);
     }
 

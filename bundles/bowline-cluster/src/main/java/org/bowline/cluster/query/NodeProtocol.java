@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.UntrustedText;
 import org.bowline.api.cluster.Assignment;
@@ -69,7 +68,7 @@ final class NodeProtocol {
 
     /** @param problems the unmet requirements that a check found, or the reason why the request failed */
     record Response(
-            List<Problem> problems, String runs, List<String> warnings, LogPage log, Map<String, String> credentials) {
+            List<Reason> problems, String runs, List<String> warnings, LogPage log, Map<String, String> credentials) {
         Response {
             problems = List.copyOf(problems);
             runs = UntrustedText.wellFormed(runs);
@@ -79,8 +78,7 @@ final class NodeProtocol {
         }
 
         static Response of(Preflight found) {
-            List<Problem> problems = found.missing().stream().map(Problem::of).toList();
-            return new Response(problems, found.runs(), found.warnings(), LogPage.EMPTY, Map.of());
+            return new Response(found.missing(), found.runs(), found.warnings(), LogPage.EMPTY, Map.of());
         }
 
         static Response of(LogPage log, Map<String, String> credentials) {
@@ -92,26 +90,7 @@ final class NodeProtocol {
         }
 
         List<Reason> reasons() {
-            return problems.stream().map(Problem::reason).toList();
-        }
-    }
-
-    /** The wire form of a reason. It includes the full refusal type, because drivers can define their own. */
-    record Problem(String code, int status, String title, String fix, String detail) {
-        Problem {
-            title = UntrustedText.wellFormed(title);
-            fix = UntrustedText.wellFormed(fix);
-            detail = UntrustedText.wellFormed(detail);
-            RefusalType.of(code, status, title, fix); // throws if the values are invalid
-        }
-
-        static Problem of(Reason reason) {
-            return new Problem(reason.code(), reason.refusal().status(), reason.title(), reason.fix(), reason.detail());
-        }
-
-        Reason reason() {
-            Refusal core = Refusal.ofCode(code);
-            return new Reason(core.code().equals(code) ? core : RefusalType.of(code, status, title, fix), detail);
+            return problems;
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -29,7 +30,6 @@ import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ClockDifference;
-import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -265,7 +265,7 @@ public final class KubernetesDriver implements RoleDriver {
 
     /** {@link #reconcile} reports every problem. */
     @Override
-    public Optional<HealthCheck.Problem> health() {
+    public Optional<Reason> health() {
         return Optional.empty();
     }
 

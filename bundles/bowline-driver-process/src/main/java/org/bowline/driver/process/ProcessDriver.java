@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
@@ -19,7 +20,6 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.Host;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.AgentRestart;
@@ -161,7 +161,7 @@ public final class ProcessDriver implements RoleDriver {
     }
 
     @Override
-    public Optional<Problem> health() {
+    public Optional<Reason> health() {
         return supervisor.problem();
     }
 

@@ -51,7 +51,7 @@ class BadProcessTest {
         await("a health problem, which clears briefly on each restart")
                 .until(() -> machine.driver
                         .health()
-                        .filter(now -> now.reason().startsWith("x 1 exited with"))
+                        .filter(now -> now.detail().startsWith("x 1 exited with"))
                         .isPresent());
         await("repeated restarts").atMost(Machine.TIMEOUT).until(() -> Files.size(machine.file("starts")) >= 6);
     }
@@ -145,7 +145,7 @@ class BadProcessTest {
 
         await().atMost(Machine.TIMEOUT).until(() -> machine.driver.health().isPresent());
 
-        assertThat(machine.driver.health().orElseThrow().reason()).contains("flooding");
+        assertThat(machine.driver.health().orElseThrow().detail()).contains("flooding");
         assertThat(machine.running(assignment).state()).isEqualTo(State.RUNNING);
         machine.driver.stop(false);
         assertThat(machine.folder.resolve("run/log.1")).hasSize(Machine.LOG);

@@ -2,9 +2,10 @@ package org.bowline.monitoring.alert;
 
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.bowline.api.Reason;
 
 /**
- * A problem that needs an operator's attention, or its resolution.
+ * The notification that webhooks and commands receive when a problem begins or is resolved.
  *
  * @param kind the type of problem, such as {@code host-unreachable}
  * @param subject the id of a host, a rollout or a group, or the subject of an outage
@@ -19,8 +20,8 @@ record Alert(String kind, String subject, String status, String summary, String 
         Stream.of(kind, subject, status, summary, detail, fix).forEach(Objects::requireNonNull);
     }
 
-    static Alert firing(String kind, String subject, String summary, String detail, String fix) {
-        return new Alert(kind, subject, FIRING, summary, detail, fix);
+    static Alert firing(String kind, String subject, String summary, Reason reason) {
+        return new Alert(kind, subject, FIRING, summary, reason.detail(), reason.fix());
     }
 
     /** Returns a key that is shared by an alert and its resolution. */

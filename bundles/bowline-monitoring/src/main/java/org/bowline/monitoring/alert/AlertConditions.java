@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bowline.api.Reason;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.update.RolloutView;
@@ -27,7 +28,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
 
     /** Returns the conditions as seen by a leader. Each argument is empty while its module is unavailable. */
     static AlertConditions ofLeader(
-            Optional<List<HostRow>> hosts, Optional<UpdatesView> updates, Optional<List<SiteCheck.Problem>> site) {
+            Optional<List<HostRow>> hosts, Optional<UpdatesView> updates, Optional<List<SiteCheck.Finding>> site) {
         List<Alert> firing = new ArrayList<>();
         hosts.orElse(List.of()).forEach(row -> firing.addAll(ofHost(row)));
         updates.flatMap(UpdatesView::rollout)
@@ -39,8 +40,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                         problem.outage() ? OUTAGE : WARNING,
                         problem.subject(),
                         (problem.outage() ? "Outage of " : "Warning about ") + problem.subject(),
-                        problem.reason(),
-                        problem.fix())));
+                        problem.reason())));
         Set<String> unreachable = firing.stream()
                 .filter(alert -> alert.kind().equals(UNREACHABLE))
                 .map(Alert::subject)
@@ -67,7 +67,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
     }
 
     private static Alert ofCell(String kind, HostRow row, String what, HostRow.Cell cell) {
-        return Alert.firing(kind, row.id().value(), row.name() + what, cell.reason(), cell.fix());
+        return Alert.firing(kind, row.id().value(), row.name() + what, new Reason(cell.reason(), cell.fix()));
     }
 
     private static Optional<Alert> ofRollout(RolloutView rollout) {
@@ -78,8 +78,7 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                         ROLLOUT,
                         rollout.id(),
                         "The rollout of " + rollout.title() + " has failed",
-                        reason,
-                        "See the Updates page."));
+                        new Reason(reason, "See the Updates page.")));
     }
 
     /** Returns the conditions for a host that has lost its leader, or for a voter that has lost quorum. */
@@ -89,8 +88,11 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                 "leader-lost",
                 view.id(),
                 "The group has no leader",
-                view.voter() ? self + " cannot reach a quorum of control-plane nodes" : self + " cannot reach a leader",
-                "Bring the missing hosts back online, or click \"Take over\" on the Linked Edge Hosts page.");
+                new Reason(
+                        view.voter()
+                                ? self + " cannot reach a quorum of control-plane nodes"
+                                : self + " cannot reach a leader",
+                        "Bring the missing hosts back online, or click \"Take over\" on the Linked Edge Hosts page."));
         return new AlertConditions(List.of(lost), alert -> false);
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -186,7 +187,10 @@ public final class Alerts implements Routes {
                     NO_ALERT_RECEIVER, "The setting " + PID + " has neither a webhook nor a command");
         }
         Alert test = Alert.firing(
-                "test", view.self().value(), "Test alert sent by " + actor.name(), "", "No action is needed.");
+                "test",
+                view.self().value(),
+                "Test alert sent by " + actor.name(),
+                new Reason("", "No action is needed."));
         AlertMessage message = AlertMessage.of(view, List.of(test));
         return receivers.stream()
                 .map(receiver -> test(receiver, message, actor))

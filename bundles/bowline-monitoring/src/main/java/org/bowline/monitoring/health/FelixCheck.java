@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.felix.hc.api.Result;
 import org.apache.felix.hc.api.ResultLog;
+import org.bowline.api.Reason;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +38,9 @@ final class FelixCheck implements HealthCheck {
     private final LongSupplier nanos;
 
     // Guarded by this.
-    private @Nullable CompletableFuture<Optional<Problem>> newest;
+    private @Nullable CompletableFuture<Optional<Reason>> newest;
     private long started; // a System.nanoTime value
-    private Optional<Problem> last = Optional.empty();
+    private Optional<Reason> last = Optional.empty();
 
     /** @param properties the check's service properties */
     FelixCheck(Supplier<Result> check, Map<String, ?> properties, Executor threads, LongSupplier nanos) {
@@ -84,9 +84,9 @@ final class FelixCheck implements HealthCheck {
     }
 
     @Override
-    public synchronized Optional<Problem> problem() {
+    public synchronized Optional<Reason> problem() {
         long now = nanos.getAsLong();
-        CompletableFuture<Optional<Problem>> run = newest;
+        CompletableFuture<Optional<Reason>> run = newest;
         if (run != null && !run.isDone()) {
             return now - started < HANG_TIMEOUT.toNanos()
                     ? last
@@ -109,7 +109,7 @@ final class FelixCheck implements HealthCheck {
     }
 
     /** Treats every status except OK as a problem. */
-    private Optional<Problem> problemOf(Result result) {
+    private Optional<Reason> problemOf(Result result) {
         if (result.isOk()) {
             return Optional.empty();
         }
@@ -119,12 +119,12 @@ final class FelixCheck implements HealthCheck {
                 .collect(Collectors.joining("; ")));
     }
 
-    private Optional<Problem> thrown(Throwable wrapped) {
+    private Optional<Reason> thrown(Throwable wrapped) {
         LOG.debug("The check {} threw an exception and counts as failed", name, wrapped);
         return failure(String.valueOf(wrapped.getCause()));
     }
 
-    private Optional<Problem> failure(String reason) {
-        return Optional.of(new Problem(name + ": " + reason, "See the plug-in that provides the check " + name));
+    private Optional<Reason> failure(String reason) {
+        return Optional.of(new Reason(name + ": " + reason, "See the plug-in that provides the check " + name));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.peers.HealthCheck;
@@ -91,19 +92,19 @@ public final class HealthChecks {
     }
 
     static CheckResult result(HealthCheck check) {
-        Optional<HealthCheck.Problem> problem;
+        Optional<Reason> problem;
         try {
             problem = check.problem();
         } catch (RuntimeException e) {
             LOG.debug("The check {} failed; the next periodic run will log a warning", check.name(), e);
-            problem = Optional.of(new HealthCheck.Problem(
-                    "The check " + check.name() + " failed to run", "See this host's log for details"));
+            problem = Optional.of(
+                    new Reason("The check " + check.name() + " failed to run", "See this host's log for details"));
         }
         return new CheckResult(
                 check.name(),
                 check.tags(),
                 problem.isEmpty(),
-                problem.map(HealthCheck.Problem::reason).orElse(""),
-                problem.map(HealthCheck.Problem::fix).orElse(""));
+                problem.map(Reason::detail).orElse(""),
+                problem.map(Reason::fix).orElse(""));
     }
 }

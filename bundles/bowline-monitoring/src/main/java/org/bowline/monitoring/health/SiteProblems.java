@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.ChangeListeners;
+import org.bowline.api.Reason;
 import org.bowline.api.Subscription;
 import org.bowline.api.UntrustedText;
 import org.bowline.api.group.Group;
@@ -69,7 +70,7 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
     private final Presence presence;
     private final ChangeListeners listeners = new ChangeListeners();
     private final ReconcileLoop loop = new ReconcileLoop("bowline-site-checks", this::refresh);
-    private volatile Optional<List<Problem>> current = Optional.empty();
+    private volatile Optional<List<Finding>> current = Optional.empty();
     private byte[] published = {}; // accessed only by the loop
 
     @Activate // the constructor only wires up dependencies
@@ -90,19 +91,19 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
     }
 
     /** Returns one problem per subject with the outages first, or empty if no site check is available. */
-    public Optional<List<Problem>> current() {
+    public Optional<List<Finding>> current() {
         return current;
     }
 
     @Override
-    public List<Problem> problems() {
+    public List<Finding> problems() {
         return current.orElse(List.of());
     }
 
     /** Updates the problems, and returns the delay until the next update. */
     Duration refresh() {
         GroupView view = group.view();
-        Optional<List<Problem>> found = view.voter() ? runChecks() : reportedByVoter(view);
+        Optional<List<Finding>> found = view.voter() ? runChecks() : reportedByVoter(view);
         byte[] summary =
                 found.filter(all -> view.voter()).map(SiteProblems::summary).orElse(new byte[0]);
         if (!Arrays.equals(summary, published)) {
@@ -116,9 +117,9 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
         return INTERVAL;
     }
 
-    private Optional<List<Problem>> runChecks() {
+    private Optional<List<Finding>> runChecks() {
         List<SiteCheck> all = List.copyOf(checks);
-        Map<String, Problem> bySubject = new LinkedHashMap<>();
+        Map<String, Finding> bySubject = new LinkedHashMap<>();
         all.stream()
                 .flatMap(check -> run(check).stream())
                 .sorted(Comparator.comparing(problem -> !problem.outage()))
@@ -126,27 +127,28 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
         return all.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(bySubject.values()));
     }
 
-    private static List<Problem> run(SiteCheck check) {
+    private static List<Finding> run(SiteCheck check) {
         try {
             return List.copyOf(check.problems());
         } catch (RuntimeException | LinkageError e) {
             String name = check.getClass().getName();
             LOG.debug("The site check {} failed, which is reported as an outage", name, e);
-            return List.of(new Problem(
+            return List.of(new Finding(
                     "check/" + name,
-                    "The site check " + name + " failed to run: " + e,
-                    "Update or remove the module that provides the check.",
+                    new Reason(
+                            "The site check " + name + " failed to run: " + e,
+                            "Update or remove the module that provides the check."),
                     "/updates",
                     true));
         }
     }
 
     /** Encodes the first problem, shortened to fit into a presence value. */
-    private static byte[] summary(List<Problem> all) {
-        Problem first = all.isEmpty() ? new Problem("", "", "", "", false) : all.get(0);
+    private static byte[] summary(List<Finding> all) {
+        Finding first = all.isEmpty() ? new Finding("", new Reason("", ""), "", false) : all.get(0);
         for (int length = Presence.MAX_VALUE; ; length /= 2) {
-            byte[] json = Json.bytes(
-                    new Summary(all.size(), cut(first.subject(), length), cut(first.reason(), length), first.outage()));
+            byte[] json = Json.bytes(new Summary(
+                    all.size(), cut(first.subject(), length), cut(first.reason().detail(), length), first.outage()));
             if (json.length <= Presence.MAX_VALUE) {
                 return json;
             }
@@ -157,7 +159,7 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
         return text.length() > length ? text.substring(0, length) + "…" : text;
     }
 
-    private Optional<List<Problem>> reportedByVoter(GroupView view) {
+    private Optional<List<Finding>> reportedByVoter(GroupView view) {
         Map<HostId, PresenceReport> reports = presence.reports();
         return Stream.concat(view.leader().stream(), view.voters().stream().sorted())
                 .flatMap(voter -> Optional.ofNullable(reports.get(voter))
@@ -169,12 +171,13 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
                 .findFirst();
     }
 
-    private static List<Problem> problemsOf(Summary summary, String voter) {
+    private static List<Finding> problemsOf(Summary summary, String voter) {
         String fix = "Open the Local UI of " + voter + " to see "
                 + (summary.count() == 1 ? "the details." : "all " + summary.count() + " problems.");
         return summary.count() == 0
                 ? List.of()
-                : List.of(new Problem(summary.subject(), summary.reason(), fix, "/hosts", summary.outage()));
+                : List.of(
+                        new Finding(summary.subject(), new Reason(summary.reason(), fix), "/hosts", summary.outage()));
     }
 
     @Override
@@ -183,7 +186,7 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
                 Route.of("GET", "/" + NAME, Role.VIEWER, exchange -> exchange.respond(new ItemList<>(problems())))
                         .describedAs("Lists the problems that no single host is responsible for, with outages first."
                                 + " A follower lists only the first problem.")
-                        .returnsList(Problem.class));
+                        .returnsList(Finding.class));
     }
 
     @Override

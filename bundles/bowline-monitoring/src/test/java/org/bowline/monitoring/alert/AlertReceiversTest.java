@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import org.bowline.api.Reason;
 import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.testkit.AwaitDefaults;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AlertReceiversTest {
     private static final AlertMessage MESSAGE = new AlertMessage(
-            "$(b) is off", "a", "g", Instant.EPOCH, List.of(Alert.firing("test", "s", "b is off", "", "")));
+            "$(b) is off", "a", "g", Instant.EPOCH, List.of(Alert.firing("test", "s", "b is off", new Reason("", ""))));
     private static final Duration SHORT = Duration.ofMillis(200);
 
     @AutoClose

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
@@ -49,7 +50,7 @@ class AlertSenderTest {
     private int attempts;
     private Optional<List<HostRow>> hosts = Optional.of(List.of());
     private Optional<RolloutView> rollout = Optional.empty();
-    private Optional<List<SiteCheck.Problem>> site = Optional.empty();
+    private Optional<List<SiteCheck.Finding>> site = Optional.empty();
 
     private final class Machine implements AlertReceiver {
         final HostId id;
@@ -180,7 +181,7 @@ class AlertSenderTest {
     }
 
     private void shopIs(String reason, boolean outage) {
-        site = Optional.of(List.of(new SiteCheck.Problem("application/shop", reason, "", "/shop", outage)));
+        site = Optional.of(List.of(new SiteCheck.Finding("application/shop", new Reason(reason, ""), "/shop", outage)));
     }
 
     @Test

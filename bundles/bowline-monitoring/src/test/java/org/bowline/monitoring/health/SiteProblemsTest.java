@@ -6,13 +6,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.monitoring.shell.HealthCommand;
 import org.bowline.spi.monitoring.SiteCheck;
-import org.bowline.spi.monitoring.SiteCheck.Problem;
+import org.bowline.spi.monitoring.SiteCheck.Finding;
 import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
@@ -21,8 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SiteProblemsTest {
-    private static final Problem SLOW = new Problem("application/wiki", "wiki is degraded", "Wait.", "/wiki", false);
-    private static final Problem DOWN = new Problem("application/shop", "shop is down", "Start c.", "/shop", true);
+    private static final Finding SLOW =
+            new Finding("application/wiki", new Reason("wiki is degraded", "Wait."), "/wiki", false);
+    private static final Finding DOWN =
+            new Finding("application/shop", new Reason("shop is down", "Start c."), "/shop", true);
     private static final Member ALPHA = member("a");
     private static final Member BETA = member("b");
 
@@ -69,7 +72,7 @@ class SiteProblemsTest {
             throw new IllegalStateException("broken");
         });
 
-        assertThat(leader.problems()).extracting(Problem::outage).containsExactly(true, false);
+        assertThat(leader.problems()).extracting(Finding::outage).containsExactly(true, false);
     }
 
     @Test
@@ -77,10 +80,10 @@ class SiteProblemsTest {
         run(List::of);
         assertThat(follower.current()).contains(List.of());
 
-        run(() -> List.of(SLOW, new Problem("application/shop", "é".repeat(5000), "", "/shop", true)));
+        run(() -> List.of(SLOW, new Finding("application/shop", new Reason("é".repeat(5000), ""), "/shop", true)));
         assertThat(follower.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.subject()).isEqualTo("application/shop");
-            assertThat(problem.reason()).startsWith("é".repeat(200));
+            assertThat(problem.reason().detail()).startsWith("é".repeat(200));
             assertThat(problem.outage()).isTrue();
         });
 
@@ -100,7 +103,12 @@ class SiteProblemsTest {
 
         run(() -> List.of(SLOW, DOWN));
         assertThat(health.run("*"))
-                .containsExactly(new HealthChecks.CheckResult("site", List.of(), false, DOWN.reason(), DOWN.fix()));
+                .containsExactly(new HealthChecks.CheckResult(
+                        "site",
+                        List.of(),
+                        false,
+                        DOWN.reason().detail(),
+                        DOWN.reason().fix()));
         assertThat(shell.run("diag:health").code()).isEqualTo(9);
         assertThat(health.run("-site")).isEmpty();
 

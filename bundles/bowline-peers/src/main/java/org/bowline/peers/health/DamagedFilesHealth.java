@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.base.file.StateFile;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -39,7 +39,7 @@ public final class DamagedFilesHealth implements HealthCheck {
     }
 
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         List<String> found = DIRECTORIES.stream()
                 .map(data::resolve)
                 .filter(Files::isDirectory)
@@ -47,7 +47,7 @@ public final class DamagedFilesHealth implements HealthCheck {
                 .toList();
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Problem(
+                : Optional.of(new Reason(
                         "Data was lost because a power failure or disk error damaged these files: "
                                 + String.join(", ", found),
                         "Reconfigure anything that is missing on this host, then delete these files from " + data));

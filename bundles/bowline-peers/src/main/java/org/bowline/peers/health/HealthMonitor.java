@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.bowline.api.Reason;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.HealthReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
@@ -67,7 +67,7 @@ public final class HealthMonitor {
         List<String> fixes = new ArrayList<>();
         for (HealthCheck check : checks) {
             problem(check).ifPresent(problem -> {
-                reasons.add(problem.reason());
+                reasons.add(problem.detail());
                 fixes.add(problem.fix());
             });
         }
@@ -90,12 +90,12 @@ public final class HealthMonitor {
         return json;
     }
 
-    private static Optional<Problem> problem(HealthCheck check) {
+    private static Optional<Reason> problem(HealthCheck check) {
         try {
             return check.problem();
         } catch (RuntimeException e) {
             LOG.warn("Health check {} threw an exception; reporting this host as Unhealthy", check.name(), e);
-            return Optional.of(new Problem(
+            return Optional.of(new Reason(
                     "The health check " + check.name() + " could not run", "See this host's log for details"));
         }
     }

@@ -2,10 +2,10 @@ package org.bowline.peers.presence;
 
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.peers.Presence;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -40,11 +40,11 @@ public final class ClockHealth implements HealthCheck {
     }
 
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         return Optional.ofNullable(presence.reports().get(identity.id()))
                 .flatMap(ClockDifference::of)
                 .filter(difference -> Math.abs(difference.seconds()) >= MAX_SKEW)
-                .map(difference -> new Problem(
+                .map(difference -> new Reason(
                         "This host's clock is "
                                 + difference.text()
                                 + " of the leader's; programs may reject"

@@ -1,6 +1,7 @@
 package org.bowline.peers.presence;
 
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.peers.HealthCheck;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -25,14 +26,14 @@ public final class CopyHealth implements HealthCheck {
     }
 
     @Override
-    public Optional<Problem> problem() {
+    public Optional<Reason> problem() {
         return presence.copy().map(CopyHealth::complaint);
     }
 
-    private static Problem complaint(String at) {
+    private static Reason complaint(String at) {
         String reason = at.isEmpty()
                 ? "Another machine is using this host's key in the group, because a disk was copied"
                 : "A copy of this host with the same key is running at " + at;
-        return new Problem(reason, "Run bowline link:new-identity on the cloned machine");
+        return new Reason(reason, "Run bowline link:new-identity on the cloned machine");
     }
 }

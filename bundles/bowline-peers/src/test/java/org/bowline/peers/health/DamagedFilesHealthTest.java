@@ -24,7 +24,7 @@ class DamagedFilesHealthTest {
             throw new IllegalArgumentException("zeros");
         });
 
-        assertThat(check.problem().orElseThrow().reason()).contains("ui/users.json.damaged");
+        assertThat(check.problem().orElseThrow().detail()).contains("ui/users.json.damaged");
         Files.delete(data.resolve("ui/users.json.damaged"));
         assertThat(check.problem()).isEmpty();
     }

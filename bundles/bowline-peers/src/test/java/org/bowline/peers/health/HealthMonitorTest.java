@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.HealthReport;
@@ -52,7 +53,7 @@ class HealthMonitorTest {
             }
 
             @Override
-            public Optional<Problem> problem() {
+            public Optional<Reason> problem() {
                 throw new IllegalStateException("simulated failure");
             }
         });
@@ -79,11 +80,11 @@ class HealthMonitorTest {
                 .readValue(presence.reports().get(self).values().get(HealthReport.KEY), HealthReport.class);
     }
 
-    private static Optional<HealthCheck.Problem> complaint(String reason, String fix) {
-        return Optional.of(new HealthCheck.Problem(reason, fix));
+    private static Optional<Reason> complaint(String reason, String fix) {
+        return Optional.of(new Reason(reason, fix));
     }
 
-    private static HealthCheck check(String name, Optional<HealthCheck.Problem> problem) {
+    private static HealthCheck check(String name, Optional<Reason> problem) {
         return new HealthCheck() {
             @Override
             public String name() {
@@ -91,7 +92,7 @@ class HealthMonitorTest {
             }
 
             @Override
-            public Optional<Problem> problem() {
+            public Optional<Reason> problem() {
                 return problem;
             }
         };

@@ -19,7 +19,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.api.rest.SiteCertificate;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.ReconcileLoop;
@@ -108,8 +107,8 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
     }
 
     @Override
-    public Optional<Problem> problem() {
-        return problem.map(reason -> new Problem(
+    public Optional<Reason> problem() {
+        return problem.map(reason -> new Reason(
                 "The certificate in etc/tls was not installed. " + reason.title() + ": " + reason.detail(),
                 reason.fix()));
     }

@@ -8,7 +8,8 @@ import org.bowline.api.RefusedException;
 import org.bowline.spi.rest.ApiJson;
 
 /**
- * A refusal in the RFC 9457 format {@code application/problem+json}, extended with a suggested fix.
+ * The HTTP encoding of a {@link org.bowline.api.Reason}: RFC 9457's {@code application/problem+json}, extended with a
+ * suggested fix.
  *
  * @param type {@code urn:bowline:problem:} followed by the refusal code
  * @param title a human-readable summary, which is the same for every problem of this type

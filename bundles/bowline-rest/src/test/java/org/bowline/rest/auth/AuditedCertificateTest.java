@@ -40,12 +40,12 @@ class AuditedCertificateTest {
     @Test
     void invalidFilesKeepTheOldCertificateAndAreAuditedOnce() throws IOException {
         put("cert.pem", "edge.crt");
-        assertThat(certificate.problem().orElseThrow().reason()).contains("key.pem is missing");
+        assertThat(certificate.problem().orElseThrow().detail()).contains("key.pem is missing");
         put("key.pem", "edge.key");
 
         put("cert.pem", "renewed.crt");
         assertThat(certificate.view().subject()).isEqualTo("CN=edge");
-        assertThat(certificate.problem().orElseThrow().reason()).contains("does not belong");
+        assertThat(certificate.problem().orElseThrow().detail()).contains("does not belong");
 
         put("key.pem", "renewed.key");
         assertThat(certificate.view().subject()).isEqualTo("CN=renewed");

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.ConditionWait;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -162,7 +163,7 @@ public final class Jobs implements Operations {
                 job.since(),
                 Optional.of(stored.changed()).filter(time -> job.finished()),
                 List.of(new Operation.Step(Optional.empty(), job.activity(), status, stored.changed(), "")),
-                Optional.of(new Operation.Cause(failed.code(), job.failure(), failed.fix()))
+                Optional.of(new Reason(failed, job.failure()))
                         .filter(cause -> !cause.detail().isEmpty()),
                 Optional.of("The claims keep their current volumes").filter(text -> isCancellable(job)));
     }

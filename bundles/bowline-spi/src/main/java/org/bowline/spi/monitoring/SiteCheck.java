@@ -1,6 +1,7 @@
 package org.bowline.spi.monitoring;
 
 import java.util.List;
+import org.bowline.api.Reason;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -18,22 +19,21 @@ public interface SiteCheck {
     String COMBINED = "bowline.combined";
 
     /** Returns the current problems, most important first. Called from any thread, and must not block. */
-    List<Problem> problems();
+    List<Finding> problems();
 
     /**
-     * A problem of the site.
+     * A problem, with the part of the site that it affects and its severity.
      *
      * @param subject identifies what is affected for as long as the problem lasts, such as {@code application/shop}
-     * @param reason what is wrong and why
-     * @param fix the suggested fix
+     * @param reason what is wrong, and how to fix it
      * @param page the path in the Local UI that shows the details
      * @param outage whether the subject is down or in an unknown state, rather than degraded
      * @param alert whether to send an alert even if this is not an outage, for example because data is at risk
      */
-    record Problem(String subject, String reason, String fix, String page, boolean outage, boolean alert) {
-        /** Creates a problem that causes an alert only if it is an outage. */
-        public Problem(String subject, String reason, String fix, String page, boolean outage) {
-            this(subject, reason, fix, page, outage, outage);
+    record Finding(String subject, Reason reason, String page, boolean outage, boolean alert) {
+        /** Creates a finding that causes an alert only if it is an outage. */
+        public Finding(String subject, Reason reason, String page, boolean outage) {
+            this(subject, reason, page, outage, outage);
         }
     }
 }

@@ -94,7 +94,7 @@ public final class KubernetesCommands {
             out.line("Kubernetes is %s.", CommandOutput.text(status.health()));
             status.problems()
                     .forEach(problem -> out.line("- "
-                            + CommandOutput.sentence(problem.reason(), problem.fix())
+                            + CommandOutput.sentence(problem.detail(), problem.fix())
                                     .strip()));
             out.line("");
             if (!status.api().isEmpty()) {

@@ -2,9 +2,9 @@ package org.bowline.driver.kubernetes.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.peers.HealthCheck;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
 
@@ -20,7 +20,7 @@ import org.bowline.driver.kubernetes.model.EtcdState;
  */
 public record KubernetesStatus(
         Health health,
-        List<HealthCheck.Problem> problems,
+        List<Reason> problems,
         String api,
         String virtualIp,
         String virtualIpHolder,

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.group.GroupView;
-import org.bowline.api.peers.HealthCheck.Problem;
 import org.bowline.driver.kubernetes.client.JsonClient;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
@@ -42,8 +42,8 @@ public final class StatusReader {
     private final NodeReports.Snapshot reports;
     private final GroupView group;
     private final List<Peer> lost;
-    private final List<Problem> problems = new ArrayList<>();
-    private final List<Problem> workloadProblems = new ArrayList<>();
+    private final List<Reason> problems = new ArrayList<>();
+    private final List<Reason> workloadProblems = new ArrayList<>();
     private final Map<String, JsonNode> objects = new HashMap<>();
     private final Map<String, String> currentVolumes = new HashMap<>();
     private final Set<String> renewed = new HashSet<>();
@@ -63,7 +63,7 @@ public final class StatusReader {
 
     /** Blocks on the API server. */
     public KubernetesStatus read(Api api, List<Volumes.HostVolume> volumes) {
-        Optional<Problem> apiDown = Optional.empty();
+        Optional<Reason> apiDown = Optional.empty();
         try {
             readObjects(api.get());
             if (!spec.nodes().stream().allMatch(reports::isReachable)) {
@@ -73,7 +73,7 @@ public final class StatusReader {
             objects.clear();
             workloads.clear();
             workloadProblems.clear();
-            apiDown = Optional.of(new Problem(
+            apiDown = Optional.of(new Reason(
                     "The Kubernetes API is unavailable, so the state of the workloads is unknown: " + e.getMessage(),
                     ""));
         }
@@ -91,7 +91,7 @@ public final class StatusReader {
                         .noneMatch(node -> reports.of(node).etcd().hasQuorum());
         if (quorumLost) {
             problems.add(
-                    new Problem(
+                    new Reason(
                             "etcd has no quorum: only %d of its %d members can be reached"
                                     .formatted(alive, spec.controlPlane().size()),
                             "Bring the hosts back. If they are lost for good, use Recover, or run kubernetes:recover, on a remaining control-plane node."));
@@ -111,7 +111,7 @@ public final class StatusReader {
                 .filter(ip -> holder.isEmpty())
                 .ifPresent(
                         ip -> problems.add(
-                                new Problem(
+                                new Reason(
                                         "No reachable node holds the virtual IP " + ip,
                                         "If the hosts have moved to another subnet, or another machine uses the address, change the virtual IP in the cluster's settings.")));
         volumes.stream()
@@ -120,7 +120,7 @@ public final class StatusReader {
                         && objects.containsKey(volume.name()))
                 .forEach(
                         volume -> problems.add(
-                                new Problem(
+                                new Reason(
                                         "The data of %s is on %s, which is not in the cluster"
                                                 .formatted(volume.claim(), group.name(volume.host())),
                                         "Add the host to the cluster again. To start with an empty volume instead, delete the claim and its pod.")));
@@ -157,7 +157,7 @@ public final class StatusReader {
                 Workload workload = new Workload(kind, KubernetesObjects.fullName(object), ready, desired);
                 workloads.add(workload);
                 if (ready < desired) {
-                    workloadProblems.add(new Problem(
+                    workloadProblems.add(new Reason(
                             "The %s %s is %s: %d of %d pods are ready"
                                     .formatted(kind, workload.name(), ready == 0 ? "down" : "degraded", ready, desired),
                             "For details, run: bowline kubectl describe pods --namespace "
@@ -170,17 +170,17 @@ public final class StatusReader {
                     .path("message")
                     .asText();
             if (!conflict.isEmpty()) {
-                workloadProblems.add(new Problem(
+                workloadProblems.add(new Reason(
                         "The Service " + KubernetesObjects.fullName(service) + " has no address. " + conflict,
                         "Choose another port."));
             }
         });
     }
 
-    private Problem unreachable(Peer node, List<Volumes.HostVolume> volumes) {
+    private Reason unreachable(Peer node, List<Volumes.HostVolume> volumes) {
         String name = group.name(node.host());
         if (spec.isControlPlane() && !lost.contains(node)) {
-            return new Problem(
+            return new Reason(
                     "The agent on " + name + " is unreachable, but the host responds",
                     "Start the agent on " + name + ".");
         }
@@ -192,7 +192,7 @@ public final class StatusReader {
                         .equals(volume.name()))
                 .map(Volumes.HostVolume::claim)
                 .collect(Collectors.joining(", "));
-        return new Problem(
+        return new Reason(
                 name + " is unreachable" + (claims.isEmpty() ? "" : ", and the data of " + claims + " is on that host"),
                 "Check the power and the network of " + name + ". If it is lost for good, replace or remove the node.");
     }
@@ -225,20 +225,20 @@ public final class StatusReader {
                 .findFirst();
         String problem = reports.of(spec.node(node.host()).orElseThrow()).problem();
         if (broken.isPresent() || !problem.isEmpty()) {
-            problems.add(new Problem(
+            problems.add(new Reason(
                     node.hostName() + ": " + (problem.isEmpty() ? "The node has not started" : problem),
                     "If it does not recover, read the log: cluster:logs --component %s %s"
                             .formatted(broken.map(Component::name).orElse("kubelet"), node.hostName())));
             return;
         }
         if (node.etcd() == EtcdState.ALARM) {
-            problems.add(new Problem(
+            problems.add(new Reason(
                     "etcd on " + node.hostName() + " has raised an alarm and refuses changes",
                     "Its database is usually full. Restore a snapshot, or see the maintenance guide of etcd."));
         }
         JsonNode object = objects.getOrDefault(node.name(), MissingNode.getInstance());
         if (apiWorks && !node.condition().equals("Ready")) {
-            problems.add(new Problem(
+            problems.add(new Reason(
                     "The node " + node.name() + " is not Ready",
                     "If it does not recover, run: bowline kubectl describe node " + node.name()));
         }
@@ -247,7 +247,7 @@ public final class StatusReader {
                     .path("status")
                     .asText()
                     .equals("True")) {
-                problems.add(new Problem(
+                problems.add(new Reason(
                         "The node " + node.name() + " reports " + pressure + " and is evicting pods",
                         "Free resources on " + node.hostName() + "."));
             }
