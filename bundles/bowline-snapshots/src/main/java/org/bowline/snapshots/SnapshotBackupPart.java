@@ -123,6 +123,9 @@ public final class SnapshotBackupPart implements BackupPart {
 
     @Override
     public void prepareBackup() throws IOException {
+        if (kubernetes.clusterId().isPresent()) {
+            catalog.create();
+        }
         for (String namespace :
                 volumes().stream().map(Snapshot.Source::namespace).distinct().toList()) {
             RefusedException.throwIf(snapshots
@@ -228,6 +231,7 @@ public final class SnapshotBackupPart implements BackupPart {
     }
 
     private void importAll(Path directory) throws IOException {
+        catalog.create();
         for (Path file : FileTree.children(directory)) {
             if (!file.endsWith(INDEX)) {
                 local.use(store -> importChunks(store, file));

@@ -13,6 +13,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
 import org.bowline.snapshots.control.Snapshotter;
 import org.bowline.snapshots.control.VolumePlanner;
 import org.bowline.snapshots.control.VolumePlanner.Planned;

@@ -70,6 +70,6 @@ public final class TestCluster {
                         .collect(Collectors.toMap(
                                 host -> host,
                                 host -> new HolderReport(
-                                        0, Long.MAX_VALUE, List.of(), 0, 0, full.contains(host), "")))));
+                                        "group", 0, Long.MAX_VALUE, List.of(), 0, 0, full.contains(host), "")))));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
@@ -37,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chunks of this host's snapshots. Each group has its own directory, so a host that is unlinked deletes nothing.
- * Thread-safe. Owns the thread {@code bowline-snapshots-store}, which collects garbage and verifies the chunks daily.
+ * The chunks of this host's snapshots. Each catalog has its own directory, so a takeover keeps the chunks in use, and a
+ * host that is unlinked deletes nothing. Thread-safe. Owns the thread {@code bowline-snapshots-store}, which collects
+ * garbage and verifies the chunks daily.
  */
 @Component(service = LocalStore.class)
 public final class LocalStore {
@@ -85,7 +87,7 @@ public final class LocalStore {
     }
 
     @Deactivate
-    void close() throws IOException {
+    public void close() throws IOException {
         loop.close();
         synchronized (this) {
             closed = true;
@@ -95,8 +97,8 @@ public final class LocalStore {
         }
     }
 
-    private Path directory() {
-        return data.resolve("snapshots").resolve(group.view().id());
+    private Optional<Path> directory() {
+        return catalog.id().map(id -> data.resolve("snapshots").resolve(id.toString()));
     }
 
     /** Returns the directory that a site restore unpacks into. Nothing is collected while it exists. */
@@ -109,10 +111,13 @@ public final class LocalStore {
         if (closed) {
             throw new InterruptedIOException("the snapshots module is stopping");
         }
-        Path directory = directory();
+        Path directory = directory()
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.STARTING, "This host has not received the list of snapshots yet"));
         Opened now = opened;
         if (now == null || !now.directory().equals(directory)) {
             if (now != null) {
+                opened = null;
                 now.chunks().close();
             }
             now = new Opened(
@@ -125,9 +130,11 @@ public final class LocalStore {
         return now.chunks();
     }
 
-    /** Returns the store if this host has needed one. Does not block. */
+    /** Returns the store of the current catalog if this host has needed it. Does not block. */
     Optional<ChunkStore> ifOpen() {
-        return Optional.ofNullable(opened).map(Opened::chunks);
+        return Optional.ofNullable(opened)
+                .filter(now -> directory().equals(Optional.of(now.directory())))
+                .map(Opened::chunks);
     }
 
     public <T> T use(Work<T> work) throws IOException {
@@ -156,21 +163,23 @@ public final class LocalStore {
     private Duration maintain() {
         long spent = 0;
         try {
-            if (catalog.serial() > 0 && Files.exists(directory()) || opened != null) {
+            Optional<Path> directory = directory().filter(Files::exists);
+            if (directory.isPresent()) {
                 long start = System.nanoTime();
                 collect(open());
                 spent = System.nanoTime() - start;
-                verifyIfDue(open());
+                verifyIfDue(open(), directory.get());
             }
         } catch (RefusedException e) {
             LOG.debug("A module that the snapshot store needs is starting or stopping", e);
         } catch (IOException e) {
-            LOG.warn("Cannot maintain the snapshots in {}; will retry: {}", directory(), e.toString());
+            LOG.warn("Cannot maintain the snapshots on this host; will retry: {}", e.toString());
         }
         return ReconcileLoop.min(INTERVAL.plusNanos(IDLE_FACTOR * spent), PIN);
     }
 
     private void collect(ChunkStore store) throws IOException {
+        String groupId = group.view().id();
         if (!hasCurrentState()
                 || Files.exists(restoreDirectory())
                 || !collecting.writeLock().tryLock()) {
@@ -183,8 +192,11 @@ public final class LocalStore {
             roots.removeAll(abandoned);
             pins.values().removeIf(since -> System.nanoTime() - since > PIN.toNanos());
             roots.addAll(pins.keySet());
-            if (collectedAt.equals(List.of(roots, store.space().used())) || store != open()) {
-                return; // nothing has changed, or the host has just left the group
+            if (store != open() || !groupId.equals(group.view().id())) {
+                return; // the catalog is empty for a moment when the host changes its group
+            }
+            if (collectedAt.equals(List.of(roots, store.space().used()))) {
+                return;
             }
             store.retain(needed -> mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots));
         } finally {
@@ -217,8 +229,8 @@ public final class LocalStore {
         }
     }
 
-    private void verifyIfDue(ChunkStore store) throws IOException {
-        Path marker = directory().resolve("verified");
+    private static void verifyIfDue(ChunkStore store, Path directory) throws IOException {
+        Path marker = directory.resolve("verified");
         if (!Files.exists(marker)
                 || Duration.between(Files.getLastModifiedTime(marker).toInstant(), Instant.now())
                                 .abs()

@@ -149,6 +149,7 @@ public final class NodeTasks implements ProtocolHandler {
 
     private Map<String, Snapshot.Contents> call(
             HostId host, Method method, String key, Object argument, Watcher watcher) throws IOException {
+        catalog.create();
         Call call = new Call(key, catalog.serial(), Json.MAPPER.valueToTree(argument));
         for (long begin = System.nanoTime(); System.nanoTime() - begin < TIMEOUT.toNanos(); ) {
             watcher.check();

@@ -24,6 +24,7 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
@@ -32,7 +33,6 @@ import org.bowline.api.transport.Frames;
 import org.bowline.base.json.Json;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.snapshots.state.Copies;
 import org.bowline.snapshots.state.HolderReport;
 import org.bowline.snapshots.state.Snapshot;
@@ -67,14 +67,21 @@ public final class Replicator implements ProtocolHandler {
         private static final long serialVersionUID = 1L;
     }
 
+    /** A check of a copy holds only for its store, and until that store loses another chunk. */
+    private record Check(ChunkStore store, long lost) {
+        static Check of(ChunkStore store) {
+            return new Check(store, store.lost());
+        }
+    }
+
     private record Failure(Backoff backoff, String reason) {}
 
     private final Group group;
     private final Peers peers;
     private final SnapshotCatalog catalog;
     private final LocalStore local;
-    private final KubernetesAccess kubernetes;
-    private final Map<Assigned, Long> complete = new ConcurrentHashMap<>(); // with ChunkStore.lost() before the check
+    private final Slice<Cluster> clusters;
+    private final Map<Assigned, Check> complete = new ConcurrentHashMap<>();
     private final Map<Assigned, Failure> failures = new ConcurrentHashMap<>();
     private final ReconcileLoop copying = new ReconcileLoop("bowline-snapshots-copy", this::copyAll);
     private final ReconcileLoop reporting = new ReconcileLoop("bowline-snapshots-report", this::report);
@@ -89,15 +96,14 @@ public final class Replicator implements ProtocolHandler {
             @Reference Group group,
             @Reference Peers peers,
             @Reference SnapshotCatalog catalog,
-            @Reference LocalStore local,
-            @Reference KubernetesAccess kubernetes) {
+            @Reference LocalStore local) {
         this.group = group;
         this.peers = peers;
         this.catalog = catalog;
         this.local = local;
-        this.kubernetes = kubernetes;
+        clusters = group.slice(Cluster.SLICE, Cluster.class);
         watch = group.watch(() -> {
-            if (catalog.serial() > 0 || kubernetes.clusterId().isPresent()) {
+            if (catalog.serial() > 0 || clusters.get(Cluster.KEY).isPresent()) {
                 copying.wake();
                 reporting.wake();
             }
@@ -107,7 +113,7 @@ public final class Replicator implements ProtocolHandler {
     }
 
     @Deactivate
-    void close() {
+    public void close() {
         closed = true;
         watch.close();
         copying.close();
@@ -123,13 +129,14 @@ public final class Replicator implements ProtocolHandler {
     /** Returns whether the snapshot has been checked since the store last lost a chunk. */
     boolean isComplete(Snapshot snapshot) {
         return local.ifOpen()
-                .filter(store -> store.lost() == complete.getOrDefault(assigned(snapshot), -1L))
+                .filter(store -> Check.of(store).equals(complete.get(assigned(snapshot))))
                 .isPresent();
     }
 
     private Duration report() {
+        String groupId = group.view().id();
         long serial = catalog.serial(); // first, so that the report covers no assignment that it has not seen
-        if (serial == 0 && kubernetes.clusterId().isEmpty() && published == null) {
+        if (serial == 0 && clusters.get(Cluster.KEY).isEmpty() && published == null) {
             return ReconcileLoop.IDLE;
         }
         List<Long> missing = catalog.assignedTo(group.view().self()).stream()
@@ -145,6 +152,7 @@ public final class Replicator implements ProtocolHandler {
             problem = SnapshotRefusals.detail(e);
         }
         HolderReport report = new HolderReport(
+                groupId,
                 0,
                 serial,
                 missing,
@@ -215,11 +223,11 @@ public final class Replicator implements ProtocolHandler {
     private boolean copyOneTurn(Snapshot snapshot) throws IOException {
         try {
             return local.use(store -> {
-                long lost = store.lost();
+                Check check = Check.of(store);
                 local.setAbandoned(snapshot.root(), false);
                 fetch(store, snapshot);
                 store.flush();
-                complete.put(assigned(snapshot), lost);
+                complete.put(assigned(snapshot), check);
                 failures.remove(assigned(snapshot));
                 reporting.wake();
                 return true;
@@ -293,8 +301,7 @@ public final class Replicator implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         awaitSerial(Json.read(Frames.receive(channel, 32, INTERVAL), Long.class));
-        if (group.slice(Cluster.SLICE, Cluster.class)
-                .get(Cluster.KEY)
+        if (clusters.get(Cluster.KEY)
                 .flatMap(cluster -> cluster.value().node(channel.peer()))
                 .isEmpty()) {
             throw new IOException(channel.peer() + " is not a node of the cluster");

@@ -8,11 +8,19 @@ import org.bowline.api.DisplayName;
  * What a host publishes about its copies. It has completed all of its assignments with serial numbers from {@code from}
  * to {@code to}, except for the missing ones.
  *
+ * @param group the id of the group that the serial numbers belong to
  * @param full whether nine tenths of the space for snapshots are used
  * @param problem why the last copy failed; empty if none did
  */
 public record HolderReport(
-        long from, long to, List<Long> missing, long usedBytes, long freeBytes, boolean full, String problem) {
+        String group,
+        long from,
+        long to,
+        List<Long> missing,
+        long usedBytes,
+        long freeBytes,
+        boolean full,
+        String problem) {
     static final String KEY = "snapshots";
     private static final int MAX_MISSING = 30; // keeps the report within Presence.MAX_VALUE
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,12 +39,14 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = SnapshotCatalog.class)
 public final class SnapshotCatalog {
-    private static final String SERIAL = "last";
+    private static final String HEAD = "head";
+
+    private record Head(UUID id, long serial) {}
 
     private final Group group;
     private final Presence presence;
     private final Slice<Snapshot> snapshots;
-    private final Slice<Long> serials;
+    private final Slice<Head> heads;
     private final Slice<String> failures;
 
     @Activate
@@ -51,7 +54,7 @@ public final class SnapshotCatalog {
         this.group = group;
         this.presence = presence;
         snapshots = group.slice("snapshots", Snapshot.class);
-        serials = group.slice("snapshot-serial", Long.class);
+        heads = group.slice("snapshot-catalog", Head.class);
         failures = group.slice("snapshot-failures", String.class);
     }
 
@@ -86,7 +89,22 @@ public final class SnapshotCatalog {
 
     /** Returns the highest serial number of any snapshot or assignment. Every change increases it. */
     public long serial() {
-        return serials.get(SERIAL).map(Entry::value).orElse(0L);
+        return heads.get(HEAD).map(head -> head.value().serial()).orElse(0L);
+    }
+
+    /**
+     * Returns the catalog's id, which a takeover or a site restore preserves, unlike the group's id. It is empty before
+     * {@link #create}, and while this host waits for the group's state.
+     */
+    public Optional<UUID> id() {
+        return heads.get(HEAD).map(head -> head.value().id());
+    }
+
+    /** Creates the catalog unless it exists. No host can store chunks before that. */
+    public void create() throws IOException {
+        while (id().isEmpty()) {
+            tryCommit(List.of(heads.put(HEAD, new Head(UUID.randomUUID(), 1))), heads.absent(HEAD));
+        }
     }
 
     /** Returns an unused name that consists of the time in UTC, such as {@code 20261227-221503}. */
@@ -101,12 +119,15 @@ public final class SnapshotCatalog {
                 .orElseThrow();
     }
 
+    /** Ignores hosts that have not followed a takeover yet, because their serial numbers mean other assignments. */
     public Copies copies() {
+        String groupId = group.view().id();
         Map<HostId, HolderReport> reports = new HashMap<>();
         presence.reports()
                 .forEach((host, report) -> report.text(HolderReport.KEY)
                         .filter(json -> report.reachable())
                         .flatMap(json -> Json.parse(json, HolderReport.class))
+                        .filter(parsed -> groupId.equals(parsed.group()))
                         .ifPresent(parsed -> reports.put(host, parsed)));
         return new Copies(reports);
     }
@@ -139,24 +160,31 @@ public final class SnapshotCatalog {
 
     /** Commits changes atomically. If another change commits first, the function is called again. */
     public void edit(Consumer<Edit> function) throws IOException {
+        create();
         while (true) {
-            Optional<Entry<Long>> before = serials.get(SERIAL);
-            Edit edit = new Edit(before.map(Entry::value).orElse(0L));
+            Entry<Head> before = heads.get(HEAD).orElseThrow(() -> new IOException("this host has left the group"));
+            Edit edit = new Edit(before.value().serial());
             function.accept(edit);
             if (edit.changes.isEmpty()) {
                 return;
             }
-            edit.changes.add(serials.put(SERIAL, edit.serial + 1));
-            Precondition unchanged =
-                    before.map(one -> serials.unchanged(SERIAL, one)).orElse(serials.absent(SERIAL));
-            try {
-                group.commit(new Commit(edit.changes, List.of(unchanged), Actor.SYSTEM));
+            edit.changes.add(heads.put(HEAD, new Head(before.value().id(), edit.serial + 1)));
+            if (tryCommit(edit.changes, heads.unchanged(HEAD, before))) {
                 return;
-            } catch (RefusedException e) {
-                if (e.refusal() != Refusal.STALE_REVISION) {
-                    throw e;
-                }
             }
+        }
+    }
+
+    /** Returns false if the precondition does not hold. */
+    private boolean tryCommit(List<Change> changes, Precondition precondition) throws IOException {
+        try {
+            group.commit(new Commit(changes, List.of(precondition), Actor.SYSTEM));
+            return true;
+        } catch (RefusedException e) {
+            if (e.refusal() != Refusal.STALE_REVISION) {
+                throw e;
+            }
+            return false;
         }
     }
 

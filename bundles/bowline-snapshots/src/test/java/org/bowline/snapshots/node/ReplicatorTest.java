@@ -1,0 +1,89 @@
+package org.bowline.snapshots.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.snapshots.state.Snapshot.Trigger.MANUAL;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.bowline.snapshots.TestSite;
+import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Source;
+import org.bowline.snapshots.tree.TreeWalk;
+import org.bowline.snapshots.tree.TreeWriter;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReplicatorTest {
+    @AutoClose
+    TestSite site;
+
+    private TestSite.Agent a;
+    private TestSite.Agent b;
+    private TestSite.Agent c;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        site = new TestSite(directory, "a", "b", "c");
+        a = site.agents.get(0);
+        b = site.agents.get(1);
+        c = site.agents.get(2);
+        a.catalog.create();
+    }
+
+    /** Takes a snapshot on a host, and assigns it to that host and one other. */
+    private static Snapshot take(TestSite.Agent host, TestSite.Agent other) throws IOException {
+        return host.store.use(store -> {
+            Snapshot.Contents contents = new Snapshot.Contents(new TreeWriter(store).finish(), Instant.now(), 0, 0);
+            Source volume = new Source("shop/data", "pvc-1", host.id);
+            host.catalog.edit(edit -> edit.add("name", MANUAL, volume, contents, List.of(host.id, other.id)));
+            return host.catalog.ofVolume("pvc-1").get(0);
+        });
+    }
+
+    private static void awaitCopy(TestSite.Agent host, Snapshot snapshot) {
+        await().until(() -> host.catalog.copies().of(snapshot).contains(host.id));
+    }
+
+    private static boolean canRead(TestSite.Agent host, Snapshot snapshot) throws IOException {
+        return host.store.use(store -> TreeWalk.isComplete(store, snapshot.root()));
+    }
+
+    @Test
+    void aCopyCanBeReadAfterATakeover() throws IOException {
+        Snapshot snapshot = take(a, b);
+        awaitCopy(b, snapshot);
+        site.network.isolate(a.id);
+
+        b.takeOver();
+
+        awaitCopy(b, snapshot);
+        assertThat(canRead(b, snapshot)).isTrue();
+    }
+
+    @Test
+    void aHostThatFollowsATakeoverKeepsItsCopies() throws IOException {
+        Snapshot snapshot = take(a, c);
+        awaitCopy(c, snapshot);
+        site.network.isolate(a.id);
+
+        c.group.onTakeover(b.takeOver(), a.id);
+
+        awaitCopy(c, snapshot);
+        assertThat(canRead(c, snapshot)).isTrue();
+    }
+
+    @Test
+    void aHostThatIsStillInTheOldGroupDoesNotCountAsAHolder() throws IOException {
+        b.takeOver();
+        awaitCopy(a, take(a, c));
+
+        Snapshot sameSerial = take(b, a);
+
+        assertThat(b.catalog.copies().of(sameSerial)).doesNotContain(a.id);
+    }
+}
