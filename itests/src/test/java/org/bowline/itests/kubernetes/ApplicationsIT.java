@@ -343,6 +343,28 @@ class ApplicationsIT extends ApplicationScenario {
 
     @Test
     @Order(13)
+    void theDatabaseIsRestoredAfterTheLossOfQuorum() throws Exception {
+        eventually(() -> guestbook("entry before the loss of quorum"));
+        snapshot("guestbook");
+        eventually(() -> assertThat(site.volume(CLAIM).at("/newest/copies")).hasSize(2));
+        Agent survivor = site.volumeHost(CLAIM) == edge(1) ? edge(2) : edge(1);
+        for (Agent agent : controlPlane()) {
+            if (agent != survivor) {
+                site.powerOff(agent);
+            }
+        }
+
+        eventually(() -> shell(0, "kubernetes:recover --dry-run"));
+        shell(0, "kubernetes:recover --confirm edge");
+        awaitVolume(CLAIM, "unavailable");
+        eventually(() -> shell(0, "volume:restore guestbook --dry-run"));
+        shell(0, "volume:restore guestbook -y");
+
+        eventually(() -> assertThat(guestbook("")).contains("first entry", "entry before the loss of quorum"));
+    }
+
+    @Test
+    @Order(14)
     void theSiteReturnsFromItsBackupOnAnotherSubnet() throws Exception {
         SiteRestoreSteps restore = new SiteRestoreSteps(this);
         eventually(() -> guestbook("last entry"));
