@@ -1,8 +1,6 @@
 /** The REST API's response types. `ApiTypes` generates them from the agent's Java records when the tests run. */
 import type {
-  ActionPlan,
   AuditEvent,
-  ClusterPlan,
   ItemList,
   Operation as AnyOperation,
   SyncRow,
@@ -37,6 +35,8 @@ export type {
   ItemList as Items,
   Operation,
   OperationStep,
+  Plan,
+  PlanChange,
   Problem,
   ReachabilityCheck as HostCheck,
   Reason,
@@ -54,9 +54,6 @@ export type {
 
 export type OperationStatus = AnyOperation['status'];
 export type Outcome = AuditEvent['outcome'];
-
-/** The result of a dry run. Only cluster plans have warnings and a list of unmet requirements. */
-export type Plan = Omit<ActionPlan, 'action'> & Partial<Pick<ClusterPlan, 'warnings' | 'missing'>>;
 
 /** The sync status of each content item on each host. With `brief`, synced entries are omitted. */
 export type Sync = ItemList<SyncRow> & Partial<Unsynced>;

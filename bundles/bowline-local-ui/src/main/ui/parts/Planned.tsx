@@ -1,16 +1,18 @@
 import { useEffect, useState } from 'preact/hooks';
 import { pollWhile } from '../polling';
 import type { Plan, Problem, Reason } from '../api';
-import { sentence } from '../format';
-import { call } from '../http';
-import { Fact } from './Fact';
-import { Notice, ProblemNotice, Loading } from './Notice';
+import { call, problemIn } from '../http';
 
 /** A REST call that makes changes. With `dryRun=true`, it returns a plan instead. */
 export interface Call {
-  method: 'POST' | 'PATCH' | 'DELETE';
+  method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   path: string;
   body?: unknown;
+  /** The body of the dry run, if it needs only a part of `body`. */
+  dryRunBody?: unknown;
+  headers?: Record<string, string>;
+  /** Whether a dry run is too expensive to be repeated automatically. */
+  manual?: boolean;
   /** Why the call cannot be made yet, for example because a selection is missing. */
   open?: string | null;
   /** Whether the user types the body. If so, the plan is loaded only after a pause in typing. */
@@ -19,13 +21,49 @@ export interface Call {
 
 const TYPING_PAUSE_MS = 500;
 
-export type Planned = DryRun<Plan>;
+/** A plan, the error that prevented it from loading, or null while it is loading. */
+export type Planned = Plan | { failed: Problem } | null;
 
-/** Returns the plan for a call, or null while it is loading. */
-export function usePlan({ method, path, body, open, typed }: Call): Planned {
-  const dry = `${path}${path.includes('?') ? '&' : '?'}dryRun=true`;
-  const key = open ? null : `${method} ${dry} ${JSON.stringify(body)}`;
-  return useDryRun<Plan>(key, (more) => call<Plan>(method, dry, body, more), typed ? TYPING_PAUSE_MS : 0);
+/** Returns the plan if it has loaded, and null otherwise. */
+export const loaded = (planned: Planned) => (planned && !('failed' in planned) ? planned : null);
+
+/**
+ * Loads the plan for a call, and reloads it for as long as the action is refused. The cause may be temporary, such as a
+ * host that is still syncing. `execute` makes the call with the fingerprint of that plan. If the plan has changed in
+ * the meantime, `execute` fails and the new plan is loaded.
+ */
+export function usePlan({ method, path, body, dryRunBody = body, headers, open, typed, manual }: Call) {
+  const [attempt, setAttempt] = useState(0);
+  const [result, setResult] = useState<{ key: string; planned: Planned } | null>(null);
+  const key = JSON.stringify([method, path, dryRunBody, headers, open, attempt]);
+  const planned = result && result.key === key ? result.planned : null; // never show the plan of an earlier call
+  const withQuery = (query: string) => `${path}${path.includes('?') ? '&' : '?'}${query}`;
+  useEffect(() => {
+    setResult(null);
+    if (open) return;
+    const load = () =>
+      pollWhile(
+        (more) => call<Plan>(method, withQuery('dryRun=true'), dryRunBody, { ...headers, ...more }),
+        (found) => {
+          setResult({ key, planned: found });
+          return !manual && Boolean(whyNot(found));
+        },
+      );
+    if (!typed) return load();
+    let stop = () => clearTimeout(timer);
+    const timer = setTimeout(() => void (stop = load()), TYPING_PAUSE_MS);
+    return () => stop();
+  }, [key]);
+  const reload = () => setAttempt((previous) => previous + 1);
+  async function execute<T>(sent: unknown = body): Promise<T> {
+    try {
+      return await call<T>(method, withQuery(`plan=${loaded(planned)?.fingerprint ?? ''}`), sent, headers);
+    } catch (error) {
+      if (problemIn(error)?.type.endsWith('plan-changed')) reload();
+      throw error;
+    }
+  }
+  return { planned, execute, reload };
 }
 
 interface Refusable {
@@ -71,59 +109,4 @@ export function whyNot(planned: DryRun<Refusable>, open?: string | null) {
   if (planned === null) return 'The changes are still being calculated.';
   if ('failed' in planned) return `${planned.failed.title}.`;
   return planned.refused;
-}
-
-export function PlannedRows({ planned }: { planned: Planned }) {
-  if (planned === null) {
-    return <Loading text="Calculating the changes" />;
-  }
-  if ('failed' in planned) return <ProblemNotice problem={planned.failed} />;
-  return <PlanRows plan={planned} />;
-}
-
-function PlanRows({ plan }: { plan: Plan }) {
-  return (
-    <div class="plan">
-      {plan.missing?.length ? <Missing plan={plan} /> : <ProblemNotice problem={plan.refused} />}
-      {plan.warnings?.map((warning) => (
-        <Notice kind="warn">{warning}</Notice>
-      ))}
-      {plan.changes.length > 0 && (
-        <>
-          <h3>Planned changes</h3>
-          <dl class="facts">
-            {plan.changes.map((change) => <Fact name={change.host}>{change.what}</Fact>)}
-          </dl>
-        </>
-      )}
-      {plan.stays.length > 0 && (
-        <>
-          <h3>Not affected</h3>
-          <ul class="lines">
-            {plan.stays.map((line) => (
-              <li>{line}</li>
-            ))}
-          </ul>
-        </>
-      )}
-    </div>
-  );
-}
-
-/** Lists all unmet requirements together, so that the user does not discover them one at a time. */
-function Missing({ plan }: { plan: Plan }) {
-  return (
-    <Notice kind="bad">
-      <strong>Unmet requirements</strong>
-      <ul class="missing">
-        {plan.missing?.map(({ host, reason }) => (
-          <li>
-            {host && <b>{host}: </b>}
-            {sentence(reason.title)} {sentence(reason.detail)}{' '}
-            <span class="fix">{reason.fix}</span>
-          </li>
-        ))}
-      </ul>
-    </Notice>
-  );
 }

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import type { Clusters, ClusterRequest, Provider } from '../../cluster';
 import { useAction } from '../../hooks';
-import { post } from '../../http';
 import { ActionDialog } from '../../parts/Dialog';
 import { ProblemNotice } from '../../parts/Notice';
-import { PlannedRows, usePlan, whyNot } from '../../parts/Planned';
+import { usePlan, whyNot } from '../../parts/Planned';
+import { PlanView } from '../../parts/PlanView';
 import { useStore, type State } from '../../store';
 import { after, missingRoleToRun, ROOT } from './actions';
 import { HostRoles, nodeRequests, type Roles } from './HostRoles';
@@ -33,8 +33,9 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
     parameters: withDefaults(parameters, values),
   };
   const unready = step < LAST ? 'Complete the previous steps first.' : null;
-  const planned = usePlan({ method: 'POST', path: ROOT, body: request, open: unready, typed: parameters.length > 0 });
-  const [busy, failed, create] = useAction(() => post(ROOT, request).then(after), onClose);
+  const typed = parameters.length > 0;
+  const { planned, execute } = usePlan({ method: 'POST', path: ROOT, body: request, open: unready, typed });
+  const [busy, failed, create] = useAction(() => execute().then(after), onClose);
   const reasons = [cannotRun(request), sizeProblem(request.nodes), whyNot(planned)];
   return (
     <ActionDialog
@@ -66,7 +67,7 @@ export function CreateDialog({ clusters, onClose }: { clusters: Clusters; onClos
       {step === LAST && (
         <>
           <ParameterFields parameters={parameters} values={request.parameters} onValues={setValues} />
-          <PlannedRows planned={planned} />
+          <PlanView planned={planned} />
         </>
       )}
       <ProblemNotice problem={failed} />

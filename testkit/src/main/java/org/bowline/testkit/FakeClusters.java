@@ -11,11 +11,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
-import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterParameter;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.ClusterView.NodeState;
@@ -25,7 +23,8 @@ import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.ActionPlan;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 
 /**
  * A fake cluster module. This host is alpha; beta and gamma are linked, and gamma is not fully synced. A change appears
@@ -68,7 +67,7 @@ public final class FakeClusters implements Clusters {
     public volatile List<Digest> uploads = List.of(PROVIDER);
 
     /** The unmet prerequisites that block every change. */
-    public volatile List<ClusterPlan.Missing> missing = List.of();
+    public volatile List<Plan.Missing> missing = List.of();
 
     /** Whether this host's role is suspended. */
     public volatile boolean suspended;
@@ -139,16 +138,14 @@ public final class FakeClusters implements Clusters {
     }
 
     @Override
-    public ClusterPlan plan(ClusterChange change) {
-        return new ClusterPlan(
-                named(change).entrySet().stream()
-                        .map(host -> new ActionPlan.Change(nameOf(host.getKey()), host.getValue()))
-                        .toList(),
-                List.of("All hosts stay linked."),
-                change instanceof ClusterChange.Remove
-                        ? List.of("Two control-plane nodes cannot tolerate a failure.")
-                        : List.of(),
-                missing);
+    public Plan plan(ClusterChange change) {
+        Plan.Builder plan = Plan.titled("Change the cluster").stays("All hosts stay linked.");
+        named(change).forEach((host, what) -> plan.change(nameOf(host), what));
+        if (change instanceof ClusterChange.Remove) {
+            plan.warning("Two control-plane nodes cannot tolerate a failure.");
+        }
+        missing.forEach(one -> plan.missing(one.host(), one.reason()));
+        return plan.build();
     }
 
     private static Map<HostId, String> named(ClusterChange change) {
@@ -169,12 +166,9 @@ public final class FakeClusters implements Clusters {
     }
 
     @Override
-    public void change(ClusterChange change, Actor actor, Guard guard) throws IOException {
+    public void change(ClusterChange change, Approval approval, Actor actor, Guard guard) throws IOException {
         guard.check(view());
-        if (!missing.isEmpty()) {
-            Reason first = missing.get(0).reason();
-            throw new RefusedException(first.refusal(), first.detail());
-        }
+        approval.check(plan(change));
         requests.add(new Request(change, actor));
         if (change instanceof ClusterChange.Create create) {
             cluster = Optional.of(newCluster(create));

@@ -21,9 +21,9 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.plan.Approval;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -155,10 +155,10 @@ public final class SiteRestore implements SiteCheck {
             return abandon(intent);
         }
         if (!view.voter()) {
-            if (pairing.plan(ActionPlan.Action.TAKE_OVER, Optional.empty())
+            if (pairing.plan(Pairing.Action.TAKE_OVER, Optional.empty())
                     .refused()
                     .isEmpty()) {
-                pairing.takeOver(intent.actor());
+                pairing.takeOver(Approval.ANY, intent.actor());
             }
             return "This host takes over after it has looked for the other hosts for 30 s";
         }
@@ -198,7 +198,7 @@ public final class SiteRestore implements SiteCheck {
     private String remove(HostId host, Optional<Cluster.Node> node, Actor actor) throws IOException {
         String step = "Removing the lost host " + group.view().name(host);
         if (node.isEmpty()) {
-            pairing.forget(host, actor);
+            pairing.forget(host, Approval.ANY, actor);
         } else if (node.get().stage() != Cluster.Stage.LEAVING) {
             clusters.change(new ClusterChange.Remove(host), actor);
         }

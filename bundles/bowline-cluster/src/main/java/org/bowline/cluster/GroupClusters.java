@@ -26,7 +26,6 @@ import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterChange;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.LogPage;
@@ -46,6 +45,8 @@ import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.cluster.host.ClusterSecrets;
@@ -232,7 +233,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     @Override
-    public ClusterPlan plan(ClusterChange change) throws IOException {
+    public Plan plan(ClusterChange change) throws IOException {
         return draft(slices.snapshot(), change).plan();
     }
 
@@ -254,13 +255,13 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
      * while nodes are joining or leaving.
      */
     @Override
-    public void change(ClusterChange change, Actor actor, Guard guard) throws IOException {
+    public void change(ClusterChange change, Approval approval, Actor actor, Guard guard) throws IOException {
         String action = "cluster." + change.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         Audit.Action<Cluster> work = () -> Attempt.retryOnConflict(() -> {
             Snapshot snapshot = slices.snapshot();
             guard.check(view(snapshot));
             Draft draft = draft(snapshot, change);
-            RefusedException.throwIf(draft.plan().refused());
+            approval.check(draft.plan());
             return writer.commit(draft.next().orElseThrow(), draft.leaving(), draft.preconditions(), actor);
         });
         audit.call(actor, action, subject(change), work, next -> detail(change, next));
@@ -324,7 +325,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     /** Cancels the creation of a cluster. Other changes cannot be cancelled, only reversed by a further change. */
     @Override
     public void cancel(String id, Actor actor) throws IOException {
-        change(new ClusterChange.Delete(), actor, view -> requireForming(id));
+        change(new ClusterChange.Delete(), Approval.ANY, actor, view -> requireForming(id));
     }
 
     private void requireForming(String id) throws RefusedException {

@@ -15,13 +15,12 @@ import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterParameter;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
-import org.bowline.api.pairing.ActionPlan;
+import org.bowline.api.plan.Plan;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +53,7 @@ class ClusterParametersTest extends FiveHosts {
         ClusterChange create = create("b", Map.of("address", " 192.0.2.9 "));
         Map<String, String> expected = Map.of("address", "192.0.2.9", "range", "10.1.0.0/16", "verbose", "false");
         assertThat(a.clusters().plan(create).changes())
-                .map(ActionPlan.Change::what)
+                .map(Plan.Change::what)
                 .contains("address is 192.0.2.9", "range is 10.1.0.0/16");
         assertThat(b.driver.checked).map(Placement::parameters).hasValue(expected);
 
@@ -83,8 +82,7 @@ class ClusterParametersTest extends FiveHosts {
         Reason invalid = new Reason(Refusal.REQUEST_INVALID, "range");
         a.driver.found = new Preflight("", List.of(invalid), List.of());
 
-        assertThat(a.clusters().plan(create("", Map.of())).missing())
-                .containsExactly(new ClusterPlan.Missing("", invalid));
+        assertThat(a.clusters().plan(create("", Map.of())).missing()).containsExactly(new Plan.Missing("", invalid));
     }
 
     @Test

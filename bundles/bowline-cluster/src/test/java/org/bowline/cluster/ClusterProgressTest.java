@@ -1,6 +1,7 @@
 package org.bowline.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.bowline.cluster.Fleet.refused;
 import static org.bowline.cluster.Fleet.soon;
 
@@ -17,6 +18,7 @@ import org.bowline.api.cluster.Clusters;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
+import org.bowline.api.plan.Approval;
 import org.junit.jupiter.api.Test;
 
 /** Tests how cluster changes are reported as operations. */
@@ -200,7 +202,24 @@ class ClusterProgressTest extends FiveHosts {
             }
         };
 
-        refused(Refusal.FORBIDDEN, () -> a.clusters().change(new ClusterChange.Delete(), TestAgent.ADMIN, onlyForming));
+        refused(
+                Refusal.FORBIDDEN,
+                () -> a.clusters().change(new ClusterChange.Delete(), Approval.ANY, TestAgent.ADMIN, onlyForming));
+
+        fleet.assertRunning("a", "b");
+    }
+
+    @Test
+    void aConfirmedDeletionDoesNotDeleteALaterClusterWithTheSameNameAndHosts() throws IOException {
+        ClusterChange delete = new ClusterChange.Delete();
+        a.create(fleet.roles("a", "b"));
+        fleet.awaitRunning("a", "b");
+        Approval approval = Approval.of(a.clusters().plan(delete));
+        a.clusters().change(delete, approval, TestAgent.ADMIN, view -> {});
+        await().ignoreException(RefusedException.class).untilAsserted(() -> a.create(fleet.roles("a", "b")));
+        fleet.awaitRunning("a", "b");
+
+        refused(Refusal.PLAN_CHANGED, () -> a.clusters().change(delete, approval, TestAgent.ADMIN, view -> {}));
 
         fleet.assertRunning("a", "b");
     }

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleState;
@@ -25,6 +24,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.plan.Plan;
 import org.junit.jupiter.api.Test;
 
 class ClusterTest extends FiveHosts {
@@ -60,7 +60,7 @@ class ClusterTest extends FiveHosts {
         long before = a.group.view().revision();
         a.content.put(c.id(), new HostRow.Cell("syncing", 10, "10 % of x", ""));
 
-        ClusterPlan plan = a.clusters()
+        Plan plan = a.clusters()
                 .plan(new ClusterChange.Create(
                         "Edge!", FakeDriver.NAME, Optional.empty(), fleet.roles("a c", ""), Map.of()));
 

@@ -21,14 +21,13 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterChange;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
-import org.bowline.api.pairing.ActionPlan;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.transport.Channel;
 import org.bowline.cluster.state.ClusterContent;
 import org.bowline.testkit.Fuzz;
@@ -212,13 +211,12 @@ class ClusterUpgradeTest extends FiveHosts {
         Stream.of(a, b, c).forEach(agent -> agent.driver.found = new Preflight("", List.of(), List.of("No way back")));
         d.driver.found = new Preflight("Pods: web", List.of(port), List.of("No way back", "Old kernel"));
 
-        ClusterPlan plan = a.clusters().plan(new ClusterChange.Upgrade(TWO, true));
+        Plan plan = a.clusters().plan(new ClusterChange.Upgrade(TWO, true));
 
-        assertThat(plan.missing()).containsExactly(new ClusterPlan.Missing("d", port));
+        assertThat(plan.missing()).containsExactly(new Plan.Missing("d", port));
         assertThat(d.driver.checked).map(Placement::workersFirst).hasValue(true);
         assertThat(plan.warnings()).containsExactly("No way back", "d: Old kernel");
-        assertThat(plan.changes().get(0))
-                .isEqualTo(new ActionPlan.Change("d", "switches from fake 1 to fake 2. Pods: web"));
+        assertThat(plan.changes().get(0)).isEqualTo(new Plan.Change("d", "switches from fake 1 to fake 2. Pods: web"));
         refused(Refusal.PORT_TAKEN, () -> a.change(new ClusterChange.Upgrade(TWO, true)));
         refused(Refusal.UPGRADE_REFUSED, () -> a.change(new ClusterChange.Upgrade(ONE, true)));
     }

@@ -26,6 +26,7 @@ import org.bowline.api.identity.JoinConfig;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkView;
+import org.bowline.api.plan.Approval;
 import org.bowline.base.hash.Sha256;
 import org.bowline.jointokens.shell.JoinTokenCommands;
 import org.bowline.pairing.TokenPairing;
@@ -224,7 +225,7 @@ class JoinTokenTest {
         JoinConfig.Leader off = new JoinConfig.Leader(network.reserve(), a.identity.id());
         b.host.setJoinConfig(new JoinConfig(
                 "rack", join.secret(), List.of(off, join.leaders().get(0))));
-        a.pairing.stopLeading(OPERATOR);
+        a.pairing.stopLeading(Approval.ANY, OPERATOR);
         AtomicLong nanos = new AtomicLong();
         AutomaticJoin automatic = new AutomaticJoin(b.pairing, b.host, b.group, nanos::get);
         automatic.round();

@@ -1,7 +1,5 @@
 package org.bowline.pairing;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -11,9 +9,8 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.ActionPlan;
-import org.bowline.api.pairing.ActionPlan.Action;
-import org.bowline.api.pairing.ActionPlan.Change;
+import org.bowline.api.pairing.Pairing.Action;
+import org.bowline.api.plan.Plan;
 import org.bowline.pairing.state.GroupsInPresence;
 import org.bowline.pairing.state.LinkEligibility;
 import org.bowline.pairing.state.PairingServices;
@@ -22,12 +19,12 @@ import org.bowline.pairing.state.PairingServices;
 record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
     private static final String CONTENT_UNCHANGED = "Every host keeps its content";
 
-    ActionPlan plan(Action action, Optional<HostId> host) throws RefusedException {
+    Plan plan(Action action, Optional<HostId> host) throws RefusedException {
         return switch (action) {
-            case UNLINK -> unlink(member(host));
+            case UNLINK -> unlink(member(host), host.isEmpty());
             case FORGET -> forget(member(host));
             case TAKE_OVER -> takeOver();
-            case YIELD -> yielding();
+            case YIELD -> yielding(eligibility.group());
             case STOP_LEADING -> stopLeading();
             case NEW_IDENTITY -> newIdentity();
         };
@@ -37,53 +34,51 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         return services.member(host.orElse(services.self()));
     }
 
-    private ActionPlan unlink(Member member) {
-        boolean self = member.id().equals(services.self());
+    /** @param self whether this host leaves, as opposed to a leader removing the member */
+    private Plan unlink(Member member, boolean self) {
         String name = member.facts().name();
-        List<Change> changes = new ArrayList<>();
-        changes.add(new Change(name, "leaves the group, becomes standalone and can be linked to another leader"));
-        changes.add(new Change("all others", "remove " + name + " from Linked Edge Hosts and stop trusting it"));
+        Plan.Builder plan = Plan.titled("Unlink " + name)
+                .change(name, "leaves the group, becomes standalone and can be linked to another leader")
+                .change("all others", "remove " + name + " from Linked Edge Hosts and stop trusting it")
+                .stays(name + " keeps its content")
+                .stays("Other hosts and their content are not affected")
+                .basedOn(member.id().value(), String.valueOf(member.link()));
         if (!self && !services.groups().reachable(member.id())) {
-            changes.add(new Change(name, "is unreachable and will be notified when it reconnects"));
+            plan.change(name, "is unreachable and will be notified when it reconnects");
         }
-        return new ActionPlan(
-                Action.UNLINK,
-                changes,
-                List.of(name + " keeps its content", "Other hosts and their content are not affected"),
-                self ? eligibility.cannotUnlink() : eligibility.cannotUnlink(member));
+        Optional<Reason> refused = self ? eligibility.cannotUnlink() : eligibility.cannotUnlink(member);
+        refused.ifPresent(plan::refuse);
+        return plan.build();
     }
 
-    private ActionPlan forget(Member member) {
+    private Plan forget(Member member) {
         String name = member.facts().name();
-        return new ActionPlan(
-                Action.FORGET,
-                List.of(
-                        new Change("all hosts", "remove " + name + " from Linked Edge Hosts and stop trusting it"),
-                        new Change(name, "becomes standalone if it ever reconnects, and does not rejoin")),
-                List.of(CONTENT_UNCHANGED),
-                eligibility.cannotForget(member, services.groups()));
+        Plan.Builder plan = Plan.titled("Forget " + name)
+                .change("all hosts", "remove " + name + " from Linked Edge Hosts and stop trusting it")
+                .change(name, "becomes standalone if it ever reconnects, and does not rejoin")
+                .stays(CONTENT_UNCHANGED)
+                .basedOn(member.id().value(), String.valueOf(member.link()));
+        eligibility.cannotForget(member, services.groups()).ifPresent(plan::refuse);
+        return plan.build();
     }
 
-    private ActionPlan takeOver() {
+    private Plan takeOver() {
         GroupView view = eligibility.group();
         long above = view.claim().map(Takeover::generation).orElse(view.generation());
         String self = services.name();
         GroupsInPresence groups = services.groups();
-        List<Change> changes = new ArrayList<>();
-        changes.add(new Change(self, "becomes the leader of this group in generation " + (above + 1)));
+        Plan.Builder plan = Plan.titled("Take over the group");
+        plan.change(self, "becomes the leader of this group in generation " + (above + 1));
         for (Member member : view.members()) {
             if (!member.id().equals(view.self())) {
-                changes.add(new Change(member.facts().name(), takeoverEffect(view, groups, member)));
+                plan.change(member.facts().name(), takeoverEffect(view, groups, member));
             }
         }
-        return new ActionPlan(
-                Action.TAKE_OVER,
-                changes,
-                List.of(
-                        CONTENT_UNCHANGED,
-                        "All hosts currently known to " + self + " stay linked",
-                        "Changes that exist only on another host are set aside and listed on that host"),
-                eligibility.cannotTakeOver());
+        eligibility.cannotTakeOver().ifPresent(plan::refuse);
+        return plan.stays(CONTENT_UNCHANGED)
+                .stays("All hosts currently known to " + self + " stay linked")
+                .stays("Changes that exist only on another host are set aside and listed on that host")
+                .build();
     }
 
     private static String takeoverEffect(GroupView view, GroupsInPresence groups, Member member) {
@@ -102,44 +97,41 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 : "follows the new leader";
     }
 
-    private ActionPlan yielding() {
-        GroupView view = eligibility.group();
+    Plan yielding(GroupView view) {
         String self = services.name();
         String by = view.claim().map(claim -> view.name(claim.by())).orElse("the new leader");
-        return new ActionPlan(
-                Action.YIELD,
-                List.of(
-                        new Change(self, "stops leading and follows " + by),
-                        new Change("its followers", "follow " + by + " too")),
-                List.of(CONTENT_UNCHANGED, "Changes that exist only on " + self + " are set aside and listed here"),
-                view.claim().isPresent()
-                        ? Optional.empty()
-                        : Optional.of(new Reason(Refusal.NOT_CHALLENGED, "There has been no takeover")));
+        Plan.Builder plan = Plan.titled("Follow " + by)
+                .change(self, "stops leading and follows " + by)
+                .change("its followers", "follow " + by + " too")
+                .stays(CONTENT_UNCHANGED)
+                .stays("Changes that exist only on " + self + " are set aside and listed here");
+        view.claim()
+                .ifPresentOrElse(
+                        claim -> plan.basedOn(claim.by().value(), String.valueOf(claim.generation())),
+                        () -> plan.refuse(new Reason(Refusal.NOT_CHALLENGED, "There has been no takeover")));
+        return plan.build();
     }
 
-    private ActionPlan newIdentity() {
+    private Plan newIdentity() {
         String self = services.name();
-        return new ActionPlan(
-                Action.NEW_IDENTITY,
-                List.of(
-                        new Change(
-                                self,
-                                "gets a new key, restarts its services and becomes standalone;"
-                                        + " users must sign in again"),
-                        new Change(
-                                "all others",
-                                "still list the machine that has the old key; if that machine"
-                                        + " no longer exists, forget it on the leader")),
-                List.of(self + " keeps its content, settings and users"),
-                Optional.empty());
+        return Plan.titled("Give " + self + " a new identity")
+                .change(self, "gets a new key, restarts its services and becomes standalone; users must sign in again")
+                .change(
+                        "all others",
+                        "still list the machine that has the old key; if that machine"
+                                + " no longer exists, forget it on the leader")
+                .stays(self + " keeps its content, settings and users")
+                .basedOn(services.self().value())
+                .build();
     }
 
-    private ActionPlan stopLeading() {
+    private Plan stopLeading() {
         String self = services.name();
-        return new ActionPlan(
-                Action.STOP_LEADING,
-                List.of(new Change(self, "stops generating tokens; the current token becomes invalid immediately")),
-                List.of(CONTENT_UNCHANGED, self + " can be linked to another leader"),
-                eligibility.cannotStop());
+        Plan.Builder plan = Plan.titled("Stop token generation")
+                .change(self, "stops generating tokens; the current token becomes invalid immediately")
+                .stays(CONTENT_UNCHANGED)
+                .stays(self + " can be linked to another leader");
+        eligibility.cannotStop().ifPresent(plan::refuse);
+        return plan.build();
     }
 }

@@ -6,7 +6,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.bowline.api.Actor;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.Reason;
@@ -19,12 +18,10 @@ import org.bowline.api.group.FeedState;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
-import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkParticipant;
@@ -37,6 +34,8 @@ import org.bowline.api.pairing.TokenView;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.base.thread.ReconcileLoop;
@@ -229,18 +228,22 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     }
 
     @Override
-    public LeaderView stopLeading(Actor actor) throws IOException {
+    public LeaderView stopLeading(Approval approval, Actor actor) throws IOException {
         synchronized (roleLock) {
-            audited(actor, "leader.stop", services.self(), () -> leaderRole.stop(actor));
+            audited(actor, "leader.stop", services.self(), () -> {
+                approval.check(plan(Action.STOP_LEADING, Optional.empty()));
+                leaderRole.stop(actor);
+            });
         }
         return leader();
     }
 
     @Override
-    public LeaderView takeOver(Actor actor) throws IOException {
+    public LeaderView takeOver(Approval approval, Actor actor) throws IOException {
         synchronized (roleLock) {
             audited(actor, "leader.takeover", services.self(), () -> {
-                RefusedException.throwIf(linkClient.running().or(eligibility::cannotTakeOver));
+                RefusedException.throwIf(linkClient.running());
+                approval.check(plan(Action.TAKE_OVER, Optional.empty()));
                 services.group().takeOver(actor);
             });
             leaderRole.replaceLostLeaders(actor);
@@ -250,20 +253,18 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     }
 
     @Override
-    public LinkView yield(Actor actor) throws IOException {
+    public LinkView yield(Approval approval, Actor actor) throws IOException {
         synchronized (roleLock) {
-            Takeover claim = eligibility
-                    .group()
-                    .claim()
-                    .orElseThrow(() -> new RefusedException(Refusal.NOT_CHALLENGED, "There has been no takeover"));
-            takeovers.follow(claim, actor, "by " + actor.name());
+            GroupView view = eligibility.group();
+            approval.check(new ActionPlanner(services, eligibility).yielding(view));
+            takeovers.follow(view.claim().orElseThrow(), actor, "by " + actor.name());
         }
         changed();
         return link();
     }
 
     @Override
-    public ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) throws IOException {
+    public Plan plan(Action action, Optional<HostId> host) throws IOException {
         return new ActionPlanner(services, eligibility).plan(action, host);
     }
 
@@ -322,40 +323,40 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     }
 
     @Override
-    public void unlink(Actor actor) throws IOException {
+    public void unlink(Approval approval, Actor actor) throws IOException {
         synchronized (roleLock) {
             audited(actor, "link.unlink", services.self(), () -> {
-                RefusedException.throwIf(linkClient.running().or(eligibility::cannotUnlink));
+                RefusedException.throwIf(linkClient.running());
+                approval.check(plan(Action.UNLINK, Optional.empty()));
                 groupLeave.unlink(actor);
             });
         }
     }
 
     @Override
-    public void newIdentity(Actor actor) throws IOException {
-        audited(actor, "link.new-identity", services.self(), services.identity()::renew);
+    public void newIdentity(Approval approval, Actor actor) throws IOException {
+        audited(actor, "link.new-identity", services.self(), () -> {
+            approval.check(plan(Action.NEW_IDENTITY, Optional.empty()));
+            services.identity().renew();
+        });
     }
 
     @Override
-    public void unlink(HostId follower, Actor actor) throws IOException {
-        audited(actor, "link.unlink", follower, () -> expel(follower, actor, eligibility::cannotUnlink));
+    public void unlink(HostId follower, Approval approval, Actor actor) throws IOException {
+        audited(actor, "link.unlink", follower, () -> expel(Action.UNLINK, follower, approval, actor));
     }
 
     @Override
-    public void forget(HostId follower, Actor actor) throws IOException {
-        audited(
-                actor,
-                "link.forget",
-                follower,
-                () -> expel(follower, actor, member -> eligibility.cannotForget(member, services.groups())));
+    public void forget(HostId follower, Approval approval, Actor actor) throws IOException {
+        audited(actor, "link.forget", follower, () -> expel(Action.FORGET, follower, approval, actor));
     }
 
-    private void expel(HostId host, Actor actor, Function<Member, Optional<Reason>> obstacle) throws IOException {
+    private void expel(Action action, HostId host, Approval approval, Actor actor) throws IOException {
         if (eligibility.follows()) {
             RefusedException.throwIf(eligibility.cannotChange());
         }
         Member member = services.member(host);
-        RefusedException.throwIf(obstacle.apply(member));
+        approval.check(plan(action, Optional.of(host)));
         admission.expel(host, member.link(), actor);
         incoming.removed(host);
     }

@@ -26,6 +26,7 @@ import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.group.Commit;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.plan.Approval;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,16 +110,16 @@ class ClusterUseTest {
     void aHostInUseCannotBeUnlinkedFromEitherSide() throws IOException {
         String before = a.state();
 
-        inUse(() -> a.pairing().unlink(worker.id(), TestAgent.OPERATOR));
-        inUse(() -> b.pairing().unlink(a.id(), TestAgent.OPERATOR));
-        inUse(() -> worker.pairing().unlink(TestAgent.OPERATOR));
-        inUse(() -> b.pairing().stopLeading(TestAgent.OPERATOR));
+        inUse(() -> a.pairing().unlink(worker.id(), Approval.ANY, TestAgent.OPERATOR));
+        inUse(() -> b.pairing().unlink(a.id(), Approval.ANY, TestAgent.OPERATOR));
+        inUse(() -> worker.pairing().unlink(Approval.ANY, TestAgent.OPERATOR));
+        inUse(() -> b.pairing().stopLeading(Approval.ANY, TestAgent.OPERATOR));
 
         assertThat(a.state()).isEqualTo(before);
         assertThat(row(b, "worker").status()).isEqualTo(HostRow.Status.IN_USE);
         assertThat(row(b, "worker").role()).contains("worker");
         assertThat(row(free, "a").role()).contains("control-plane");
-        b.pairing().unlink(free.id(), TestAgent.OPERATOR);
+        b.pairing().unlink(free.id(), Approval.ANY, TestAgent.OPERATOR);
         assertThat(a.pairing().hosts()).extracting(HostRow::name).doesNotContain("free");
     }
 
@@ -160,7 +161,7 @@ class ClusterUseTest {
         assertThat(a.pairing().leader().cannotStart()).map(Reason::refusal).contains(Refusal.ALREADY_FOLLOWER);
         assertThat(b.pairing().leader().leading()).isTrue();
         assertThat(row(a, "worker").status()).isEqualTo(HostRow.Status.DELETING);
-        inUse(() -> b.pairing().unlink(worker.id(), TestAgent.OPERATOR));
+        inUse(() -> b.pairing().unlink(worker.id(), Approval.ANY, TestAgent.OPERATOR));
         assertThat(row(a, "a").status()).isEqualTo(HostRow.Status.READY);
         assertThat(lan.host("late").link(oldToken).status()).isEqualTo(Status.FAILED);
     }

@@ -9,6 +9,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupReport;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.plan.Approval;
 import org.bowline.pairing.join.LinkClientChannel;
 import org.bowline.pairing.wire.PairingMessages;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class CopiedHostTest extends TwoHosts {
         a.presence.publish(Presence.COPIES, (b.id() + " " + ip).getBytes(StandardCharsets.US_ASCII));
 
         assertThat(catchThrowableOfType(
-                                RefusedException.class, () -> b.pairing().unlink(TestAgent.OPERATOR))
+                                RefusedException.class, () -> b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR))
                         .refusal())
                 .isEqualTo(Refusal.HOST_COPIED);
 

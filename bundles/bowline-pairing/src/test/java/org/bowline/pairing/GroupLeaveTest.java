@@ -12,6 +12,7 @@ import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.transport.Channel;
 import org.bowline.pairing.membership.LeaveNotice;
 import org.bowline.pairing.membership.PendingLeaveNotices;
@@ -29,7 +30,7 @@ class GroupLeaveTest extends TwoHosts {
 
     @Test
     void aFollowerUnlinksItself() throws IOException {
-        b.pairing().unlink(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(b.pairing().link().follower()).isFalse();
         assertThat(b.pairing().hosts()).extracting(HostRow::name).containsExactly("b");
@@ -41,7 +42,7 @@ class GroupLeaveTest extends TwoHosts {
     void aFollowerCanUnlinkWhileItsLeaderIsUnreachableAndNotifiesItLater() throws IOException {
         lan.network.isolate(a.id());
 
-        b.pairing().unlink(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(b.pairing().link().follower()).isFalse();
         assertThat(a.pairing().hosts()).hasSize(2);
@@ -59,7 +60,7 @@ class GroupLeaveTest extends TwoHosts {
     @Test
     void aPendingLeaveNoticeDoesNotAffectANewLink() throws IOException {
         lan.network.isolate(a.id());
-        b.pairing().unlink(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
         lan.network.heal();
         assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
 
@@ -76,7 +77,7 @@ class GroupLeaveTest extends TwoHosts {
     @Test
     void aRepeatedLeaveNoticeIsIgnoredAfterANewLink() throws IOException {
         LeaveNotice old = LeaveNotice.to(b.group.view());
-        b.pairing().unlink(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
         b.link(a.token());
 
         PairingCall.to(b.services(), a.id(), a.host.facts().endpoints(), Duration.ofSeconds(3))
@@ -99,7 +100,7 @@ class GroupLeaveTest extends TwoHosts {
 
     @Test
     void aFollowerBecomesStandaloneWhenItsLeaderUnlinksIt() throws IOException {
-        a.pairing().unlink(b.id(), TestAgent.OPERATOR);
+        a.pairing().unlink(b.id(), Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(a.pairing().hosts()).extracting(HostRow::name).containsExactly("a");
         await().untilAsserted(() -> assertThat(b.pairing().link().follower()).isFalse());
@@ -109,7 +110,7 @@ class GroupLeaveTest extends TwoHosts {
     @Test
     void aFollowerRemovedWhileUnreachableLeavesWhenItReconnects() throws IOException {
         lan.network.isolate(b.id());
-        a.pairing().unlink(b.id(), TestAgent.OPERATOR);
+        a.pairing().unlink(b.id(), Approval.ANY, TestAgent.OPERATOR);
         b.pairing().followerRound();
         assertThat(b.pairing().link().follower()).isTrue();
 
@@ -127,7 +128,7 @@ class GroupLeaveTest extends TwoHosts {
         String group = b.group.view().id();
         MembershipStatus elsewhere = new MembershipStatus(MembershipStatus.State.OTHER_GROUP, group, 1, 99, null);
         a.host(membershipHandler(elsewhere, new AtomicBoolean())); // hides the real status from b
-        a.pairing().unlink(b.id(), TestAgent.OPERATOR);
+        a.pairing().unlink(b.id(), Approval.ANY, TestAgent.OPERATOR);
 
         respondWith(elsewhere);
         assertThat(b.pairing().link().follower()).isTrue();
@@ -164,12 +165,13 @@ class GroupLeaveTest extends TwoHosts {
         TestAgent c = lan.host("c");
         c.link(a.token());
 
-        assertThat(refusal(() -> a.pairing().unlink(TestAgent.OPERATOR))).isEqualTo(Refusal.NOT_FOLLOWER);
-        assertThat(refusal(() -> a.pairing().unlink(a.id(), TestAgent.OPERATOR)))
+        assertThat(refusal(() -> a.pairing().unlink(Approval.ANY, TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.NOT_FOLLOWER);
-        assertThat(refusal(() -> b.pairing().unlink(c.id(), TestAgent.OPERATOR)))
+        assertThat(refusal(() -> a.pairing().unlink(a.id(), Approval.ANY, TestAgent.OPERATOR)))
+                .isEqualTo(Refusal.NOT_FOLLOWER);
+        assertThat(refusal(() -> b.pairing().unlink(c.id(), Approval.ANY, TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.USE_THE_LEADER);
-        assertThat(refusal(() -> a.pairing().unlink(lan.host("d").id(), TestAgent.OPERATOR)))
+        assertThat(refusal(() -> a.pairing().unlink(lan.host("d").id(), Approval.ANY, TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.HOST_UNKNOWN);
         assertThat(a.pairing().hosts()).hasSize(3);
     }
@@ -188,7 +190,7 @@ class GroupLeaveTest extends TwoHosts {
 
     @Test
     void anUnlinkedHostCanBeLinkedAgain() throws IOException {
-        b.pairing().unlink(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
         assertThat(a.pairing().hosts()).hasSize(2);
@@ -196,16 +198,18 @@ class GroupLeaveTest extends TwoHosts {
 
     @Test
     void tokenGenerationStopsOnlyWithoutFollowersAndTheHostCanThenBeLinked() throws IOException {
-        assertThat(refusal(() -> a.pairing().stopLeading(TestAgent.OPERATOR))).isEqualTo(Refusal.HAS_FOLLOWERS);
+        assertThat(refusal(() -> a.pairing().stopLeading(Approval.ANY, TestAgent.OPERATOR)))
+                .isEqualTo(Refusal.HAS_FOLLOWERS);
         assertThat(a.pairing().leader().cannotStop().orElseThrow().detail()).endsWith(": b");
         assertThat(a.pairing().leader().leading()).isTrue();
 
-        b.pairing().unlink(TestAgent.OPERATOR);
-        a.pairing().stopLeading(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
+        a.pairing().stopLeading(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(a.pairing().leader().leading()).isFalse();
         assertThat(a.pairing().leader().token()).isEmpty();
-        assertThat(refusal(() -> a.pairing().stopLeading(TestAgent.OPERATOR))).isEqualTo(Refusal.NOT_LEADING);
+        assertThat(refusal(() -> a.pairing().stopLeading(Approval.ANY, TestAgent.OPERATOR)))
+                .isEqualTo(Refusal.NOT_LEADING);
         assertThat(a.link(b.lead()).status()).isEqualTo(Status.COMPLETED);
         assertThat(a.pairing().link().leader()).contains(b.id());
     }

@@ -15,9 +15,11 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.operation.Operation.Status;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -172,7 +174,7 @@ class HostFactsUpdaterTest {
         b.describe(at("192.0.2.7"));
         await().until(() -> row(a).moved().isPresent());
 
-        b.pairing().unlink(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
         b.host.describe(b.host.facts().withEndpoints(original));
         b.restart();
         assertThat(b.link(a.token()).status()).isEqualTo(Status.COMPLETED);
@@ -199,19 +201,19 @@ class HostFactsUpdaterTest {
     void onlyAnUnreachableFollowerCanBeForgotten() throws IOException {
         b.presence.publish("content", new byte[] {1});
         assertThat(row(a).cannotForget().map(Reason::refusal)).contains(Refusal.HOST_REACHABLE);
-        assertThat(TwoHosts.refusal(() -> a.pairing().forget(b.id(), TestAgent.OPERATOR)))
+        assertThat(TwoHosts.refusal(() -> a.pairing().forget(b.id(), Approval.ANY, TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.HOST_REACHABLE);
-        assertThat(TwoHosts.refusal(() -> a.pairing().forget(a.id(), TestAgent.OPERATOR)))
+        assertThat(TwoHosts.refusal(() -> a.pairing().forget(a.id(), Approval.ANY, TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.NOT_FOLLOWER);
-        assertThat(TwoHosts.refusal(() -> b.pairing().forget(a.id(), TestAgent.OPERATOR)))
+        assertThat(TwoHosts.refusal(() -> b.pairing().forget(a.id(), Approval.ANY, TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.USE_THE_LEADER);
         lan.network.isolate(b.id());
         lan.board.reachable(b.id(), false);
-        ActionPlan plan = a.pairing().plan(ActionPlan.Action.FORGET, Optional.of(b.id()));
+        Plan plan = a.pairing().plan(Pairing.Action.FORGET, Optional.of(b.id()));
         assertThat(plan.refused()).isEmpty();
         assertThat(plan.changes()).hasSize(2);
 
-        a.pairing().forget(b.id(), TestAgent.OPERATOR);
+        a.pairing().forget(b.id(), Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(a.pairing().hosts()).extracting(HostRow::name).containsExactly("a");
         lan.network.heal();

@@ -16,6 +16,7 @@ import org.bowline.api.identity.DeploymentMode;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView.Operation;
+import org.bowline.api.plan.Approval;
 import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.token.TokenCodec;
 import org.bowline.testkit.TestHost;
@@ -235,7 +236,7 @@ class RefusalTest extends TwoHosts {
     void stoppingTokenGenerationInvalidatesTheToken() throws IOException {
         String token = a.lead();
 
-        a.pairing().stopLeading(TestAgent.OPERATOR);
+        a.pairing().stopLeading(Approval.ANY, TestAgent.OPERATOR);
 
         assertFailed(b.link(token), Refusal.TOKEN_UNKNOWN);
     }

@@ -19,6 +19,7 @@ import org.bowline.api.group.Slice;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.TokenAuthority;
+import org.bowline.api.plan.Approval;
 import org.bowline.base.hash.Sha256;
 import org.bowline.pairing.join.LinkClientChannel;
 import org.bowline.pairing.state.PairingSliceValue;
@@ -71,7 +72,7 @@ class ReusableTokenTest extends TwoHosts {
         admitWithoutConfirmation();
 
         assertThat(link(b, "rack").status()).isEqualTo(Status.COMPLETED);
-        b.pairing().unlink(TestAgent.OPERATOR);
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
         await().until(() -> a.group.view().hasSingleMember());
 
         assertThat(link(b, "rack").reason()).map(Reason::refusal).contains(Refusal.TOKEN_USED);
@@ -82,7 +83,7 @@ class ReusableTokenTest extends TwoHosts {
         admitWithoutConfirmation();
         a.pairing().authority = null; // simulates an update of its module
 
-        a.pairing().unlink(b.id(), TestAgent.OPERATOR);
+        a.pairing().unlink(b.id(), Approval.ANY, TestAgent.OPERATOR);
 
         a.pairing().authority = tokens;
         assertThat(link(b, "rack").reason()).map(Reason::refusal).contains(Refusal.TOKEN_USED);

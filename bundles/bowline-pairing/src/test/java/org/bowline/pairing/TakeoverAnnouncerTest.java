@@ -12,8 +12,10 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.operation.Operation.Status;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.pairing.state.PairingSliceValue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,8 @@ class TakeoverAnnouncerTest extends TwoHosts {
     @Test
     void aFollowerTakesOverOnlyAfterItsLeaderWasLostForHalfAMinute() throws IOException {
         assertThat(cannotTakeOver(b)).contains(Refusal.LEADER_REACHABLE);
-        assertThat(refusal(() -> b.pairing().takeOver(TestAgent.OPERATOR))).isEqualTo(Refusal.LEADER_REACHABLE);
+        assertThat(refusal(() -> b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR)))
+                .isEqualTo(Refusal.LEADER_REACHABLE);
         b.group.loseLeader(Optional.of(Duration.ofSeconds(29)));
         assertThat(b.pairing().leader().cannotTakeOver().orElseThrow().detail())
                 .startsWith("a ")
@@ -43,7 +46,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         assertThat(cannotTakeOver(b)).isEmpty();
         assertThat(b.pairing().link().leaderLostSeconds()).contains(31L);
 
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(b.pairing().leader().leading()).isTrue();
         assertThat(b.pairing().leader().token()).isPresent();
@@ -57,7 +60,8 @@ class TakeoverAnnouncerTest extends TwoHosts {
     void aLeaderOrStandaloneHostCannotTakeOver() throws IOException {
         assertThat(cannotTakeOver(a)).contains(Refusal.NOT_FOLLOWER);
         assertThat(cannotTakeOver(lan.host("d"))).contains(Refusal.NOT_FOLLOWER);
-        assertThat(refusal(() -> a.pairing().yield(TestAgent.OPERATOR))).isEqualTo(Refusal.NOT_CHALLENGED);
+        assertThat(refusal(() -> a.pairing().yield(Approval.ANY, TestAgent.OPERATOR)))
+                .isEqualTo(Refusal.NOT_CHALLENGED);
     }
 
     @Test
@@ -66,7 +70,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         c.group.loseLeader(LONG);
         lan.network.isolate(a.id());
 
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
 
         await().until(() -> announce(b) && follows(c, b));
         assertThat(a.pairing().leader().leading())
@@ -88,7 +92,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
 
         assertAsksItsOperator();
 
-        a.pairing().yield(TestAgent.OPERATOR);
+        a.pairing().yield(Approval.ANY, TestAgent.OPERATOR);
         assertThat(a.pairing().link().leader()).contains(b.id());
     }
 
@@ -111,7 +115,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         lan.network.isolate(d.id());
         b.group.loseLeader(LONG);
         c.group.loseLeader(LONG);
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
 
         assertAsksItsOperator();
 
@@ -123,7 +127,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         lan.network.isolate(a.id());
         b.group.loseLeader(LONG);
         c.group.loseLeader(LONG);
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
         await().until(() -> announce(b) && follows(c, b));
         lan.network.heal();
     }
@@ -145,7 +149,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         b.group.loseLeader(LONG);
         String token = a.token();
 
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
         await().until(() -> announce(b) && a.pairing().leader().challenge().isPresent());
         await().until(() -> a.pairing().leader().challenge().orElseThrow().following() == 1);
 
@@ -153,7 +157,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         assertThat(a.pairing().leader().token()).isEmpty();
         assertThat(a.pairing().leader().challenge().orElseThrow().name()).isEqualTo("b");
         assertThat(a.pairing().leader().challenge().orElseThrow().members()).isEqualTo(2);
-        assertThat(refusal(() -> a.pairing().unlink(c.id(), TestAgent.OPERATOR)))
+        assertThat(refusal(() -> a.pairing().unlink(c.id(), Approval.ANY, TestAgent.OPERATOR)))
                 .isEqualTo(Refusal.SUPERSEDED);
         assertThat(a.pairing().hosts())
                 .filteredOn(row -> row.cannotUnlink().isEmpty())
@@ -163,7 +167,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         TestAgent d = lan.host("d");
         assertThat(d.link(token).reason()).map(Reason::refusal).contains(Refusal.SUPERSEDED);
 
-        a.pairing().yield(TestAgent.OPERATOR);
+        a.pairing().yield(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(a.pairing().link().leader()).contains(b.id());
     }
@@ -173,7 +177,7 @@ class TakeoverAnnouncerTest extends TwoHosts {
         a.group.setHonoursClaims(false);
         b.group.loseLeader(LONG);
 
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
         await().until(() -> announce(b) && a.pairing().leader().challenge().isPresent());
 
         assertThat(a.pairing().leader().cannotStart())
@@ -183,17 +187,17 @@ class TakeoverAnnouncerTest extends TwoHosts {
         assertThat(lan.host("d").link(a.token()).status()).isEqualTo(Status.COMPLETED);
         assertThat(cannotTakeOver(a)).isEmpty();
 
-        a.pairing().yield(TestAgent.OPERATOR);
+        a.pairing().yield(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(a.pairing().link().leader()).contains(b.id());
     }
 
     @Test
     void inAGroupOfTwoALeaderThatWasDownYieldsAutomatically() throws IOException {
-        c.pairing().unlink(TestAgent.OPERATOR);
+        c.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
         await().until(() -> a.pairing().hosts().size() == 2);
         b.group.loseLeader(LONG);
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
 
         a.group.returnFromOutage(b.id());
         a.restart();
@@ -207,10 +211,10 @@ class TakeoverAnnouncerTest extends TwoHosts {
     @Test
     void aHostThatUnlinkedWhileTheLeaderWasLostIsRemovedByTheNewLeader() throws IOException {
         lan.network.isolate(a.id());
-        c.pairing().unlink(TestAgent.OPERATOR);
+        c.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
         b.group.loseLeader(LONG);
 
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
 
         await().until(() -> {
             c.time.pass(31);
@@ -225,10 +229,10 @@ class TakeoverAnnouncerTest extends TwoHosts {
         b.group.loseLeader(LONG);
         c.group.loseLeader(LONG);
         lan.network.isolate(a.id());
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
         await().until(() -> announce(b) && follows(c, b));
         lan.board.reachable(a.id(), false);
-        b.pairing().forget(a.id(), TestAgent.OPERATOR);
+        b.pairing().forget(a.id(), Approval.ANY, TestAgent.OPERATOR);
         lan.network.heal();
         lan.board.reachable(b.id(), false);
         lan.board.reachable(c.id(), false);
@@ -246,17 +250,17 @@ class TakeoverAnnouncerTest extends TwoHosts {
     @Test
     void aChallengedLeaderMayTakeOverAgainAndIsFollowed() throws IOException {
         b.group.loseLeader(LONG);
-        b.pairing().takeOver(TestAgent.OPERATOR);
+        b.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
         await().until(() -> announce(b) && a.pairing().leader().challenge().isPresent());
         assertThat(cannotTakeOver(a)).isEmpty();
 
-        a.pairing().takeOver(TestAgent.OPERATOR);
+        a.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
 
         assertThat(a.group.view().generation()).isEqualTo(3);
         assertThat(a.pairing().leader().token()).isPresent();
         await().until(() -> announce(a) && follows(c, a));
         await().until(() -> announce(a) && b.pairing().leader().challenge().isPresent());
-        b.pairing().yield(TestAgent.OPERATOR);
+        b.pairing().yield(Approval.ANY, TestAgent.OPERATOR);
         assertThat(b.pairing().link().leader()).contains(a.id());
     }
 
@@ -271,17 +275,30 @@ class TakeoverAnnouncerTest extends TwoHosts {
     }
 
     @Test
+    void aTakeoverIsRefusedIfTheHostsHaveChangedSinceItWasPlanned() throws IOException {
+        Plan shown = b.pairing().plan(Pairing.Action.TAKE_OVER, Optional.empty());
+        Plan unlink = a.pairing().plan(Pairing.Action.UNLINK, Optional.of(c.id()));
+        a.pairing().unlink(c.id(), Approval.of(unlink), TestAgent.OPERATOR);
+        await().until(() -> b.pairing().hosts().size() == 2);
+        b.group.loseLeader(LONG);
+
+        assertThat(refusal(() -> b.pairing().takeOver(Approval.of(shown), TestAgent.OPERATOR)))
+                .isEqualTo(Refusal.PLAN_CHANGED);
+        assertThat(b.group.view().generation()).isEqualTo(1);
+    }
+
+    @Test
     void aPlanDescribesTheChangesWithoutApplyingThem() throws IOException {
         String before = a.state() + b.state();
 
-        ActionPlan early = b.pairing().plan(ActionPlan.Action.TAKE_OVER, Optional.empty());
+        Plan early = b.pairing().plan(Pairing.Action.TAKE_OVER, Optional.empty());
         b.group.loseLeader(LONG);
-        ActionPlan plan = b.pairing().plan(ActionPlan.Action.TAKE_OVER, Optional.empty());
+        Plan plan = b.pairing().plan(Pairing.Action.TAKE_OVER, Optional.empty());
 
         assertThat(early.refused().map(Reason::refusal)).contains(Refusal.LEADER_REACHABLE);
         assertThat(plan.refused()).isEmpty();
         assertThat(plan.changes().get(0).what()).isEqualTo("becomes the leader of this group in generation 2");
-        assertThat(plan.changes()).extracting(ActionPlan.Change::host).contains("a", "c");
+        assertThat(plan.changes()).extracting(Plan.Change::subject).contains("a", "c");
         b.group.loseLeader(Optional.empty());
         assertThat(a.state() + b.state()).isEqualTo(before);
     }

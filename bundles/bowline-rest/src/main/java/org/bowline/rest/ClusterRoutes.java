@@ -10,7 +10,6 @@ import java.util.Optional;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.ClusterChange;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.LogPage;
@@ -175,7 +174,7 @@ public final class ClusterRoutes implements Routes, EventSource {
     private static Route change(String method, String path, Role role, String summary, Route.Handler handler) {
         return Route.of(method, path, role, handler)
                 .describedAs(summary)
-                .withDryRun(ClusterPlan.class)
+                .withPlan()
                 .returns(202, ClusterView.class);
     }
 
@@ -264,7 +263,8 @@ public final class ClusterRoutes implements Routes, EventSource {
             return;
         }
         Optional<String> before = clusters.view().cluster().map(ClusterView.Details::id);
-        clusters.change(change, exchange.actor(), roleCheck); // the cluster may have changed since the check
+        // The cluster may have changed since the role was checked.
+        clusters.change(change, exchange.approval(), exchange.actor(), roleCheck);
         ClusterView now = clusters.view();
         now.cluster()
                 .map(ClusterView.Details::id)

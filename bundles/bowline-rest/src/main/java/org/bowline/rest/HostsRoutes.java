@@ -7,7 +7,6 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
@@ -52,7 +51,7 @@ public final class HostsRoutes implements Routes, EventSource {
                 Route.of("DELETE", "/hosts/{id}", Role.OPERATOR, this::remove)
                         .describedAs("Unlinks a follower. Send the request to a leader or to the follower itself.")
                         .withQuery("forget", "If true, the leader removes an unreachable follower.")
-                        .withDryRun(ActionPlan.class)
+                        .withPlan()
                         .returns(204),
                 Route.of("POST", "/hosts/{id}/check", Role.OPERATOR, this::check)
                         .describedAs("Checks whether this host can reach each of another host's addresses.")
@@ -104,15 +103,15 @@ public final class HostsRoutes implements Routes, EventSource {
         boolean forget = exchange.flag("forget");
         HostRow row = row(exchange.host("id"));
         if (exchange.dryRun()) {
-            ActionPlan.Action action = forget ? ActionPlan.Action.FORGET : ActionPlan.Action.UNLINK;
+            Pairing.Action action = forget ? Pairing.Action.FORGET : Pairing.Action.UNLINK;
             boolean itself = row.self() && !forget;
             exchange.respond(pairing.plan(action, itself ? Optional.empty() : Optional.of(row.id())));
         } else if (forget) {
-            pairing.forget(row.id(), exchange.actor());
+            pairing.forget(row.id(), exchange.approval(), exchange.actor());
         } else if (row.self()) {
-            pairing.unlink(exchange.actor());
+            pairing.unlink(exchange.approval(), exchange.actor());
         } else {
-            pairing.unlink(row.id(), exchange.actor());
+            pairing.unlink(row.id(), exchange.approval(), exchange.actor());
         }
     }
 

@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.TokenView;
+import org.bowline.api.plan.Plan;
 import org.bowline.rest.http.ServletExchange;
 import org.bowline.spi.rest.EventSource;
 import org.bowline.spi.rest.EventTopic;
@@ -54,16 +54,16 @@ public final class LeaderRoutes implements Routes, EventSource {
                 Route.of("DELETE", "/leader", Role.OPERATOR, this::stop)
                         .describedAs("Stops token generation.")
                         .returns(LeaderView.class)
-                        .withDryRun(ActionPlan.class),
+                        .withPlan(),
                 Route.of("POST", "/leader/takeover", Role.ADMIN, this::takeOver)
                         .describedAs("Makes this host the leader if the previous leader was lost or challenged.")
                         .returns(LeaderView.class)
-                        .withDryRun(ActionPlan.class),
+                        .withPlan(),
                 Route.of("POST", "/leader/yield", Role.ADMIN, this::yield)
                         .describedAs(
                                 "Follows the host that took over. Changes that only this host accepted are set aside.")
                         .returns(LinkView.class)
-                        .withDryRun(ActionPlan.class),
+                        .withPlan(),
                 Route.of("GET", "/leader/token", Role.OPERATOR, exchange -> exchange.respond(token(exchange)))
                         .describedAs("Shows the pairing token, renewing it first if it is about to expire.")
                         .returns(TokenView.class),
@@ -96,23 +96,26 @@ public final class LeaderRoutes implements Routes, EventSource {
 
     private void stop(Exchange exchange) throws IOException {
         exchange.respond(
-                exchange.dryRun() ? plan(ActionPlan.Action.STOP_LEADING) : pairing.stopLeading(exchange.actor()));
+                exchange.dryRun()
+                        ? plan(Pairing.Action.STOP_LEADING)
+                        : pairing.stopLeading(exchange.approval(), exchange.actor()));
     }
 
     private void takeOver(Exchange exchange) throws IOException {
         if (exchange.dryRun()) {
-            exchange.respond(plan(ActionPlan.Action.TAKE_OVER));
+            exchange.respond(plan(Pairing.Action.TAKE_OVER));
             return;
         }
-        pairing.takeOver(exchange.actor());
+        pairing.takeOver(exchange.approval(), exchange.actor());
         exchange.respond(leader(exchange));
     }
 
     private void yield(Exchange exchange) throws IOException {
-        exchange.respond(exchange.dryRun() ? plan(ActionPlan.Action.YIELD) : pairing.yield(exchange.actor()));
+        exchange.respond(
+                exchange.dryRun() ? plan(Pairing.Action.YIELD) : pairing.yield(exchange.approval(), exchange.actor()));
     }
 
-    private ActionPlan plan(ActionPlan.Action action) throws IOException {
+    private Plan plan(Pairing.Action action) throws IOException {
         return pairing.plan(action, Optional.empty());
     }
 

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Subscription;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
@@ -62,11 +61,11 @@ public final class LinkRoutes implements Routes, EventSource {
                         .withDryRun(LinkPreview.class),
                 Route.of("DELETE", "/link", Role.OPERATOR, this::unlink)
                         .describedAs("Unlinks this host from its leader.")
-                        .withDryRun(ActionPlan.class)
+                        .withPlan()
                         .returns(204),
                 Route.of("POST", "/link/identity", Role.ADMIN, this::newIdentity)
                         .describedAs("Generates a new key for a cloned host. Content, settings and users are kept.")
-                        .withDryRun(ActionPlan.class)
+                        .withPlan()
                         .returns(204));
     }
 
@@ -107,17 +106,17 @@ public final class LinkRoutes implements Routes, EventSource {
 
     private void unlink(Exchange exchange) throws IOException {
         if (exchange.dryRun()) {
-            exchange.respond(pairing.plan(ActionPlan.Action.UNLINK, Optional.empty()));
+            exchange.respond(pairing.plan(Pairing.Action.UNLINK, Optional.empty()));
         } else {
-            pairing.unlink(exchange.actor());
+            pairing.unlink(exchange.approval(), exchange.actor());
         }
     }
 
     private void newIdentity(Exchange exchange) throws IOException {
         if (exchange.dryRun()) {
-            exchange.respond(pairing.plan(ActionPlan.Action.NEW_IDENTITY, Optional.empty()));
+            exchange.respond(pairing.plan(Pairing.Action.NEW_IDENTITY, Optional.empty()));
         } else {
-            pairing.newIdentity(exchange.actor());
+            pairing.newIdentity(exchange.approval(), exchange.actor());
         }
     }
 

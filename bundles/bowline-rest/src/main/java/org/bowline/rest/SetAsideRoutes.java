@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
-import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -19,6 +18,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
 import org.bowline.rest.auth.SignInAudit;
 import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.EventSource;
@@ -72,11 +72,6 @@ public final class SetAsideRoutes implements Routes, EventSource {
         }
     }
 
-    /** The plan for deleting set-aside changes. It has the same fields as an {@code ActionPlan}. */
-    private record Drop(String action, List<Change> changes, List<String> stays, Optional<Reason> refused) {
-        private record Change(String host, String what) {}
-    }
-
     private final Group group;
     private final SignInAudit records;
 
@@ -94,7 +89,7 @@ public final class SetAsideRoutes implements Routes, EventSource {
                         .returnsList(AsideView.class),
                 Route.of("DELETE", "/group/aside/{id}", Role.ADMIN, this::drop)
                         .describedAs("Permanently deletes changes that were set aside.")
-                        .withDryRun(Drop.class)
+                        .withPlan()
                         .returns(204));
     }
 
@@ -120,17 +115,17 @@ public final class SetAsideRoutes implements Routes, EventSource {
             exchange.respond(plan(what));
             return;
         }
+        exchange.approval().check(plan(what));
         group.deleteSetAsideChanges(aside.id());
         records.record(AuditEvent.done(exchange.actor(), "group.drop-aside", aside.id(), what));
     }
 
-    private Drop plan(String what) {
+    private Plan plan(String what) {
         GroupView view = group.view();
-        return new Drop(
-                "drop-aside",
-                List.of(new Drop.Change(view.name(view.self()), what + " are permanently deleted from this host")),
-                List.of("The group's current state is not changed on any host"),
-                Optional.empty());
+        return Plan.titled("Delete set-aside changes")
+                .change(view.name(view.self()), what + " are permanently deleted from this host")
+                .stays("The group's current state is not changed on any host")
+                .build();
     }
 
     private SetAsideChanges find(String id) throws RefusedException {

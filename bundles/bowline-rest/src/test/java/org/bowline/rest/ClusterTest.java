@@ -14,10 +14,10 @@ import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.ClusterView.State;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.plan.Plan;
 import org.bowline.rest.WatchedSource.Topic;
 import org.bowline.spi.rest.EventTopic.Audience;
 import org.bowline.spi.rest.Role;
@@ -165,7 +165,7 @@ class ClusterTest {
     @Test
     void everyChangeSupportsADryRun() throws Exception {
         api.clusters.missing =
-                List.of(new ClusterPlan.Missing("beta", new Reason(Refusal.HOST_NOT_SYNCED, "beta is 40 % synced")));
+                List.of(new Plan.Missing("beta", new Reason(Refusal.HOST_NOT_SYNCED, "beta is 40 % synced")));
         String by = "{\"by\":\"" + FakeClusters.GAMMA + "\"}";
         String beta = "/cluster/nodes/" + FakeClusters.BETA;
 

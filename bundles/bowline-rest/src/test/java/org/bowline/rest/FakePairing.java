@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Actor;
@@ -15,7 +16,6 @@ import org.bowline.api.Subscription;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation.Status;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.HostRow.Cell;
 import org.bowline.api.pairing.LeaderView;
@@ -24,6 +24,8 @@ import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
 import org.bowline.api.pairing.TokenView;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 
 /** A fake of the pairing module that records each action and its actor. */
 public final class FakePairing implements Pairing {
@@ -143,7 +145,7 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public LeaderView stopLeading(Actor actor) {
+    public LeaderView stopLeading(Approval approval, Actor actor) {
         acts.add("stop");
         leading = false;
         changed();
@@ -197,34 +199,34 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public void unlink(Actor actor) throws IOException {
+    public void unlink(Approval approval, Actor actor) throws IOException {
         acts.add("unlink self");
     }
 
     @Override
-    public void newIdentity(Actor actor) {
+    public void newIdentity(Approval approval, Actor actor) {
         acts.add("new identity");
     }
 
     @Override
-    public void unlink(HostId follower, Actor actor) throws IOException {
+    public void unlink(HostId follower, Approval approval, Actor actor) throws IOException {
         acts.add("unlink " + follower);
     }
 
     @Override
-    public void forget(HostId follower, Actor actor) {
+    public void forget(HostId follower, Approval approval, Actor actor) {
         acts.add("forget " + follower);
     }
 
     @Override
-    public LeaderView takeOver(Actor actor) {
+    public LeaderView takeOver(Approval approval, Actor actor) {
         acts.add("take over by " + actor.name());
         leading = true;
         return leader();
     }
 
     @Override
-    public LinkView yield(Actor actor) throws IOException {
+    public LinkView yield(Approval approval, Actor actor) throws IOException {
         if (challenge.isEmpty()) {
             throw new RefusedException(Refusal.NOT_CHALLENGED, "No host has taken over");
         }
@@ -233,10 +235,13 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) {
+    public Plan plan(Pairing.Action action, Optional<HostId> host) {
         String on = host.map(HostId::value).orElse("this host");
-        return new ActionPlan(
-                action, List.of(new ActionPlan.Change(on, "The host changes")), List.of("Content stays"), planRefused);
+        Plan.Builder plan = Plan.titled(action.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .change(on, "The host changes")
+                .stays("Content stays");
+        planRefused.ifPresent(plan::refuse);
+        return plan.build();
     }
 
     @Override

@@ -126,8 +126,8 @@ class HostsTest {
         HttpResponse<String> response = api.send("admin", method, dry, "");
         assertThat(response.statusCode()).isEqualTo(200);
         var plan = TestApi.json(response);
-        return plan.path("action").asText() + " "
-                + plan.path("changes").get(0).path("host").asText();
+        return plan.path("title").asText() + " "
+                + plan.path("changes").get(0).path("subject").asText();
     }
 
     @Test

@@ -122,7 +122,7 @@ class SetAsideTest {
     void aDryRunShowsWhatWouldBeDeleted() throws Exception {
         var plan = api.send("admin", "DELETE", "/group/aside/first?dryRun=true", "");
 
-        assertThat(TestApi.json(plan).at("/changes/0/host").asText()).isEqualTo("edge-1");
+        assertThat(TestApi.json(plan).at("/changes/0/subject").asText()).isEqualTo("edge-1");
         assertThat(TestApi.json(plan).at("/changes/0/what").asText()).contains("3 changes");
         assertThat(api.group.asides).hasSize(1);
         assertThat(api.audit.events()).isEmpty();

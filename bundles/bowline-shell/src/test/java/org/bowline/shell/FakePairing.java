@@ -13,7 +13,6 @@ import org.bowline.api.Subscription;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation.Status;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LeaderView;
 import org.bowline.api.pairing.LinkPreview;
@@ -21,6 +20,8 @@ import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
 import org.bowline.api.pairing.TokenView;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 
 /** A fake pairing service whose state a test can set and inspect. */
 public final class FakePairing implements Pairing {
@@ -132,7 +133,7 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public LeaderView stopLeading(Actor actor) throws RefusedException {
+    public LeaderView stopLeading(Approval approval, Actor actor) throws RefusedException {
         if (rows.size() > 1) {
             throw new RefusedException(Refusal.HAS_FOLLOWERS, "beta follows.");
         }
@@ -187,7 +188,7 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public void unlink(Actor actor) throws RefusedException {
+    public void unlink(Approval approval, Actor actor) throws RefusedException {
         if (!follower) {
             throw new RefusedException(Refusal.NOT_FOLLOWER, "alpha is standalone.");
         }
@@ -196,43 +197,43 @@ public final class FakePairing implements Pairing {
     }
 
     @Override
-    public void unlink(HostId host, Actor actor) {
+    public void unlink(HostId host, Approval approval, Actor actor) {
         acts.add("unlink " + host);
     }
 
     @Override
-    public void newIdentity(Actor actor) {
+    public void newIdentity(Approval approval, Actor actor) {
         acts.add("new identity by " + actor.name());
     }
 
     @Override
-    public void forget(HostId host, Actor actor) {
+    public void forget(HostId host, Approval approval, Actor actor) {
         acts.add("forget " + host);
     }
 
     @Override
-    public LeaderView takeOver(Actor actor) {
+    public LeaderView takeOver(Approval approval, Actor actor) {
         acts.add("take over by " + actor.name());
         return leader();
     }
 
     @Override
-    public LinkView yield(Actor actor) {
+    public LinkView yield(Approval approval, Actor actor) {
         acts.add("yield");
         return link();
     }
 
     @Override
-    public ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) {
+    public Plan plan(Pairing.Action action, Optional<HostId> host) {
         String name = rows.get(rows.size() - 1).name();
-        return new ActionPlan(
-                action,
-                List.of(new ActionPlan.Change(name, "Is notified of " + action + ".")),
-                List.of("All content."),
-                refusal(action, host));
+        Plan.Builder plan = Plan.titled(action.name())
+                .change(name, "Is notified of " + action + ".")
+                .stays("All content.");
+        refusal(action, host).ifPresent(plan::refuse);
+        return plan.build();
     }
 
-    private Optional<Reason> refusal(ActionPlan.Action action, Optional<HostId> host) {
+    private Optional<Reason> refusal(Pairing.Action action, Optional<HostId> host) {
         return switch (action) {
             case UNLINK ->
                 host.isPresent() || follower

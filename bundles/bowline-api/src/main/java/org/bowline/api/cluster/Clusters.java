@@ -7,6 +7,8 @@ import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -29,7 +31,7 @@ public interface Clusters {
     ClusterView view();
 
     /** Returns the effects and the unmet prerequisites of a change, without applying it. */
-    ClusterPlan plan(ClusterChange change) throws IOException;
+    Plan plan(ClusterChange change) throws IOException;
 
     /**
      * Commits a change.
@@ -41,16 +43,16 @@ public interface Clusters {
      *     refuses the commit
      */
     default void change(ClusterChange change, Actor actor) throws IOException {
-        change(change, actor, view -> {});
+        change(change, Approval.ANY, actor, view -> {});
     }
 
     /**
-     * Commits a change only if the guard accepts the current cluster. If another change commits first, the guard is
-     * called again.
+     * Commits a change only if its plan is the approved one and the guard accepts the current cluster. If another
+     * change commits first, both are checked again.
      *
      * @since 2.1
      */
-    void change(ClusterChange change, Actor actor, Guard guard) throws IOException;
+    void change(ClusterChange change, Approval approval, Actor actor, Guard guard) throws IOException;
 
     /**
      * A caller-defined precondition for a change, such as a permission that depends on what the cluster runs.

@@ -9,17 +9,36 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Links and unlinks hosts, and provides tokens, the leader status and the table of linked hosts. A refused action
- * throws a {@link RefusedException} and leaves both hosts unchanged.
+ * throws a {@link RefusedException} and leaves both hosts unchanged. A method that takes an {@link Approval} checks it
+ * against the current {@link #plan}.
  *
  * <p>Thread-safe. Reads never block. Changes wait for the group's commit. {@link #preview}, {@link #check} and
  * unlinking on a follower also wait up to 20 s for the other host.
  */
 @ProviderType
 public interface Pairing {
+    /** An action that can be planned. */
+    enum Action {
+        /** Unlinks a follower, or this host if no host is specified. */
+        UNLINK,
+        /** Removes a host that will not return. */
+        FORGET,
+        /** Makes this host the leader of a group whose leader was lost. */
+        TAKE_OVER,
+        /** Makes this leader step down and follow the host that took over. */
+        YIELD,
+        /** Stops token generation on this host. */
+        STOP_LEADING,
+        /** Gives this host a new key because it is a clone of another host. */
+        NEW_IDENTITY
+    }
+
     /** Returns this host's leader status and its current token. */
     LeaderView leader();
 
@@ -63,7 +82,7 @@ public interface Pairing {
      *
      * <p>The host must not have followers or a cluster.
      */
-    LeaderView stopLeading(Actor actor) throws IOException;
+    LeaderView stopLeading(Approval approval, Actor actor) throws IOException;
 
     /** Returns this host's follower status and its link attempts. */
     LinkView link();
@@ -95,16 +114,16 @@ public interface Pairing {
     boolean isConfirmed();
 
     /** Unlinks this host from its leader. The host becomes standalone even if the leader is unreachable. */
-    void unlink(Actor actor) throws IOException;
+    void unlink(Approval approval, Actor actor) throws IOException;
 
     /** Unlinks a follower. Must be called on a leader. */
-    void unlink(HostId follower, Actor actor) throws IOException;
+    void unlink(HostId follower, Approval approval, Actor actor) throws IOException;
 
     /**
      * Removes an unreachable follower that is not expected to return. Must be called on a leader. If the host does
      * return, it learns that it is no longer a member.
      */
-    void forget(HostId follower, Actor actor) throws IOException;
+    void forget(HostId follower, Approval approval, Actor actor) throws IOException;
 
     /**
      * Implements the "Take over" action: makes this follower the leader of the group's next generation, or lets a
@@ -113,13 +132,13 @@ public interface Pairing {
      * <p>Either the leader must have been unreachable for 30 s, or another host must have taken over. The group must
      * not have a cluster that still has a quorum.
      */
-    LeaderView takeOver(Actor actor) throws IOException;
+    LeaderView takeOver(Approval approval, Actor actor) throws IOException;
 
     /**
      * Makes this leader step down and follow the host that took over. Changes that only this host accepted are set
      * aside.
      */
-    LinkView yield(Actor actor) throws IOException;
+    LinkView yield(Approval approval, Actor actor) throws IOException;
 
     /**
      * Generates a new identity for this host, typically because its disk was cloned from another host. This host leaves
@@ -128,10 +147,10 @@ public interface Pairing {
      *
      * @since 1.3
      */
-    void newIdentity(Actor actor) throws IOException;
+    void newIdentity(Approval approval, Actor actor) throws IOException;
 
     /** Returns the effects of an action without performing it. */
-    ActionPlan plan(ActionPlan.Action action, Optional<HostId> host) throws IOException;
+    Plan plan(Action action, Optional<HostId> host) throws IOException;
 
     /**
      * Checks whether the given host is reachable from this host, and which group it belongs to.

@@ -20,7 +20,6 @@ import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.Cluster.Provider;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.ClusterChange;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.Placement;
@@ -32,6 +31,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
 import org.bowline.cluster.host.ClusterWriter;
 import org.bowline.cluster.query.NodeQueries;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
@@ -51,10 +51,7 @@ public final class ClusterChangePlanner {
      * @param preconditions the state that the plan is based on, which must be unchanged at commit time
      */
     public record Draft(
-            ClusterPlan plan,
-            Optional<Cluster> next,
-            List<PendingRoleRemoval> leaving,
-            List<Precondition> preconditions) {}
+            Plan plan, Optional<Cluster> next, List<PendingRoleRemoval> leaving, List<Precondition> preconditions) {}
 
     private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -66,9 +63,10 @@ public final class ClusterChangePlanner {
     private final Catalog catalog;
     private final Supplier<String> ids;
     private final Function<Digest, Optional<Precondition>> inCatalog;
-    private final List<ClusterPlan.Missing> missing = new ArrayList<>();
+    private final List<Plan.Missing> missing = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<Precondition> preconditions = new ArrayList<>();
+    private String planTitle = "";
     private boolean rollsBack;
     private boolean workersFirst;
 
@@ -97,6 +95,7 @@ public final class ClusterChangePlanner {
     }
 
     public Draft draft(ClusterChange change) throws IOException {
+        planTitle = texts.title(change);
         if (change instanceof ClusterChange.Create create) {
             return create(create);
         }
@@ -237,7 +236,7 @@ public final class ClusterChangePlanner {
                 .toList();
         HostFindings found = new HostFindings(
                 view, queries.check(view, next.provider().driver(), planned), planned.size() == all.size());
-        for (ClusterPlan.Missing one : found.missing()) {
+        for (Plan.Missing one : found.missing()) {
             if (rollsBack && one.reason().refusal() != Refusal.UPGRADE_REFUSED) { // one host cannot block a rollback
                 warnings.add((one.host().isEmpty() ? "" : one.host() + ": ")
                         + one.reason().detail());
@@ -365,23 +364,29 @@ public final class ClusterChangePlanner {
                 preconditions.add(new Precondition(PendingRoleRemoval.SLICE, host, Precondition.ABSENT));
             }
         }
+        Plan.Builder plan = newPlan().changes(description.changes());
+        description.stays().forEach(plan::stays);
+        warnings.forEach(plan::warning);
+        texts.basis(next).forEach(plan::basedOn);
         return new Draft(
-                new ClusterPlan(description.changes(), description.stays(), warnings, missing),
-                missing.isEmpty() ? Optional.of(next) : Optional.empty(),
-                leaving,
-                preconditions);
+                plan.build(), missing.isEmpty() ? Optional.of(next) : Optional.empty(), leaving, preconditions);
+    }
+
+    private Plan.Builder newPlan() {
+        Plan.Builder plan = Plan.titled(planTitle);
+        missing.forEach(one -> plan.missing(one.host(), one.reason()));
+        return plan;
     }
 
     private Draft refused() {
-        return new Draft(
-                new ClusterPlan(List.of(), List.of(), List.of(), missing), Optional.empty(), List.of(), List.of());
+        return new Draft(newPlan().build(), Optional.empty(), List.of(), List.of());
     }
 
     private void addMissing(String host, Refusal refusal, String detail) {
-        missing.add(new ClusterPlan.Missing(host, new Reason(refusal, detail)));
+        missing.add(new Plan.Missing(host, new Reason(refusal, detail)));
     }
 
     private void addMissing(String host, Optional<Reason> reason) {
-        reason.ifPresent(cause -> missing.add(new ClusterPlan.Missing(host, cause)));
+        reason.ifPresent(cause -> missing.add(new Plan.Missing(host, cause)));
     }
 }

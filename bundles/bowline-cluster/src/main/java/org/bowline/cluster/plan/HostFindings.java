@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
 
 /**
  * The preflight results of the hosts in a plan, formatted for display. A finding reported by every host concerns the
@@ -28,8 +28,8 @@ record HostFindings(GroupView view, Map<HostId, Preflight> byHost, boolean whole
         return runs.isEmpty() ? "" : ". " + runs;
     }
 
-    List<ClusterPlan.Missing> missing() {
-        return named(Preflight::missing, ClusterPlan.Missing::new);
+    List<Plan.Missing> missing() {
+        return named(Preflight::missing, Plan.Missing::new);
     }
 
     List<String> warnings() {

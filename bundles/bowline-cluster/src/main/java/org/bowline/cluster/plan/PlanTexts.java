@@ -10,12 +10,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
+import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
-import org.bowline.api.pairing.ActionPlan.Change;
+import org.bowline.api.plan.Plan.Change;
 import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
@@ -36,6 +37,29 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
 
     private static <T> List<T> join(List<T> one, List<T> other) {
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+
+    String title(ClusterChange change) {
+        if (change instanceof ClusterChange.Create create) {
+            return "Create the cluster " + create.name();
+        }
+        String verb = change instanceof ClusterChange.Delete ? "Delete" : "Change";
+        return verb + " the cluster"
+                + snapshot.cluster().map(cluster -> " " + cluster.name()).orElse("");
+    }
+
+    /** Returns the ids behind the names in a plan. The id of a new cluster is omitted, because it is random. */
+    List<String> basis(Cluster next) {
+        List<String> nodes = next.nodes().stream()
+                .filter(node -> node.stage() != Cluster.Stage.LEAVING)
+                .map(node -> node.host() + " " + node.role())
+                .sorted()
+                .toList();
+        return List.of(
+                snapshot.cluster().map(Cluster::id).orElse(""),
+                String.valueOf(next.provider().content()),
+                new TreeMap<>(next.provider().images()).toString(),
+                nodes.toString());
     }
 
     Texts create(Cluster next, HostFindings found) {

@@ -20,6 +20,7 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.api.plan.Approval;
 import org.bowline.base.release.Pem;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
@@ -281,7 +282,7 @@ public final class Kubernetes {
                     }
                     NodeSpec spec = driver.controlPlane().spec();
                     if (group.view().leaderLost().isPresent()) {
-                        pairing.takeOver(actor);
+                        pairing.takeOver(Approval.ANY, actor);
                     }
                     Recovery.start(group, spec, snapshot, actor);
                     return plan;

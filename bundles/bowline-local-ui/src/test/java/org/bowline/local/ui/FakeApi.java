@@ -71,7 +71,18 @@ final class FakeApi extends HttpServlet {
             return;
         }
         if ("true".equals(request.getParameter("dryRun"))) {
-            plan(call, request, response);
+            respond(response, 200, plan(call, request));
+            return;
+        }
+        String confirmed = request.getParameter("plan");
+        if (confirmed != null
+                && !confirmed.equals(plan(call, request).path("fingerprint").asText())) {
+            respond(
+                    response,
+                    412,
+                    json.createObjectNode()
+                            .put("type", "urn:bowline:problem:plan-changed")
+                            .put("title", "The plan has changed"));
             return;
         }
         switch (call) {
@@ -99,8 +110,7 @@ final class FakeApi extends HttpServlet {
         return !open && !csrf.equals(request.getHeader("X-Bowline-Csrf"));
     }
 
-    /** Responds to a dry run without changing the state. */
-    private void plan(String call, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    private JsonNode plan(String call, HttpServletRequest request) {
         String action = switch (call) {
             case "POST /leader/takeover" -> "take-over";
             case "POST /leader/yield" -> "yield";
@@ -108,7 +118,7 @@ final class FakeApi extends HttpServlet {
             case "DELETE /link" -> "unlink-this";
             default -> planned(call, request.getParameter("forget"));
         };
-        respond(response, 200, state.get("plans").path(action));
+        return state.get("plans").path(action);
     }
 
     private static String planned(String call, String forget) {

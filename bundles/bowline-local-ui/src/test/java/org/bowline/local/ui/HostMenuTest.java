@@ -1,7 +1,9 @@
 package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,27 @@ class HostMenuTest extends PageTest {
         browser.see("edge-3 and edge-4-warehouse stay linked.");
         browser.press("Cancel");
         assertThat(browser.text()).contains("edge-2");
+    }
+
+    @Test
+    void aPlanThatHasChangedIsShownAgainBeforeItIsExecuted() throws Exception {
+        browser.press("Actions for edge-2");
+        browser.press("Unlink");
+        browser.see("Becomes standalone");
+        ObjectNode plans = agent.state.get("plans").deepCopy();
+        plans.withObject("/unlink")
+                .put("fingerprint", "new")
+                .withArray("changes")
+                .addObject()
+                .put("subject", "edge-2")
+                .put("what", "Is notified later");
+        agent.state.put("plans", plans);
+
+        browser.press("Confirm");
+
+        browser.see("The plan has changed", "Is notified later");
+        browser.press("Confirm");
+        await().until(() -> agent.state.get("hosts").path("items").size() == 1);
     }
 
     @Test

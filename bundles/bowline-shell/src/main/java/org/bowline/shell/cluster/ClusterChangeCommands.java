@@ -1,6 +1,5 @@
 package org.bowline.shell.cluster;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterParameter;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.NodeRole;
@@ -21,6 +19,7 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.plan.Plan;
 import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.WaitingCommand;
 import org.bowline.shell.content.ContentLookup;
@@ -42,28 +41,17 @@ public final class ClusterChangeCommands {
             Clusters clusters = service(Clusters.class);
             Clusters.Guard allowed = view -> ClusterRoles.require(role(), change, view);
             allowed.check(clusters.view());
-            ClusterPlan plan = clusters.plan(change);
+            Plan plan = clusters.plan(change);
             return carryOut(
                     out,
-                    new Preview(plan, lines(plan), plan.refused()),
+                    plan,
                     question,
-                    () -> {
-                        clusters.change(change, out.actor(), allowed); // the cluster may have changed since the check
+                    approval -> {
+                        // The cluster may have changed since the role was checked.
+                        clusters.change(change, approval, out.actor(), allowed);
                         return startedMessage + " Follow its progress with cluster:status.";
                     },
                     new ClusterFollower(out, clusters, this::hostNames)::follow);
-        }
-
-        private static List<String> lines(ClusterPlan plan) {
-            List<String> lines = new ArrayList<>();
-            plan.changes().forEach(change -> lines.add(change.host() + ": " + change.what()));
-            plan.stays().forEach(line -> lines.add("Unchanged: " + line));
-            plan.warnings().forEach(line -> lines.add("Warning: " + line));
-            for (ClusterPlan.Missing missing : plan.missing()) {
-                String host = missing.host().isEmpty() ? "" : missing.host() + ": ";
-                lines.add("Missing: " + host + CommandOutput.text(missing.reason()));
-            }
-            return lines;
         }
     }
 

@@ -1,18 +1,16 @@
 package org.bowline.shell.link;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.pairing.ActionPlan;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.api.plan.Plan;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
@@ -28,17 +26,10 @@ public final class PairingCommands {
     /** The base class of these commands. The pairing module computes the plans. */
     abstract static class PairingCommand extends ConfirmedCommand {
         final int carryOut(
-                CommandOutput out,
-                ActionPlan.Action action,
-                Optional<HostId> host,
-                String question,
-                Callable<String> work)
+                CommandOutput out, Pairing.Action action, Optional<HostId> host, String question, ConfirmedAction work)
                 throws Exception {
-            ActionPlan plan = service(Pairing.class).plan(action, host);
-            List<String> lines = new ArrayList<>();
-            plan.changes().forEach(change -> lines.add(change.host() + ": " + change.what()));
-            plan.stays().forEach(line -> lines.add("Unchanged: " + line));
-            return confirmAndRun(out, new Preview(plan, lines, plan.refused()), question, work);
+            Plan plan = service(Pairing.class).plan(action, host);
+            return confirmAndRun(out, plan, question, work);
         }
     }
 
@@ -49,8 +40,8 @@ public final class PairingCommands {
     public static final class StopLeadingCommand extends PairingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return carryOut(out, ActionPlan.Action.STOP_LEADING, Optional.empty(), "Stop token generation?", () -> {
-                service(Pairing.class).stopLeading(out.actor());
+            return carryOut(out, Pairing.Action.STOP_LEADING, Optional.empty(), "Stop token generation?", approval -> {
+                service(Pairing.class).stopLeading(approval, out.actor());
                 return "This host is now standalone.";
             });
         }
@@ -67,8 +58,8 @@ public final class PairingCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return carryOut(
-                    out, ActionPlan.Action.TAKE_OVER, Optional.empty(), "Take over as this group's leader?", () -> {
-                        service(Pairing.class).takeOver(out.actor());
+                    out, Pairing.Action.TAKE_OVER, Optional.empty(), "Take over as this group's leader?", approval -> {
+                        service(Pairing.class).takeOver(approval, out.actor());
                         return "This host is now the leader. Run link:hosts to see its followers.";
                     });
         }
@@ -81,10 +72,11 @@ public final class PairingCommands {
     public static final class FollowCommand extends PairingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return carryOut(out, ActionPlan.Action.YIELD, Optional.empty(), "Follow the host that took over?", () -> {
-                service(Pairing.class).yield(out.actor());
-                return "This host is now a follower. Run link:aside to see any changes that were set aside.";
-            });
+            return carryOut(
+                    out, Pairing.Action.YIELD, Optional.empty(), "Follow the host that took over?", approval -> {
+                        service(Pairing.class).yield(approval, out.actor());
+                        return "This host is now a follower. Run link:aside to see any changes that were set aside.";
+                    });
         }
     }
 
@@ -99,8 +91,8 @@ public final class PairingCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return carryOut(
-                    out, ActionPlan.Action.NEW_IDENTITY, Optional.empty(), "Give this host a new identity?", () -> {
-                        service(Pairing.class).newIdentity(out.actor());
+                    out, Pairing.Action.NEW_IDENTITY, Optional.empty(), "Give this host a new identity?", approval -> {
+                        service(Pairing.class).newIdentity(approval, out.actor());
                         return "The agent's services are restarting with the new identity.";
                     });
         }
@@ -136,20 +128,20 @@ public final class PairingCommands {
             Pairing pairing = service(Pairing.class);
             HostRow row = query == null ? null : hosts().resolve(query);
             if (row == null || row.self() && !forget) {
-                return carryOut(out, ActionPlan.Action.UNLINK, Optional.empty(), "Unlink this host?", () -> {
-                    pairing.unlink(out.actor());
+                return carryOut(out, Pairing.Action.UNLINK, Optional.empty(), "Unlink this host?", approval -> {
+                    pairing.unlink(approval, out.actor());
                     return "This host is unlinked.";
                 });
             }
             Optional<HostId> host = Optional.of(row.id());
             if (forget) {
-                return carryOut(out, ActionPlan.Action.FORGET, host, "Forget " + row.name() + "?", () -> {
-                    pairing.forget(row.id(), out.actor());
+                return carryOut(out, Pairing.Action.FORGET, host, "Forget " + row.name() + "?", approval -> {
+                    pairing.forget(row.id(), approval, out.actor());
                     return row.name() + " was removed from the group. If it reconnects, it will unlink itself.";
                 });
             }
-            return carryOut(out, ActionPlan.Action.UNLINK, host, "Unlink " + row.name() + "?", () -> {
-                pairing.unlink(row.id(), out.actor());
+            return carryOut(out, Pairing.Action.UNLINK, host, "Unlink " + row.name() + "?", approval -> {
+                pairing.unlink(row.id(), approval, out.actor());
                 return row.name() + " is unlinked.";
             });
         }

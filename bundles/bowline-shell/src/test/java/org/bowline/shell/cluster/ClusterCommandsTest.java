@@ -15,11 +15,11 @@ import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
-import org.bowline.api.cluster.ClusterPlan;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.ClusterView.State;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.plan.Plan;
 import org.bowline.shell.FakeContent;
 import org.bowline.shell.FakePairing;
 import org.bowline.shell.server.TestShell;
@@ -138,8 +138,8 @@ class ClusterCommandsTest {
         String line = " demo --control-plane alpha --worker beta,gamma --provider roles-only";
         Ran good = run("cluster:plan" + line);
         clusters.missing = List.of(
-                new ClusterPlan.Missing("gamma", new Reason(Refusal.HOST_NOT_SYNCED, "Only 40 % is synced.")),
-                new ClusterPlan.Missing("", new Reason(Refusal.CONTROL_PLANE_EVEN, "There are 2.")));
+                new Plan.Missing("gamma", new Reason(Refusal.HOST_NOT_SYNCED, "Only 40 % is synced.")),
+                new Plan.Missing("", new Reason(Refusal.CONTROL_PLANE_EVEN, "There are 2.")));
         Ran bad = run("cluster:plan" + line + " -y");
 
         assertThat(good.code()).as(good.error()).isZero();

@@ -71,8 +71,8 @@ class PlannedCommandsTest {
     void jsonOutputContainsOnlyThePlan() throws Exception {
         JsonNode plan = json(shell.run("", "link:takeover", "-y", "-o", "json"));
 
-        assertThat(plan.get("action").asText()).isEqualTo("take-over");
-        assertThat(plan.at("/changes/0/host").asText()).isEqualTo("alpha");
+        assertThat(plan.get("fingerprint").asText()).hasSize(32);
+        assertThat(plan.at("/changes/0/subject").asText()).isEqualTo("alpha");
         assertThat(plan.at("/stays/0").asText()).isEqualTo("All content.");
         assertThat(plan.get("refused").isNull()).isTrue();
         assertThat(pairing.acts).hasSize(1);

@@ -1,0 +1,83 @@
+import type { Plan, PlanChange } from '../api';
+import { sentence } from '../format';
+import { Fact } from './Fact';
+import { Loading, Notice, ProblemNotice } from './Notice';
+import type { Planned } from './Planned';
+
+/** Shows a plan, or why it is not available. The surrounding dialog shows the title. */
+export function PlanView({ planned }: { planned: Planned }) {
+  if (planned === null) return <Loading text="Calculating the changes" />;
+  if ('failed' in planned) return <ProblemNotice problem={planned.failed} />;
+  const sections = Array.from(new Set(planned.changes.map((change) => change.section)));
+  return (
+    <div class="plan">
+      <Missing plan={planned} />
+      {planned.warnings.map((warning) => (
+        <Notice kind="warn">{sentence(warning)}</Notice>
+      ))}
+      {sections.map((section) => (
+        <>
+          <h3>{section || 'Planned changes'}</h3>
+          <Changes changes={planned.changes.filter((change) => change.section === section)} />
+        </>
+      ))}
+      {planned.stays.length > 0 && (
+        <>
+          <h3>Not affected</h3>
+          <ul class="lines">
+            {planned.stays.map((line) => (
+              <li>{line}</li>
+            ))}
+          </ul>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Uses two columns if every change has a subject, and a list otherwise. */
+function Changes({ changes }: { changes: PlanChange[] }) {
+  const text = ({ what, note }: PlanChange) => (
+    <>
+      {what}
+      {note && <span class="hint"> ({note})</span>}
+    </>
+  );
+  if (changes.every((change) => change.subject)) {
+    return (
+      <dl class="facts">
+        {changes.map((change) => (
+          <Fact name={change.subject}>{text(change)}</Fact>
+        ))}
+      </dl>
+    );
+  }
+  return (
+    <ul class="lines">
+      {changes.map((change) => (
+        <li>
+          {change.subject && <b>{change.subject}: </b>}
+          {text(change)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Lists all unmet requirements together, so that the user does not discover them one at a time. */
+function Missing({ plan }: { plan: Plan }) {
+  if (plan.missing.length <= 1 && !plan.missing[0]?.host) return <ProblemNotice problem={plan.refused} />;
+  return (
+    <Notice kind="bad">
+      <strong>Unmet requirements</strong>
+      <ul class="missing">
+        {plan.missing.map(({ host, reason }) => (
+          <li>
+            {host && <b>{host}: </b>}
+            {sentence(reason.title)} {sentence(reason.detail)} <span class="fix">{reason.fix}</span>
+          </li>
+        ))}
+      </ul>
+    </Notice>
+  );
+}
