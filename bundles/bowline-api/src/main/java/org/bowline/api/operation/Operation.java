@@ -18,7 +18,7 @@ import org.bowline.api.identity.HostId;
  * @param since the start time
  * @param ended the end time; empty until the operation has finished
  * @param steps the steps, in order
- * @param reason why the operation is paused or has failed; empty if there is no problem
+ * @param reason why the operation is paused, is retrying a step, or has failed; empty if there is no problem
  * @param cancelling a description of what cancelling would do; empty if the operation cannot be cancelled
  */
 public record Operation(
