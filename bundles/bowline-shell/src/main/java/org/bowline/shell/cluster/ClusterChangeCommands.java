@@ -51,7 +51,7 @@ public final class ClusterChangeCommands {
                         clusters.change(change, approval, out.actor(), allowed);
                         return startedMessage + " Follow its progress with cluster:status.";
                     },
-                    new ClusterFollower(out, clusters, this::hostNames)::follow);
+                    new ClusterFollower(out, services(), this::hostNames)::follow);
         }
     }
 

@@ -1,9 +1,10 @@
 package org.bowline.shell.cluster;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.bowline.api.ConditionWait;
+import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.ClusterView.NodeState;
@@ -13,13 +14,15 @@ import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
+import org.bowline.spi.shell.ServiceLookup;
+import org.bowline.spi.shell.ServiceWait;
 
 /**
  * Waits for the cluster's nodes to settle, printing their state changes along the way.
  *
  * @param hosts used to find the hosts that have not left the cluster yet
  */
-record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHosts> hosts) {
+record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<LinkedHosts> hosts) {
     static final String STOPPED = "The upgrade stopped because a node failed. Check the node with cluster:logs,"
             + " or run cluster:rollback.";
 
@@ -28,12 +31,19 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
      *
      * @return the exit code
      */
-    int follow(Duration limit) throws InterruptedException {
-        if (!ConditionWait.until(clusters::watch, this::isSettled, limit)) {
+    int follow(Duration limit) throws RefusedException, InterruptedException {
+        Optional<ClusterView> settled = new ServiceWait<>(services, Clusters.class, Clusters::watch)
+                .follow(
+                        "The cluster",
+                        clusters -> Optional.of(clusters.view()),
+                        this::show,
+                        ClusterView::settled,
+                        limit);
+        if (settled.isEmpty()) {
             out.warn("The change is still in progress. Check cluster:status.");
             return BowlineCommand.TIMEOUT;
         }
-        ClusterView view = clusters.view();
+        ClusterView view = settled.get();
         if (view.cluster().isEmpty()) {
             return deleted();
         }
@@ -63,8 +73,7 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
         return BowlineCommand.PARTIAL_FAILURE;
     }
 
-    private boolean isSettled() {
-        ClusterView view = clusters.view();
+    private void show(ClusterView view) {
         view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
                 .forEach(node -> out.progressOf(
@@ -73,7 +82,6 @@ record ClusterFollower(CommandOutput out, Clusters clusters, Supplier<LinkedHost
                         node.name(),
                         state(node),
                         node.reason().isEmpty() ? "" : ": " + node.reason()));
-        return view.settled();
     }
 
     /** Returns the exit code for this view: 9 if a node is unreachable or has failed. */

@@ -54,9 +54,8 @@ public final class ClusterStatusCommand extends ListingCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         Duration limit = waitTime(wait);
-        Clusters clusters = service(Clusters.class);
-        int waited = limit.isZero() ? OK : new ClusterFollower(out, clusters, this::hostNames).follow(limit);
-        ClusterView view = clusters.view();
+        int waited = limit.isZero() ? OK : new ClusterFollower(out, services(), this::hostNames).follow(limit);
+        ClusterView view = service(Clusters.class).view();
         if (isHumanReadable()) {
             printSummary(out, view);
         }

@@ -8,7 +8,6 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.bowline.api.ConditionWait;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentItem;
@@ -19,6 +18,7 @@ import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.LinkedHosts;
 import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.ServiceWait;
 import org.bowline.spi.shell.Table;
 
 /** {@code content:sync}: shows the sync state of each content item on each host. */
@@ -41,17 +41,20 @@ public final class ContentSyncCommand extends PagedContentCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        Catalog catalog = service(Catalog.class);
+
         String query = argument(words, "content item");
         Optional<Digest> only = query == null
                 ? Optional.empty()
-                : Optional.of(ContentLookup.find(catalog, query).digest());
+                : Optional.of(ContentLookup.find(service(Catalog.class), query).digest());
         Duration timeout = waitTime(wait);
         if (retry) {
             require(Role.OPERATOR);
-            catalog.retryNow();
+            service(Catalog.class).retryNow();
         }
-        boolean done = timeout.isZero() || ConditionWait.until(catalog::watch, () -> isSynced(catalog, only), timeout);
+        boolean done = timeout.isZero()
+                || new ServiceWait<>(services(), Catalog.class, Catalog::watch)
+                        .until(current -> isSynced(current, only), timeout);
+        Catalog catalog = service(Catalog.class);
         LinkedHosts hosts = hostNames();
         Table<SyncRow> table = new Table<SyncRow>()
                 .column("name", row -> name(catalog, row))

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.bowline.api.ConditionWait;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation.Status;
@@ -21,6 +21,7 @@ import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.ServiceWait;
 import org.bowline.spi.shell.UsageException;
 
 /** {@code link:join}: the shell's equivalent of "Link this device to another". Takes the leader's pairing token. */
@@ -84,7 +85,7 @@ public final class JoinCommand extends BowlineCommand {
         String done = linked
                 ? "Reconnected to " + preview.leaderName() + ". This host is still linked to it."
                 : "Linked. Run link:hosts to see the group.";
-        return limit.isZero() ? OK : follow(out, pairing, started, limit, done);
+        return limit.isZero() ? OK : follow(out, started, limit, done);
     }
 
     /** Prompts for the token, and keeps prompting while the pasted text is incomplete. */
@@ -131,17 +132,20 @@ public final class JoinCommand extends BowlineCommand {
         return ColouredText.state(good ? "ok  " : "no  ", good, false);
     }
 
-    private static int follow(
-            CommandOutput out, Pairing pairing, LinkView.Operation started, Duration limit, String done)
-            throws Exception {
+    private int follow(CommandOutput out, LinkView.Operation started, Duration limit, String done) throws Exception {
         Set<String> printed = new HashSet<>();
-        boolean ended =
-                ConditionWait.until(pairing::watch, () -> ended(out, current(pairing, started), printed), limit);
-        if (!ended) {
+        Optional<LinkView.Operation> ended = new ServiceWait<>(services(), Pairing.class, Pairing::watch)
+                .follow(
+                        "The operation " + started.id(),
+                        pairing -> Optional.of(current(pairing, started)),
+                        link -> show(out, link, printed),
+                        link -> link.status().finished(),
+                        limit);
+        if (ended.isEmpty()) {
             out.line("Linking is still in progress. Check link:status.");
             return TIMEOUT;
         }
-        LinkView.Operation last = current(pairing, started);
+        LinkView.Operation last = ended.get();
         if (last.status() == Status.COMPLETED) {
             out.line(done);
             return OK;
@@ -157,13 +161,12 @@ public final class JoinCommand extends BowlineCommand {
                 .orElse(started);
     }
 
-    /** Prints each finished step once, and returns whether the operation has finished. */
-    private static boolean ended(CommandOutput out, LinkView.Operation current, Set<String> printed) {
+    /** Prints each finished step once. */
+    private static void show(CommandOutput out, LinkView.Operation current, Set<String> printed) {
         for (LinkView.Step step : current.steps()) {
             if (step.status().finished() && printed.add(step.title())) {
                 out.line("  %s %s", mark(step.status() == Status.COMPLETED), step.title());
             }
         }
-        return current.status().finished();
     }
 }

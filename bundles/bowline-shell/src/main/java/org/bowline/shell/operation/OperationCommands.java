@@ -1,5 +1,7 @@
 package org.bowline.shell.operation;
 
+import static org.bowline.spi.shell.OperationFollower.state;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -11,20 +13,18 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.bowline.api.ConditionWait;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.Clusters;
-import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.shell.command.Completers;
 import org.bowline.spi.rest.ClusterRoles;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
-import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.OperationFollower;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
@@ -144,27 +144,17 @@ public final class OperationCommands {
         @Option(name = "--wait", description = "Seconds to wait. Exits with code 8 on timeout.")
         String wait = "3600";
 
-        /** Identifies a step. The title is not enough, because two hosts can have the same name. */
-        private record StepKey(Optional<HostId> host, String title) {}
-
         @Override
         protected int run(CommandOutput out) throws Exception {
             String id = required(words, "operation");
             Duration limit = waitTime(wait);
-            OperationLookup lookup = new OperationLookup(services());
-            OperationFollower follower = new OperationFollower(lookup, id, System::nanoTime);
-            boolean settled = ConditionWait.until(
-                    lookup::watch,
-                    () -> {
-                        follower.refresh().steps().forEach(step -> printStep(out, step));
-                        return follower.isSettled();
-                    },
-                    limit);
-            if (!settled) {
+            new OperationLookup(services()).find(id); // refuses an unknown id without waiting
+            Optional<Operation> settled = new OperationFollower(services(), out).follow(id, limit);
+            if (settled.isEmpty()) {
                 out.warn("The operation is still in progress. Check op:show " + id + ".");
                 return TIMEOUT;
             }
-            Operation last = follower.last();
+            Operation last = settled.get();
             out.line("%s: %s", last.title(), state(last.status()));
             last.reason().ifPresent(reason -> out.warn(problem(last)));
             return switch (last.status()) {
@@ -173,15 +163,6 @@ public final class OperationCommands {
                 default -> PARTIAL_FAILURE;
             };
         }
-
-        private static void printStep(CommandOutput out, Operation.Step step) {
-            StepKey key = new StepKey(step.host(), step.title());
-            out.progressOf(key, "  %s %s %s", step.title(), state(step.status()), step.message());
-        }
-    }
-
-    private static ColouredText state(Status status) {
-        return ColouredText.state(CommandOutput.title(status), status == Status.COMPLETED, status != Status.FAILED);
     }
 
     /** Formats a time without fractions of a second. */

@@ -1,11 +1,9 @@
 package org.bowline.shell.operation;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.Subscription;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
 import org.bowline.spi.shell.ServiceLookup;
@@ -24,24 +22,10 @@ record OperationLookup(ServiceLookup services) {
                 .flatMap(List::stream);
     }
 
-    Optional<Found> known(String id) {
-        return all().filter(found -> found.operation().id().equals(id)).findFirst();
-    }
-
     Found find(String id) throws RefusedException {
-        return known(id)
+        return all().filter(found -> found.operation().id().equals(id))
+                .findFirst()
                 .orElseThrow(() ->
                         new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id + "; see op:list"));
-    }
-
-    /**
-     * Subscribes to the modules that are currently running. If a module is replaced later, the caller has to poll for
-     * its changes.
-     */
-    Subscription watch(Runnable changed) {
-        List<Subscription> watches = services.all(Operations.class).stream()
-                .map(module -> module.watch(changed))
-                .toList();
-        return () -> watches.forEach(Subscription::close);
     }
 }

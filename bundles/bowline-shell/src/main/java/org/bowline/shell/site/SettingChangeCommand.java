@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.bowline.api.ConditionWait;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.WaitingCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ServiceWait;
 
 /** The base class of the commands that change settings. They can wait until the hosts have applied the change. */
 abstract class SettingChangeCommand extends WaitingCommand {
@@ -27,11 +27,9 @@ abstract class SettingChangeCommand extends WaitingCommand {
     }
 
     private int follow(CommandOutput out, String pid, Duration limit) throws Exception {
+        boolean settled = new ServiceWait<>(services(), Settings.class, Settings::watch)
+                .until(current -> hosts(current, pid, Setting.State.PENDING).isEmpty(), limit);
         Settings settings = service(Settings.class);
-        boolean settled = ConditionWait.until(
-                settings::watch,
-                () -> hosts(settings, pid, Setting.State.PENDING).isEmpty(),
-                limit);
         Set<String> failed = hosts(settings, pid, Setting.State.FAILED);
         failed.forEach(out::warn);
         hosts(settings, pid, Setting.State.PENDING).forEach(out::warn);

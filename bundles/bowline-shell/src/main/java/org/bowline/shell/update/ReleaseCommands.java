@@ -85,7 +85,7 @@ public final class ReleaseCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             Updates updates = service(Updates.class);
-            UpdatePlan plan = updates.plan(ReleaseLookup.find(updates, words).digest());
+            UpdatePlan plan = updates.plan(ReleaseLookup.find(services(), words).digest());
             print(out, plan, () -> ReleaseLookup.lines(plan).forEach(out::line));
             RefusedException.throwIf(plan.refused());
             return OK;

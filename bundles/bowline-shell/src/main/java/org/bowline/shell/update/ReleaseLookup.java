@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bowline.api.ConditionWait;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.update.ReleaseView;
@@ -12,6 +11,8 @@ import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.shell.content.ContentLookup;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ServiceLookup;
+import org.bowline.spi.shell.ServiceWait;
 import org.bowline.spi.shell.UsageException;
 
 /** Finds releases and describes their contents. */
@@ -28,13 +29,16 @@ final class ReleaseLookup {
      * @param words the arguments as typed
      * @throws UsageException if several releases match
      */
-    static ReleaseView find(Updates updates, List<String> words)
+    static ReleaseView find(ServiceLookup services, List<String> words)
             throws RefusedException, UsageException, InterruptedException {
         String text = String.join(" ", words).strip().replaceAll("\\s+", " ");
         if (text.isEmpty()) {
             throw new UsageException("Specify a release. See --help.");
         }
-        ConditionWait.until(updates::watch, () -> canResolve(updates.view().releases(), text), INSPECTION_TIMEOUT);
+        new ServiceWait<>(services, Updates.class, Updates::watch)
+                .until(current -> canResolve(current.view().releases(), text), INSPECTION_TIMEOUT);
+        Updates updates = services.find(Updates.class)
+                .orElseThrow(() -> new RefusedException(Refusal.STARTING, "The update module is unavailable."));
         List<ReleaseView> found = updates.view().releases().stream()
                 .filter(release -> matches(release, text))
                 .toList();

@@ -34,7 +34,6 @@ public final class RolloutCommands {
     abstract static class RolloutCommand extends WaitingCommand {
         /** @param start returns the id of the rollout */
         final int start(CommandOutput out, UpdatePlan plan, String question, Callable<String> start) throws Exception {
-            Updates updates = service(Updates.class);
             String[] id = {""};
             return carryOut(
                     out,
@@ -44,7 +43,7 @@ public final class RolloutCommands {
                         id[0] = start.call();
                         return "Rollout " + id[0] + " has started. Follow its progress with update:status.";
                     },
-                    limit -> new RolloutFollower(out, updates, services()).follow(id[0], limit));
+                    limit -> new RolloutFollower(out, services()).follow(id[0], limit));
         }
     }
 
@@ -72,7 +71,7 @@ public final class RolloutCommands {
             int failureLimit = number("--max-failures", maxFailures, 0, Integer.MAX_VALUE);
             Updates updates = service(Updates.class);
 
-            Digest release = ReleaseLookup.find(updates, words).digest();
+            Digest release = ReleaseLookup.find(services(), words).digest();
             Set<HostId> chosen = new HashSet<>();
             for (String host : first.isEmpty() ? new String[0] : first.split(",")) {
                 chosen.add(hosts().resolve(host).id());

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bowline.api.ConditionWait;
+import org.bowline.api.RefusedException;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
@@ -12,51 +12,46 @@ import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ServiceLookup;
+import org.bowline.spi.shell.ServiceWait;
 
-/**
- * Follows a rollout and prints each host's state changes.
- *
- * @param updates the update service at the time of the call; the rollout may replace its module
- */
-record RolloutFollower(CommandOutput out, Updates updates, ServiceLookup services) {
+/** Follows a rollout and prints each host's state changes. */
+record RolloutFollower(CommandOutput out, ServiceLookup services) {
     /**
      * Waits until the rollout finishes or stops.
      *
      * @return the exit code: 9 if the rollout stopped or did not reach every host, 5 if it failed or was rolled back
      */
-    int follow(String id, Duration limit) throws InterruptedException {
-        if (!ConditionWait.until(updates::watch, () -> isFinished(id), limit)) {
+    int follow(String id, Duration limit) throws RefusedException, InterruptedException {
+        Optional<RolloutView> last = new ServiceWait<>(services, Updates.class, Updates::watch)
+                .follow(
+                        "The rollout " + id,
+                        updates -> updates.view().rollout(),
+                        newest -> show(newest, id),
+                        newest -> !newest.id().equals(id) || isFinished(newest),
+                        limit);
+        if (last.isEmpty()) {
             out.warn("The rollout is still in progress. Check update:status.");
             return BowlineCommand.TIMEOUT;
         }
-        Optional<RolloutView> last = newest().filter(rollout -> rollout.id().equals(id));
-        if (last.isEmpty()) {
+        if (!last.get().id().equals(id)) {
             out.warn("Rollout " + id + " was superseded by another rollout.");
             return BowlineCommand.PARTIAL_FAILURE;
         }
         return outcome(last.get());
     }
 
-    /** Returns the latest rollout, or empty if there is none or the update module is being replaced. */
-    Optional<RolloutView> newest() {
-        return services.query(Updates.class, Updates::view)
-                .flatMap(view -> view.rollout().stream())
-                .findFirst();
-    }
-
-    private boolean isFinished(String id) {
-        Optional<RolloutView> now = newest();
-        if (now.isEmpty()) {
-            return false;
+    private void show(RolloutView newest, String id) {
+        if (!newest.id().equals(id)) {
+            return;
         }
-        if (!now.get().id().equals(id)) {
-            return true;
-        }
-        for (HostRollout lane : now.get().lanes()) {
+        for (HostRollout lane : newest.lanes()) {
             String reason = lane.reason().map(text -> ": " + text).orElse("");
             out.progressOf(lane.host(), "  %s %s%s", lane.name(), state(lane), reason);
         }
-        return switch (now.get().state()) {
+    }
+
+    private static boolean isFinished(RolloutView rollout) {
+        return switch (rollout.state()) {
             case RUNNING, PAUSED -> false;
             case STOPPED, DONE, ENDED -> true;
         };

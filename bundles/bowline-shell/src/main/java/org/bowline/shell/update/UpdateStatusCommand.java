@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.bowline.api.ConditionWait;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
@@ -23,6 +22,7 @@ import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.ServiceWait;
 import org.bowline.spi.shell.Table;
 
 /** {@code update:status}: shows the latest rollout and the versions on each host. */
@@ -62,8 +62,8 @@ public final class UpdateStatusCommand extends ListingCommand {
     @Override
     protected int run(CommandOutput out) throws Exception {
         Duration limit = waitTime(wait);
-        Updates updates = service(Updates.class);
-        int code = limit.isZero() ? OK : follow(out, updates, limit);
+
+        int code = limit.isZero() ? OK : follow(out, limit);
         UpdatesView view = service(Updates.class).view();
         if (isHumanReadable()) {
             printSummary(out, view);
@@ -72,13 +72,13 @@ public final class UpdateStatusCommand extends ListingCommand {
         return code;
     }
 
-    private int follow(CommandOutput out, Updates updates, Duration limit) throws Exception {
+    private int follow(CommandOutput out, Duration limit) throws Exception {
         long end = System.nanoTime() + limit.toNanos();
-        RolloutFollower follower = new RolloutFollower(out, updates, services());
-        ConditionWait.until(
-                updates::watch,
-                () -> follower.newest().isPresent(),
-                limit.compareTo(STARTUP_TIMEOUT) < 0 ? limit : STARTUP_TIMEOUT);
+        RolloutFollower follower = new RolloutFollower(out, services());
+        new ServiceWait<>(services(), Updates.class, Updates::watch)
+                .until(
+                        updates -> updates.view().rollout().isPresent(),
+                        limit.compareTo(STARTUP_TIMEOUT) < 0 ? limit : STARTUP_TIMEOUT);
         RolloutView rollout = service(Updates.class)
                 .view()
                 .rollout()

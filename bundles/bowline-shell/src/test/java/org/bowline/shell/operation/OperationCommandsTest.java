@@ -93,6 +93,13 @@ class OperationCommandsTest {
     }
 
     @Test
+    void watchShowsTheLastErrorOnceWhileAnOperationIsRetried() {
+        first.setStatus("b", Status.IN_PROGRESS, "The disk is full");
+
+        assertThat(run("op:watch b --wait 1").error()).containsOnlyOnce("The disk is full");
+    }
+
+    @Test
     void twoHostsWithTheSameNameAreEachReportedOnce() throws Exception {
         first.step("b", FakeClusters.GAMMA, "beta", Status.COMPLETED);
 

@@ -11,15 +11,19 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.felix.service.command.Process;
 import org.apache.karaf.shell.api.action.Action;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Reference;
 import org.apache.karaf.shell.api.console.Session;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.StartupProblem;
+import org.bowline.api.operation.Operation;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.base.file.AtomicFiles;
@@ -132,6 +136,28 @@ public abstract class BowlineCommand implements Action {
                 .find(type)
                 .orElseThrow(() ->
                         new RefusedException(Refusal.STARTING, "A service that this command needs is unavailable."));
+    }
+
+    /**
+     * Blocks until an operation has completed, and prints its steps and its last error. There is no time limit, because
+     * the steps have their own deadlines.
+     *
+     * @throws RefusedException of the type {@code failed} if the operation fails or is paused; {@code NOT_FOUND} if it
+     *     disappears
+     */
+    protected final Operation awaitOperation(CommandOutput out, String id, RefusalType failed)
+            throws RefusedException, InterruptedException {
+        OperationFollower follower = new OperationFollower(services(), out);
+        Optional<Operation> settled = Optional.empty();
+        while (settled.isEmpty()) {
+            settled = follower.follow(id, Duration.ofSeconds(MAX_WAIT));
+        }
+        Operation operation = settled.get();
+        if (operation.status() != Operation.Status.COMPLETED) {
+            throw new RefusedException(
+                    failed, operation.reason().map(Reason::detail).orElse(operation.title()));
+        }
+        return operation;
     }
 
     /** Returns the linked hosts. */

@@ -10,7 +10,9 @@ import org.bowline.api.StartupProblem;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +24,13 @@ import org.slf4j.LoggerFactory;
  */
 public record ServiceLookup(BundleContext bundles) {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLookup.class);
+
+    /** Returns a lookup through this bundle, which keeps working when the command's own module stops. */
+    ServiceLookup independentOfCaller() {
+        Bundle own = FrameworkUtil.getBundle(ServiceLookup.class);
+        BundleContext context = own == null ? null : own.getBundleContext();
+        return context == null ? this : new ServiceLookup(context);
+    }
 
     /** Returns all services of the given type. */
     public <T> List<T> all(Class<T> type) {
