@@ -24,7 +24,6 @@ import org.bowline.api.group.Invitation;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.group.MembershipStatus.State;
-import org.bowline.api.group.Precondition;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.group.Slice;
 import org.bowline.api.group.Takeover;
@@ -58,6 +57,7 @@ public final class ReplicatedGroup implements Group, Closeable {
     private final Presence presence;
     private final CopyCheck copyCheck;
     private final VoterSlice voterSlice = new VoterSlice();
+    private final SliceCache slices = new SliceCache(() -> current().state());
     private final GroupStorage storage;
     private final FeedServer feedServer = new FeedServer(() -> current().source());
     private final MemberConnections connections;
@@ -194,10 +194,7 @@ public final class ReplicatedGroup implements Group, Closeable {
 
     @Override
     public <T> Slice<T> slice(String name, Class<T> type) {
-        if (!name.matches("[a-z-]{1,32}") || name.equals(Precondition.MEMBERS)) {
-            throw new IllegalArgumentException("invalid slice name: " + name);
-        }
-        return new JsonSlice<>(name, type, () -> current().state());
+        return slices.get(name, type);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import org.awaitility.Awaitility;
 import org.bowline.base.json.Json;
+import org.bowline.group.state.GroupState;
 import org.junit.jupiter.api.Test;
 
 class JsonSliceTest {
@@ -28,6 +29,7 @@ class JsonSliceTest {
         }
     }
 
+    private final SliceCache slices = new SliceCache(() -> GroupState.EMPTY);
     private final ObjectMapper shared = Json.MAPPER;
 
     @Test
@@ -44,10 +46,17 @@ class JsonSliceTest {
 
     private WeakReference<ClassLoader> sliceOfAModule() throws IOException {
         Class<?> fact = new ModuleLoader().fact();
-        Object slice = new JsonSlice<>("links", fact, () -> {
-            throw new IllegalStateException("the state must not be read");
-        });
+        Object slice = slices.get("links", fact);
         assertThat(slice).isNotNull();
         return new WeakReference<>(fact.getClassLoader());
+    }
+
+    @Test
+    void callersShareTheSliceWithTheSameNameAndType() {
+        Object slice = slices.get("links", Fact.class);
+
+        assertThat(slices.get("links", Fact.class)).isSameAs(slice);
+        assertThat(slices.get("other", Fact.class)).isNotSameAs(slice);
+        assertThat(slices.get("links", String.class)).isNotSameAs(slice);
     }
 }

@@ -26,10 +26,11 @@ public interface Group {
     GroupView view();
 
     /**
-     * Returns a typed view of a module's slice.
+     * Returns a typed view of a module's slice. Callers share the view and its parsed values, so this call is cheap.
+     * Keep the view of a large slice in a field, or its values are parsed again after each garbage collection.
      *
      * @param name the slice name: 1 to 32 lower-case letters and hyphens; see {@link Slice#isSecret}
-     * @param type the value type, a record that Jackson can read and write
+     * @param type the value type, an immutable record that Jackson can read and write
      */
     <T> Slice<T> slice(String name, Class<T> type);
 
