@@ -70,6 +70,7 @@ public final class BackupRoutes implements Routes {
                         summary + " on this unlinked host, and restarts the agent. A dry run needs only the first MiB.")
                 .withHeader(KEY, "The private key, if the backup is encrypted.")
                 .withBody(BYTES)
+                .onAnyHost()
                 .withDryRun(RestorePlan.class)
                 .returns(202, RestorePlan.class);
     }

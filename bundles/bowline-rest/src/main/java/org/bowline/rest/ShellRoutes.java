@@ -44,6 +44,7 @@ public final class ShellRoutes implements Routes {
                 .describedAs("Runs one command for bowline --host. Each command requires the role of its REST"
                         + " equivalent. The request and the response are concurrent streams of frames.")
                 .withBody("application/octet-stream")
+                .onAnyHost()
                 .returns(200, "application/octet-stream"));
     }
 

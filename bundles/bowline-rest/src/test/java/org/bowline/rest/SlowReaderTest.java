@@ -77,7 +77,7 @@ class SlowReaderTest {
             api.content.list("n".repeat(200), Integer.toString(i).getBytes());
         }
         for (int i = 0; i <= HttpsListener.MAX_THREADS; i++) {
-            startDownload("/content?limit=1000");
+            startDownload("/content?limit=400");
         }
 
         assertThat(api.get("viewer", "/hosts").statusCode()).isEqualTo(200);

@@ -100,6 +100,7 @@ public final class TestApi implements AutoCloseable {
         modules.catalog = content;
         group = new SetAsideGroup(memory());
         modules.group = group.group;
+        servlet.group = group.group;
         work.providers = List.of(new FakeOperations(), operations, new FakeOperations());
         connector.setHost("127.0.0.1");
         connector.setAcceptedSendBufferSize(64 << 10); // a larger buffer would hide slow clients

@@ -6,6 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.StartupProblem;
+import org.bowline.api.group.Group;
 import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
 import org.bowline.spi.rest.Routes;
@@ -51,6 +53,10 @@ public final class ApiServlet extends HttpServlet {
     public static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
 
     private final RouteTable table;
+    private final StreamLimits streams = new StreamLimits();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    public volatile @Nullable Group group;
 
     @Reference(
             target = StartupProblem.INSTALLER_FILTER,
@@ -141,7 +147,9 @@ public final class ApiServlet extends HttpServlet {
         Set<String> allowed = new TreeSet<>();
         for (RouteTable.Match match : table.find(path)) {
             if (match.route().method().equals(method)) {
-                run(match.route(), new ServletExchange(request, response, client, match.parameters()));
+                try (Admission admission = new Admission(match.route(), client, streams, this::requireLeader)) {
+                    run(match.route(), new ServletExchange(request, response, client, match.parameters(), admission));
+                }
                 return;
             }
             allowed.add(match.route().method());
@@ -163,6 +171,14 @@ public final class ApiServlet extends HttpServlet {
             throw StartupProblem.refusal(installer, "Sign-in");
         }
         return Client.ANONYMOUS;
+    }
+
+    private void requireLeader() throws RefusedException {
+        Group current = group;
+        if (current == null) {
+            throw StartupProblem.refusal(installer, "The group module");
+        }
+        RefusedException.throwIf(current.view().cannotChange(Instant.now()));
     }
 
     private static void run(Route route, ServletExchange exchange) throws IOException {

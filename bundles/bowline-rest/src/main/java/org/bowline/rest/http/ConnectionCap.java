@@ -53,6 +53,7 @@ final class ConnectionCap implements HttpConfiguration.Customizer {
         @Override
         public Duration idleTimeout(Duration timeout) {
             long before = end.getIdleTimeout();
+            end.notIdle(); // the time that the handler has taken is not the client's pause
             end.setIdleTimeout(timeout.toMillis());
             return Duration.ofMillis(before);
         }

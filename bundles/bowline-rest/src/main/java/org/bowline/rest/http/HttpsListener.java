@@ -31,8 +31,11 @@ public final class HttpsListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpsListener.class);
 
-    /** The size of the server's thread pool, which all clients share. */
-    public static final int MAX_THREADS = 32;
+    /**
+     * The size of the server's thread pool, which all clients share. Up to 52 threads can be waiting for request bodies
+     * or in long polls.
+     */
+    public static final int MAX_THREADS = 64;
 
     private static final int BUFFER = 64 << 10; // bytes; large, to reduce copying when content is streamed
     private static final int MAX_HEADERS = 16 << 10; // bytes, for all headers of one request

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.felix.http.jetty.ConnectorFactory;
+import org.bowline.base.jetty.StalledReaders;
 import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
@@ -102,6 +103,7 @@ public final class JettyTuning implements ConnectorFactory {
             if (connector instanceof ServerConnector open) {
                 open.getSelectorManager().addEventListener(cap.limiter);
                 open.addEventListener(cap.limiter);
+                open.addEventListener(new StalledReaders(open));
             }
             for (ConnectionFactory factory : connector.getConnectionFactories()) {
                 if (factory instanceof SslConnectionFactory secure) {

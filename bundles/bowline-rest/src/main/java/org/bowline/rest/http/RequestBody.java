@@ -55,19 +55,23 @@ public final class RequestBody extends BulkInputStream {
             throw new RefusedException(
                     Refusal.REQUEST_TOO_SLOW, "The server is already waiting for too many request bodies");
         }
-        Object attribute = request.getAttribute(Client.CONNECTION);
-        Duration previousTimeout = attribute instanceof Client.Connection connection
-                ? connection.idleTimeout(IDLE_TIMEOUT)
-                : Duration.ZERO;
         try {
+            Runnable restoreTimeout = shortenIdleTimeout(request);
             byte[] body = read(in, maxBytes);
-            if (attribute instanceof Client.Connection connection) {
-                connection.idleTimeout(previousTimeout);
-            }
+            restoreTimeout.run();
             return body;
         } finally {
             BodyReadLimiter.ALL.leave(request);
         }
+    }
+
+    /** Returns a task that restores the connection's previous timeout. */
+    private static Runnable shortenIdleTimeout(HttpServletRequest request) {
+        if (!(request.getAttribute(Client.CONNECTION) instanceof Client.Connection connection)) {
+            return () -> {};
+        }
+        Duration previous = connection.idleTimeout(IDLE_TIMEOUT);
+        return () -> connection.idleTimeout(previous);
     }
 
     private static byte[] read(InputStream in, int maxBytes) throws IOException {
@@ -103,7 +107,9 @@ public final class RequestBody extends BulkInputStream {
         long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
         try {
             response.flushBuffer();
+            Runnable restoreTimeout = shortenIdleTimeout(request);
             drain(request.getInputStream(), deadline);
+            restoreTimeout.run();
         } catch (IOException e) {
             LOG.debug("Cannot discard the rest of a request body: {}", e.toString());
         } finally {

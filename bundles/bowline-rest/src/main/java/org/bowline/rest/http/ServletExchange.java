@@ -2,6 +2,7 @@ package org.bowline.rest.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -17,8 +18,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.identity.IpLiteral;
+import org.bowline.base.json.Json;
 import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
@@ -26,7 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The servlet-based implementation of {@link Exchange}, with extra methods for this module's own routes. */
 public record ServletExchange(
-        HttpServletRequest request, HttpServletResponse response, Client client, Map<String, String> pathParameters)
+        HttpServletRequest request,
+        HttpServletResponse response,
+        Client client,
+        Map<String, String> pathParameters,
+        Admission admission)
         implements Exchange {
     private static final String RECEIVED = "org.bowline.rest.received";
 
@@ -134,12 +142,11 @@ public record ServletExchange(
                 : RequestBody.read(request, ApiJson.MAX_BODY);
         try {
             byte[] json = body.length == 0 ? "{}".getBytes(StandardCharsets.US_ASCII) : body;
-            T value = ApiJson.MAPPER
-                    .readerFor(type)
-                    .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .readValue(json);
+            ObjectReader reader =
+                    ApiJson.MAPPER.readerFor(type).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+            Object value = Json.read(json, reader, budget());
             requireFields(value, "body");
-            return value;
+            return type.cast(Objects.requireNonNull(value));
         } catch (UnrecognizedPropertyException e) {
             throw unknown("field", e.getPropertyName(), Objects.requireNonNullElse(e.getKnownPropertyIds(), Set.of()));
         } catch (JsonProcessingException e) {
@@ -178,7 +185,12 @@ public record ServletExchange(
 
     @Override
     public InputStream input() throws IOException {
-        return new RequestBody(request);
+        return admission.input(request);
+    }
+
+    @Override
+    public MemoryBudget budget() {
+        return admission.budget();
     }
 
     @Override
@@ -196,7 +208,9 @@ public record ServletExchange(
         response.setStatus(HttpServletResponse.SC_OK);
         response.setContentType(mediaType);
         if (!request.getMethod().equals("HEAD")) {
-            body.writeTo(response.getOutputStream());
+            try (Subscription slot = admission.admitResponse()) {
+                body.writeTo(response.getOutputStream());
+            }
         }
     }
 

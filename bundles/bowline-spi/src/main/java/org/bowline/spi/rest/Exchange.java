@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
@@ -52,8 +53,18 @@ public interface Exchange {
      */
     <T> T body(Class<T> type) throws IOException;
 
-    /** Returns the request body as a stream, without a size limit. The caller does not need to close it. */
+    /**
+     * Returns the request body as a stream of any length. The caller does not need to close it. {@code readAllBytes}
+     * and {@code readNBytes} of more than 64 KiB charge the {@link #budget}; charge it yourself for anything else that
+     * you keep in memory. Unless the route is {@link Route#onAnyHost}, the first read is refused if this host cannot
+     * change the group's state.
+     *
+     * @throws IllegalStateException if the route does not declare a body with {@link Route#withBody(String)}
+     */
     InputStream input() throws IOException;
+
+    /** Returns the memory budget of this request. The server closes it when the handler returns. */
+    MemoryBudget budget();
 
     /** Sets a response header; call it before responding. */
     void setHeader(String name, String value);
@@ -64,6 +75,8 @@ public interface Exchange {
     /**
      * Responds with status 200 and streams the body. The writer is not called for {@code HEAD}. If the writer fails
      * partway through, the connection is dropped.
+     *
+     * @throws RefusedException {@code streams-too-many} if too many responses are being streamed
      */
     void stream(String mediaType, BodyWriter body) throws IOException;
 

@@ -16,6 +16,7 @@ import org.bowline.api.plan.Plan;
  * @param role the minimum role that a client needs
  * @param summary a description of the route, for OpenAPI
  * @param responses the responses other than refusals; if there are none, the route responds with 204
+ * @param anyHost whether a host that is not a leader accepts a non-JSON body
  */
 public record Route(
         String method,
@@ -25,7 +26,8 @@ public record Route(
         Handler handler,
         List<Parameter> parameters,
         Optional<Body> body,
-        List<Response> responses) {
+        List<Response> responses,
+        boolean anyHost) {
     private static final String JSON = "application/json";
 
     public Route {
@@ -79,7 +81,8 @@ public record Route(
 
     /** Starts building a route. */
     public static Draft of(String method, String path, Role role, Handler handler) {
-        return summary -> new Route(method, path, role, summary, handler, List.of(), Optional.empty(), List.of());
+        return summary ->
+                new Route(method, path, role, summary, handler, List.of(), Optional.empty(), List.of(), false);
     }
 
     /** Adds a query parameter. */
@@ -116,9 +119,22 @@ public record Route(
         return with(new Body(JSON, type, false));
     }
 
-    /** Adds a non-JSON request body, which the handler reads with {@link Exchange#input}. */
+    /**
+     * Adds a non-JSON request body, which the handler reads with {@link Exchange#input}. Only a leader accepts the
+     * body, unless you also call {@link #onAnyHost}.
+     */
     public Route withBody(String mediaType) {
         return with(new Body(mediaType, void.class, false));
+    }
+
+    /** Lets every host accept the non-JSON request body. Use it if the request does not change the group's state. */
+    public Route onAnyHost() {
+        return new Route(method, path, role, summary, handler, parameters, body, responses, true);
+    }
+
+    /** Returns whether the route has a non-JSON request body. */
+    public boolean streamsBody() {
+        return body.isPresent() && body.get().type() == void.class;
     }
 
     /** Adds a JSON response with status 200. */
@@ -147,15 +163,15 @@ public record Route(
     }
 
     private Route with(Parameter added) {
-        return new Route(method, path, role, summary, handler, append(parameters, added), body, responses);
+        return new Route(method, path, role, summary, handler, append(parameters, added), body, responses, anyHost);
     }
 
     private Route with(Body added) {
-        return new Route(method, path, role, summary, handler, parameters, Optional.of(added), responses);
+        return new Route(method, path, role, summary, handler, parameters, Optional.of(added), responses, anyHost);
     }
 
     private Route with(Response added) {
-        return new Route(method, path, role, summary, handler, parameters, body, append(responses, added));
+        return new Route(method, path, role, summary, handler, parameters, body, append(responses, added), anyHost);
     }
 
     private static <T> List<T> append(List<T> list, T added) {

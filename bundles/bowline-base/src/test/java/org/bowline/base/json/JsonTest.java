@@ -1,0 +1,51 @@
+package org.bowline.base.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class JsonTest {
+    @AutoClose
+    private final MemoryBudget budget = MemoryBudget.open("The document");
+
+    @Test
+    void refusesManyValuesButAcceptsTextOfTheSameSize() throws IOException {
+        String items = "{},".repeat(690_000) + "{}";
+
+        assertThat(tree("[\"" + items + "\"]").size()).isOne();
+        assertThatThrownBy(() -> tree("[" + items + "]"))
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(MemoryBudget.TOO_LARGE));
+    }
+
+    @Test
+    void doesNotRetainFieldNamesForLaterDocuments() throws IOException {
+        byte[] json = Json.bytes(Map.of("n".repeat(40_000), 1));
+
+        assertThat(Json.tree(json, budget).fieldNames().next())
+                .isNotSameAs(Json.tree(json, budget).fieldNames().next());
+        assertThat(Json.read(json, JsonNode.class).fieldNames().next())
+                .isNotSameAs(Json.read(json, JsonNode.class).fieldNames().next());
+    }
+
+    @Test
+    void malformedInputIsNotReportedAsAnExhaustedBudget() {
+        for (String text : List.of("", "{", "\0\0\0{")) {
+            assertThatThrownBy(() -> tree(text)).isInstanceOf(JsonProcessingException.class);
+        }
+    }
+
+    private JsonNode tree(String text) throws IOException {
+        return Json.tree(text.getBytes(StandardCharsets.UTF_8), budget);
+    }
+}
