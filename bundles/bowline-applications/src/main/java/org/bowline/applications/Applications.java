@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.bowline.api.Actor;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
@@ -163,10 +164,10 @@ public final class Applications {
     }
 
     /** @param release the application whose values the form starts from; empty for a new one */
-    public ValuesForm form(String source, Optional<ReleaseName> release) throws IOException {
-        ChartFiles files = packages.files(packages.find(source));
-        SchemaSecrets schema = SchemaSecrets.of(files.schema());
-        Values defaults = new Values(Values.parse(files.values()), schema.all());
+    public ValuesForm form(String source, Optional<ReleaseName> release, MemoryBudget budget) throws IOException {
+        ChartFiles files = packages.files(packages.find(source), budget);
+        SchemaSecrets schema = SchemaSecrets.of(files.schema(), budget);
+        Values defaults = new Values(Values.parse(files.values(), budget), schema.all());
         Values values = (release.isPresent() ? state(release.get()).values(releases, kubernetes) : Values.NONE)
                 .declaring(schema.all());
         Set<String> secrets = new TreeSet<>(schema.all());

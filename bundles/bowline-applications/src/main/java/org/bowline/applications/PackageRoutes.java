@@ -68,6 +68,6 @@ public final class PackageRoutes implements Routes {
         String id = exchange.query("application").orElse("");
         Optional<ReleaseName> release =
                 id.isEmpty() ? Optional.empty() : Optional.of(monitor.find(id).release());
-        exchange.respond(applications.form(exchange.pathParameter("id"), release));
+        exchange.respond(applications.form(exchange.pathParameter("id"), release, exchange.budget()));
     }
 }

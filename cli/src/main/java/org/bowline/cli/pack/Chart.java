@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.archive.BoundedGzipInputStream;
@@ -189,9 +190,10 @@ final class Chart {
         arguments.addAll(options.values);
         String rendered =
                 helm("render", "Fix the chart, or supply the values that it needs with --set or -f", arguments);
-        try {
-            Manifests.forEachObject(new StringReader(rendered), object -> images.addAll(Manifests.images(object)));
-        } catch (YamlException e) {
+        try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
+            Manifests.forEachObject(
+                    new StringReader(rendered), budget, object -> images.addAll(Manifests.images(object)));
+        } catch (YamlException | IOException e) {
             throw CliException.preconditionFailed("The rendered chart is invalid: " + e.getMessage(), "Fix the chart");
         }
         return images;
@@ -233,9 +235,9 @@ final class Chart {
 
     private static List<JsonNode> documents(String yaml, String source) throws CliException {
         List<JsonNode> documents = new ArrayList<>();
-        try {
-            Manifests.forEachDocument(new StringReader(yaml), documents::add);
-        } catch (YamlException e) {
+        try (MemoryBudget budget = MemoryBudget.open("The file")) {
+            Manifests.forEachDocument(new StringReader(yaml), budget, documents::add);
+        } catch (YamlException | IOException e) {
             throw CliException.preconditionFailed(source + ": " + e.getMessage(), "Fix the file");
         }
         return documents;

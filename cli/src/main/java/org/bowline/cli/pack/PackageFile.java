@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.Inventory;
 import org.bowline.base.application.LayerPatch;
@@ -188,12 +189,12 @@ public record PackageFile(Path path) {
 
     private PackageHeader read(Reading reading) throws IOException {
         List<InputStream> parts = new ArrayList<>();
-        try {
+        try (MemoryBudget budget = MemoryBudget.open(path.toString())) {
             for (Path part : parts()) {
                 parts.add(Files.newInputStream(part));
             }
             PackageReader reader = new PackageReader(
-                    new BufferedInputStream(new SequenceInputStream(Collections.enumeration(parts)), 64 << 10));
+                    new BufferedInputStream(new SequenceInputStream(Collections.enumeration(parts)), 64 << 10), budget);
             reading.from(reader);
             return reader.header();
         } catch (PackageException e) {

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.Inventory;
 import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.PackageHeader.Form;
@@ -27,12 +28,16 @@ import org.bowline.cli.CommandLine;
 import org.bowline.cli.ExitCode;
 import org.bowline.cli.release.Offline;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses a script in place of Helm, so the images come from {@code --image}. {@code PackIT} uses the real Helm. */
 class PackApplicationTest {
+    @AutoClose
+    private static final MemoryBudget BUDGET = MemoryBudget.open("The input");
+
     private final Map<String, String> environment = new HashMap<>();
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final PrintStream stream = new PrintStream(log, true, UTF_8);
@@ -253,7 +258,7 @@ class PackApplicationTest {
     }
 
     private static PackageReader reader(byte[] file) throws IOException {
-        return new PackageReader(new ByteArrayInputStream(file));
+        return new PackageReader(new ByteArrayInputStream(file), BUDGET);
     }
 
     private static Map<String, Form> forms(byte[] file) throws IOException {

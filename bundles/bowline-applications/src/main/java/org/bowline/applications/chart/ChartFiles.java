@@ -6,9 +6,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.archive.TarReader;
 
 /**
@@ -22,10 +23,13 @@ public record ChartFiles(byte[] archive, String values, String schema) {
     private static final int MAX_FILE = 2 << 20; // bytes
     private static final long MAX_UNPACKED = 100L << 20; // bytes; Helm's limit
 
-    /** @throws RefusedException {@code application-chart-invalid} */
-    static ChartFiles read(byte[] archive) throws IOException {
+    /** Bytes of heap per byte of text: the string, and two copies of it in a JSON response if all of it is escaped. */
+    private static final int TEXT_COST = 14;
+
+    /** @throws RefusedException {@code application-chart-invalid}, or if the budget is exhausted */
+    static ChartFiles read(byte[] archive, MemoryBudget budget) throws IOException {
         Map<String, String> files = new HashMap<>();
-        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(archive))) {
+        try (InputStream in = new BoundedGzipInputStream(new ByteArrayInputStream(archive))) {
             TarReader tar = new TarReader(in, problem -> new IOException("the archive " + problem));
             for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
                 TarReader.Entry entry = next.get();
@@ -35,9 +39,12 @@ public record ChartFiles(byte[] archive, String values, String schema) {
                     throw new IOException("it is too large when unpacked");
                 }
                 if (wanted) {
-                    files.put(name, new String(tar.content().readAllBytes(), StandardCharsets.UTF_8));
+                    budget.charge(TEXT_COST * entry.size());
+                    files.put(name, new String(budget.read(tar.content(), MAX_FILE), StandardCharsets.UTF_8));
                 }
             }
+        } catch (RefusedException e) {
+            throw e;
         } catch (IOException e) {
             throw new RefusedException(
                     ApplicationRefusals.CHART_INVALID, "The chart cannot be read: " + e.getMessage(), e);

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
@@ -28,7 +29,7 @@ import org.bowline.applications.model.PackageRow;
 import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.hash.Sha256;
-import org.bowline.base.json.StrictJson;
+import org.bowline.base.json.Json;
 import org.bowline.base.release.Envelope;
 import org.bowline.base.release.PublisherKey;
 import org.bowline.base.release.ReleaseFormatException;
@@ -94,9 +95,15 @@ public final class Packages {
                         "This host has no package " + DisplayName.sanitise(source, MAX_TEXT) + "; see app:packages"));
     }
 
-    /** @throws RefusedException {@code application-chart-invalid} or {@code CONTENT_NOT_HERE} */
-    public ChartFiles files(ChartPackage source) throws IOException {
-        return ChartFiles.read(read(source.item(), source.layer().value(), MAX_CHART));
+    /**
+     * Reads a chart.
+     *
+     * @param budget is charged for the result
+     * @throws RefusedException {@code application-chart-invalid}, {@code CONTENT_NOT_HERE}, or if the budget is
+     *     exhausted
+     */
+    public ChartFiles files(ChartPackage source, MemoryBudget budget) throws IOException {
+        return ChartFiles.read(read(source.item(), source.layer().value(), MAX_CHART, budget), budget);
     }
 
     /**
@@ -110,7 +117,9 @@ public final class Packages {
                 .findFirst()
                 .orElseThrow(() ->
                         new RefusedException(Refusal.CONTENT_NOT_HERE, "This host does not have the chart " + layer));
-        return read(source.item(), layer.value(), MAX_CHART);
+        try (MemoryBudget budget = MemoryBudget.open("The chart")) {
+            return read(source.item(), layer.value(), MAX_CHART, budget);
+        }
     }
 
     /** Checks the signatures against this host's trusted publishers, and returns the result for display. */
@@ -160,27 +169,33 @@ public final class Packages {
         List<ChartPackage> found = new ArrayList<>();
         Optional<Digest> application = Optional.empty();
         Optional<Envelope> envelope = Optional.empty();
-        try {
+        try (MemoryBudget budget = MemoryBudget.open(archive.name())) {
             for (Image artifact : archive.images()) {
                 if (!artifact.platforms().isEmpty() || artifact.names().stream().allMatch(Packages::isAttachment)) {
                     continue;
                 }
-                JsonNode manifest = json(archive, artifact.digest().value());
+                JsonNode manifest = json(archive, artifact.digest().value(), budget);
                 if (manifest.at("/config/mediaType").asText().equals(HELM_CONFIG)) {
                     charts.put(artifact.digest(), manifest);
                 } else if (manifest.path("artifactType").asText().equals(ApplicationManifest.TYPE)) {
                     application = Optional.of(artifact.digest());
                     envelope = Optional.of(Envelope.parse(
-                            read(archive, manifest.at("/layers/0/digest").asText(), MAX_JSON)));
+                            read(archive, manifest.at("/layers/0/digest").asText(), MAX_JSON, budget)));
                 }
             }
             for (Map.Entry<Digest, JsonNode> chart : charts.entrySet()) {
                 boolean described = envelope.isPresent()
                         && ApplicationManifest.of(envelope.get()).chart().equals(chart.getKey());
-                found.add(chart(described ? application.orElseThrow() : chart.getKey(), archive, chart, envelope));
+                found.add(chart(
+                        described ? application.orElseThrow() : chart.getKey(), archive, chart, envelope, budget));
             }
         } catch (JsonProcessingException | ReleaseFormatException | IllegalArgumentException e) {
             LOG.warn("Ignoring the malformed charts in {}: {}", archive.name(), e.toString());
+        } catch (RefusedException e) {
+            if (!e.refusal().equals(MemoryBudget.TOO_LARGE)) {
+                throw e;
+            }
+            LOG.warn("Ignoring the charts in {}: {}", archive.name(), e.detail());
         }
         return found;
     }
@@ -191,9 +206,13 @@ public final class Packages {
     }
 
     private ChartPackage chart(
-            Digest id, CatalogItem archive, Map.Entry<Digest, JsonNode> chart, Optional<Envelope> envelope)
+            Digest id,
+            CatalogItem archive,
+            Map.Entry<Digest, JsonNode> chart,
+            Optional<Envelope> envelope,
+            MemoryBudget budget)
             throws IOException {
-        JsonNode config = json(archive, chart.getValue().at("/config/digest").asText());
+        JsonNode config = json(archive, chart.getValue().at("/config/digest").asText(), budget);
         UnaryOperator<String> field = name -> config.path(name).asText("").isBlank()
                 ? ""
                 : DisplayName.sanitise(config.path(name).asText().strip().replace('\n', ' '), MAX_TEXT);
@@ -217,12 +236,12 @@ public final class Packages {
                 envelope.isPresent() ? Optional.of(ApplicationManifest.of(envelope.get())) : Optional.empty());
     }
 
-    private JsonNode json(CatalogItem archive, String digest) throws IOException {
-        return StrictJson.MAPPER.readTree(read(archive, digest, MAX_JSON));
+    private JsonNode json(CatalogItem archive, String digest, MemoryBudget budget) throws IOException {
+        return Json.tree(read(archive, digest, MAX_JSON, budget), budget);
     }
 
     /** Verifies the digest, because a joining host can contribute an archive that no leader has checked. */
-    private byte[] read(CatalogItem archive, String digest, int maxBytes) throws IOException {
+    private byte[] read(CatalogItem archive, String digest, int maxBytes, MemoryBudget budget) throws IOException {
         Images.Blob blob = images.blobs(archive).get(new Digest(digest));
         if (blob == null || blob.size() > maxBytes) {
             throw new RefusedException(
@@ -230,7 +249,7 @@ public final class Packages {
                     "%s in %s is missing or larger than %d KiB".formatted(digest, archive.name(), maxBytes >> 10));
         }
         try (InputStream in = images.open(archive, blob, 0)) {
-            byte[] bytes = in.readAllBytes();
+            byte[] bytes = budget.read(in, maxBytes);
             if (!Sha256.hex(bytes).equals(blob.digest().hex())) {
                 throw new RefusedException(
                         ApplicationRefusals.TAMPERED, archive.name() + " has a corrupt blob " + digest);

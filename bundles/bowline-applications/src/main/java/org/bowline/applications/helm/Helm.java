@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.Host;
 import org.bowline.applications.model.ReleaseName;
@@ -70,7 +71,7 @@ public final class Helm {
     /** Renders a chart against the cluster, without changing anything. */
     public Rendered render(Input input, boolean upgrade) throws IOException {
         rendering.acquireUninterruptibly();
-        try {
+        try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
             String arguments = "template --skip-tests" + (upgrade ? " --is-upgrade" : "");
             byte[] output;
             try {
@@ -83,7 +84,8 @@ public final class Helm {
             }
             return Rendered.parse(
                     new InputStreamReader(new ByteArrayInputStream(output), StandardCharsets.UTF_8),
-                    input.release().namespace());
+                    input.release().namespace(),
+                    budget);
         } catch (YamlException e) {
             throw new HelmException("The rendered chart cannot be read: " + e.getMessage());
         } finally {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.bowline.api.MemoryBudget;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.SchemaSecrets;
 import org.bowline.applications.values.Values;
@@ -142,7 +143,7 @@ public final class Releases {
         String schema = new String(
                 Base64.getDecoder().decode(release.at("/chart/schema").asText("")), StandardCharsets.UTF_8);
         JsonNode chart = release.at("/chart/metadata");
-        try {
+        try (MemoryBudget budget = MemoryBudget.open("The Helm release")) {
             return new Revision(
                     stored.number(),
                     chart.path("name").asText(),
@@ -150,11 +151,13 @@ public final class Releases {
                     chart.path("appVersion").asText(),
                     release.at("/info/description").asText(),
                     release.path("config") instanceof ObjectNode config
-                            ? new Values(config, SchemaSecrets.of(schema).all())
+                            ? new Values(
+                                    config, SchemaSecrets.of(schema, budget).all())
                             : Values.NONE,
                     Rendered.parse(
                             new StringReader(release.path("manifest").asText() + hooks),
-                            stored.release().namespace()));
+                            stored.release().namespace(),
+                            budget));
         } catch (YamlException e) {
             throw new IOException("The manifest of the Helm release cannot be read: " + e.getMessage(), e);
         }

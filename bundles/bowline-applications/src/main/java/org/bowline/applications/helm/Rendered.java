@@ -1,6 +1,7 @@
 package org.bowline.applications.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.bowline.api.MemoryBudget;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.yaml.YamlException;
@@ -59,10 +61,10 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
     }
 
     /** @throws YamlException if the text is malformed or too large */
-    public static Rendered parse(Reader yaml, String namespace) {
+    public static Rendered parse(Reader yaml, String namespace, MemoryBudget budget) throws IOException {
         List<Resource> resources = new ArrayList<>();
         Set<String> secrets = new HashSet<>();
-        Manifests.forEachObject(yaml, object -> {
+        Manifests.forEachObject(yaml, budget, object -> {
             if (resources.size() == MAX_RESOURCES) {
                 throw new YamlException(0, "more than " + MAX_RESOURCES + " objects");
             }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
@@ -99,6 +100,19 @@ public final class Planner {
     /** Plans an installation or an upgrade. */
     public Planned deploy(Action action, ReleaseState state, ChartPackage source, DeployRequest request, Actor actor)
             throws IOException {
+        try (MemoryBudget budget = MemoryBudget.open("The chart")) {
+            return deploy(action, state, source, request, actor, budget);
+        }
+    }
+
+    private Planned deploy(
+            Action action,
+            ReleaseState state,
+            ChartPackage source,
+            DeployRequest request,
+            Actor actor,
+            MemoryBudget budget)
+            throws IOException {
         PlanBuilder plan = begin(action, state);
         ReleaseName release = state.application().release();
         if (action == Action.UPGRADE && !plan.from().chart().equals(source.name())) {
@@ -114,8 +128,8 @@ public final class Planner {
             throw new RefusedException(
                     ApplicationRefusals.UNTRUSTED, source.item().name() + ": " + signature.text());
         }
-        ChartFiles files = packages.files(source);
-        Values values = values(state, SchemaSecrets.of(files.schema()), request);
+        ChartFiles files = packages.files(source, budget);
+        Values values = values(state, SchemaSecrets.of(files.schema(), budget), request, budget);
         boolean upgrade = state.deployed() > 0;
         Rendered tagged = render(new Helm.Input(release, files.archive(), values, Map.of()), upgrade);
         Map<String, Digest> digests = images.resolve(source, tagged.images());
@@ -142,10 +156,11 @@ public final class Planner {
                 OperationData.of(values, digests, rendered.claims()));
     }
 
-    private Values values(ReleaseState state, SchemaSecrets schema, DeployRequest request) throws IOException {
+    private Values values(ReleaseState state, SchemaSecrets schema, DeployRequest request, MemoryBudget budget)
+            throws IOException {
         Values merged = state.values(releases, kubernetes)
                 .declaring(schema.all())
-                .with(Values.parse(request.values().orElse("")), request.replaceValues());
+                .with(Values.parse(request.values().orElse(""), budget), request.replaceValues());
         return merged.generating(Stream.concat(
                         schema.generated().stream().filter(pointer -> !merged.has(pointer)),
                         request.generate().orElse(List.of()).stream())

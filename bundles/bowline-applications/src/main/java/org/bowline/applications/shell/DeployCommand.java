@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.karaf.shell.api.action.Option;
+import org.bowline.api.MemoryBudget;
 import org.bowline.applications.Applications;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.model.DeployRequest;
@@ -60,34 +61,41 @@ public abstract class DeployCommand extends OperationCommand {
         for (String path : orNone(prompted)) { // before the file, which the client may send in place of the terminal
             single.put(pointer(path), TextNode.valueOf(out.promptSecret(path + ": ")));
         }
-        for (String assignment : orNone(assignments)) {
-            String[] parts = assignment.split("=", 2);
-            if (parts.length < 2) {
-                throw new UsageException("--set needs PATH=VALUE.");
+        try (MemoryBudget budget = MemoryBudget.open("The chart with its values")) {
+            for (String assignment : orNone(assignments)) {
+                String[] parts = assignment.split("=", 2);
+                if (parts.length < 2) {
+                    throw new UsageException("--set needs PATH=VALUE.");
+                }
+                String pointer = pointer(parts[0]);
+                List<String> secrets = service(Applications.class)
+                        .form(source, Optional.empty(), budget)
+                        .secrets();
+                if (secrets.contains(pointer) && !parts[1].equals("null")) {
+                    throw new UsageException(
+                            parts[0]
+                                    + " is secret, and other users can see command lines. Use --secret, --generate or --values.");
+                }
+                boolean typed = parts[1].matches("true|false|null|-?(0|[1-9]\\d{0,17})|\\[.*]|\\{.*}|\".*\"");
+                single.put(
+                        pointer,
+                        typed ? Values.parse("value: " + parts[1], budget).get("value") : TextNode.valueOf(parts[1]));
             }
-            String pointer = pointer(parts[0]);
-            List<String> secrets =
-                    service(Applications.class).form(source, Optional.empty()).secrets();
-            if (secrets.contains(pointer) && !parts[1].equals("null")) {
-                throw new UsageException(parts[0]
-                        + " is secret, and other users can see command lines. Use --secret, --generate or --values.");
+            ObjectNode values = Values.parse(readFile(), budget);
+            for (Map.Entry<String, JsonNode> value : single.entrySet()) {
+                Values.put(values, value.getKey(), value.getValue());
             }
-            boolean typed = parts[1].matches("true|false|null|-?(0|[1-9]\\d{0,17})|\\[.*]|\\{.*}|\".*\"");
-            single.put(pointer, typed ? Values.parse("value: " + parts[1]).get("value") : TextNode.valueOf(parts[1]));
+            return new DeployRequest(
+                    source,
+                    name,
+                    namespace,
+                    Optional.of(values.toString()),
+                    replace,
+                    Optional.of(orNone(generated).stream()
+                            .map(DeployCommand::pointer)
+                            .toList()),
+                    Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE)));
         }
-        ObjectNode values = Values.parse(readFile());
-        for (Map.Entry<String, JsonNode> value : single.entrySet()) {
-            Values.put(values, value.getKey(), value.getValue());
-        }
-        return new DeployRequest(
-                source,
-                name,
-                namespace,
-                Optional.of(values.toString()),
-                replace,
-                Optional.of(
-                        orNone(generated).stream().map(DeployCommand::pointer).toList()),
-                Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE)));
     }
 
     private String readFile() throws IOException, UsageException {

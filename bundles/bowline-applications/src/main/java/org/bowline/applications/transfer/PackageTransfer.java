@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -25,6 +27,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Images;
 import org.bowline.api.content.Uploads;
+import org.bowline.api.group.Group;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.Inventory;
 import org.bowline.base.application.PackageException;
@@ -68,13 +71,15 @@ public final class PackageTransfer {
 
     private final Images images;
     private final Uploads uploads;
+    private final Group group;
 
     private record Stored(CatalogItem archive, Images.Blob blob) {}
 
     @Activate
-    public PackageTransfer(@Reference Images images, @Reference Uploads uploads) {
+    public PackageTransfer(@Reference Images images, @Reference Uploads uploads, @Reference Group group) {
         this.images = images;
         this.uploads = uploads;
+        this.group = group;
     }
 
     /**
@@ -82,12 +87,13 @@ public final class PackageTransfer {
      * the stored package is identical to one that was packed without {@code --have}. Signatures are not checked.
      *
      * @param bytes a package, or the concatenation of its parts; the caller closes the stream
-     * @throws RefusedException one of the types of this class, or for the same reasons as {@link Uploads#upload};
-     *     nothing partial is left behind
+     * @throws RefusedException one of the types of this class or of {@link MemoryBudget}, or for the same reasons as
+     *     {@link Uploads#upload}; nothing partial is left behind
      */
     public CatalogItem add(InputStream bytes, Actor actor) throws IOException {
-        try {
-            PackageReader reader = new PackageReader(new BufferedInputStream(bytes));
+        RefusedException.throwIf(group.view().cannotChange(Instant.now())); // before any data is read
+        try (MemoryBudget budget = MemoryBudget.open("The package")) {
+            PackageReader reader = new PackageReader(new BufferedInputStream(bytes), budget);
             Map<Digest, Stored> base = findBase(reader.header().contents().bases());
             String name =
                     reader.application().name() + "-" + reader.application().version() + ".tar";

@@ -1,13 +1,16 @@
 package org.bowline.applications.values;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.bowline.api.MemoryBudget;
 import org.bowline.base.json.Json;
 
 /**
@@ -20,12 +23,25 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
     private static final int MAX_VISITS = 50_000; // references can be recursive, or multiply exponentially
     private static final int MAX_DEPTH = 12;
     private static final int MAX_POINTER = 200; // characters
+    private static final int MAX_REFERENCE = 2000; // characters; Jackson allocates an object for each segment
+    private static final int VISIT_COST = 128; // bytes of heap
+    private static final int CHARACTER_COST = 8; // bytes of heap for a character of a pointer, also in a response
 
     private record Visit(String pointer, JsonNode schema, int depth) {}
 
-    /** @param text the schema; if it is empty or malformed, no secrets are declared */
-    public static SchemaSecrets of(String text) {
-        JsonNode root = Json.parse(text, JsonNode.class).orElse(MissingNode.getInstance());
+    /**
+     * Finds the secrets in a schema.
+     *
+     * @param text the schema; if it is empty or malformed, no secrets are declared
+     * @throws IOException if the budget is exhausted
+     */
+    public static SchemaSecrets of(String text, MemoryBudget budget) throws IOException {
+        JsonNode root;
+        try {
+            root = Json.tree(text.getBytes(StandardCharsets.UTF_8), budget);
+        } catch (JsonProcessingException e) {
+            return new SchemaSecrets(Set.of(), Set.of()); // Helm reports a malformed schema
+        }
         Set<String> all = new TreeSet<>();
         Set<String> generated = new TreeSet<>();
         Deque<Visit> queue = new ArrayDeque<>(List.of(new Visit("", root, 0)));
@@ -46,6 +62,10 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
                     && visit.depth() < MAX_DEPTH
                     && visit.pointer().length() < MAX_POINTER) {
                 List<Visit> children = children(root, visit);
+                for (Visit child : children) {
+                    budget.charge(
+                            VISIT_COST + (long) CHARACTER_COST * child.pointer().length());
+                }
                 visits += children.size();
                 queue.addAll(children);
             }
@@ -64,7 +84,7 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
             schema.path(combination).forEach(part -> children.add(new Visit(visit.pointer(), part, depth)));
         }
         String reference = schema.path("$ref").asText();
-        if (reference.startsWith("#/")) {
+        if (reference.startsWith("#/") && reference.length() <= MAX_REFERENCE) {
             children.add(new Visit(visit.pointer(), root.at(reference.substring(1)), depth));
         }
         return children;

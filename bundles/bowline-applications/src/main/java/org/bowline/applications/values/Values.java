@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
 import java.io.StringReader;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.model.ApplicationPlan.Difference;
@@ -47,6 +49,8 @@ public final class Values {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
     private static final int GENERATED_LENGTH = 32; // about 190 bits
     private static final int MAX_SHOWN = 200; // characters of a value in a plan
+    private static final int NODE_COST = 600; // bytes of heap for a value in the copies of the tree that a task makes
+    private static final int CHARACTER_COST = 8; // bytes of heap for a character of a value or of its JSON pointer
 
     private final ObjectNode tree;
     private final Set<String> declared;
@@ -60,19 +64,39 @@ public final class Values {
     /**
      * Parses YAML or JSON.
      *
-     * @throws RefusedException {@code application-values-invalid}
+     * @param budget is charged for the result, and for the copies that this class makes of it
+     * @throws RefusedException {@code application-values-invalid}, or if the budget is exhausted
      */
-    public static ObjectNode parse(String yaml) throws RefusedException {
-        List<JsonNode> documents = new ArrayList<>();
+    public static ObjectNode parse(String yaml, MemoryBudget budget) throws RefusedException {
+        List<ObjectNode> documents = new ArrayList<>();
         try {
-            Manifests.forEachDocument(new StringReader(yaml), documents::add);
-        } catch (YamlException e) {
+            Manifests.forEachDocument(new StringReader(yaml), budget, document -> {
+                if (!documents.isEmpty() || !(document instanceof ObjectNode mapping)) {
+                    throw invalid("The values must be a single YAML mapping");
+                }
+                charge(mapping, 0, budget);
+                documents.add(mapping);
+            });
+        } catch (RefusedException e) {
+            throw e;
+        } catch (YamlException | IOException e) {
             throw invalid("The values cannot be parsed: " + e.getMessage());
         }
-        if (documents.size() > 1 || !documents.stream().allMatch(JsonNode::isObject)) {
-            throw invalid("The values must be a single YAML mapping");
+        return documents.isEmpty() ? Json.MAPPER.createObjectNode() : documents.get(0);
+    }
+
+    /** Includes the JSON pointers, because a long key is repeated in the pointer of every value below it. */
+    private static void charge(JsonNode node, long pointerLength, MemoryBudget budget) throws RefusedException {
+        budget.charge(
+                NODE_COST + CHARACTER_COST * (pointerLength + node.asText().length()));
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            charge(field.getValue(), pointerLength + 1 + field.getKey().length(), budget);
         }
-        return documents.isEmpty() ? Json.MAPPER.createObjectNode() : (ObjectNode) documents.get(0);
+        if (node.isArray()) {
+            for (JsonNode item : node) {
+                charge(item, pointerLength + "/0".length(), budget);
+            }
+        }
     }
 
     /** Returns whether a key suggests that its value is a credential. */

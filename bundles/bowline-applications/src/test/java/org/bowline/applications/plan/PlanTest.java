@@ -2,9 +2,12 @@ package org.bowline.applications.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Reason;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
@@ -14,9 +17,13 @@ import org.bowline.applications.model.ApplicationPlan.Difference;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Values;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class PlanTest {
+    @AutoClose
+    private static final MemoryBudget BUDGET = MemoryBudget.open("The input");
+
     private static final long MB = 1_000_000;
     private static final String WORKLOADS = """
             {kind: StatefulSet, metadata: {name: db}, spec: {template: {spec: {containers: [{image: "db:1"}]}}}}
@@ -30,7 +37,11 @@ class PlanTest {
             new Revision(1, "shop", "1.0.0", "", "", Values.NONE, rendered(2, "web:1")));
 
     private static Rendered rendered(int replicas, String image) {
-        return Rendered.parse(new StringReader(WORKLOADS.formatted(replicas, image)), "shop");
+        try {
+            return Rendered.parse(new StringReader(WORKLOADS.formatted(replicas, image)), "shop", BUDGET);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private ApplicationPlan plan(Rendered to) {

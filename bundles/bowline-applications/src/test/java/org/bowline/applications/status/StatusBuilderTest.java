@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.identity.HostId;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
@@ -19,9 +21,13 @@ import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.TestIdentity;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class StatusBuilderTest {
+    @AutoClose
+    private static final MemoryBudget BUDGET = MemoryBudget.open("The input");
+
     private static final String READY = "{phase: Running, conditions: [{type: Ready, status: 'True'}]}";
     private static final String STARTING = "{phase: Running}";
     private static final String CRASHING =
@@ -33,10 +39,15 @@ class StatusBuilderTest {
             "",
             "",
             Values.NONE,
-            Rendered.parse(
-                    new StringReader(
-                            "{kind: Deployment, metadata: {name: web}}\n---\n{kind: StatefulSet, metadata: {name: db}}"),
-                    "shop"));
+            rendered("{kind: Deployment, metadata: {name: web}}\n---\n{kind: StatefulSet, metadata: {name: db}}"));
+
+    private static Rendered rendered(String yaml) {
+        try {
+            return Rendered.parse(new StringReader(yaml), "shop", BUDGET);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     private final HostId lostHost = new TestIdentity().id();
     private final List<Node> nodes = List.of(
@@ -54,12 +65,13 @@ class StatusBuilderTest {
                           ownerReferences: [{kind: %1$s, name: %2$s}]
                         spec: {nodeName: '%3$s', volumes: [{persistentVolumeClaim: {claimName: data-%2$s-0}}]}
                         status: %4$s
-                        """.formatted(kind, owner, node, status)), nodes));
+                        """.formatted(kind, owner, node, status), BUDGET), nodes));
     }
 
     private StatusBuilder builder() throws IOException {
         JsonNode workload = Values.parse(
-                "{spec: {replicas: 1, updateStrategy: {type: RollingUpdate}}, status: {currentRevision: old, updateRevision: new}}");
+                "{spec: {replicas: 1, updateStrategy: {type: RollingUpdate}}, status: {currentRevision: old, updateRevision: new}}",
+                BUDGET);
         ClusterSnapshot cluster = new ClusterSnapshot(
                 nodes,
                 List.of(new Volume("pvc-1", "shop/data-db-0", lostHost, "b", 1)),

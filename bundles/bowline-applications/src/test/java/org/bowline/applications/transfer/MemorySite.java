@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
@@ -40,15 +41,18 @@ final class MemorySite implements Images {
     private final Map<String, Map<Digest, byte[]>> blobs = new HashMap<>();
 
     Uploads uploads() {
-        return TestServices.proxy(
-                Uploads.class,
-                (proxy, method, arguments) -> upload((Uploads.FileMetadata) arguments[0], (InputStream) arguments[2]));
+        return TestServices.proxy(Uploads.class, (proxy, method, arguments) -> {
+            try (MemoryBudget budget = MemoryBudget.open("The package")) {
+                return upload((Uploads.FileMetadata) arguments[0], (InputStream) arguments[2], budget);
+            }
+        });
     }
 
-    private Uploads.UploadResult upload(Uploads.FileMetadata file, InputStream in) throws IOException {
+    private Uploads.UploadResult upload(Uploads.FileMetadata file, InputStream in, MemoryBudget budget)
+            throws IOException {
         byte[] bytes = in.readAllBytes();
         files.put(file.name(), bytes);
-        PackageReader reader = new PackageReader(new ByteArrayInputStream(bytes));
+        PackageReader reader = new PackageReader(new ByteArrayInputStream(bytes), budget);
         Map<Digest, byte[]> contents = new HashMap<>();
         for (PackageHeader.Blob blob : reader.header().contents().blobs()) {
             reader.next(blob);

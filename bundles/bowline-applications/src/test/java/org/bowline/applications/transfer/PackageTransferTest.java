@@ -3,6 +3,7 @@ package org.bowline.applications.transfer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.BufferedReader;
@@ -26,6 +27,8 @@ import org.bowline.api.Actor;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
+import org.bowline.api.group.Member;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.Inventory;
 import org.bowline.base.application.LayerPatch;
@@ -33,6 +36,9 @@ import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.PackageHeader.Blob;
 import org.bowline.base.application.PackageHeader.Form;
 import org.bowline.base.archive.TarHeader;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +58,15 @@ class PackageTransferTest {
             .end();
 
     private final MemorySite site = new MemorySite();
-    private final PackageTransfer transfer = new PackageTransfer(site, site.uploads());
+    private final MemoryGroup group = new MemoryGroup(
+            new MemoryGroup.World(),
+            new Member(
+                    new TestIdentity().id(),
+                    "key",
+                    TestHost.linkable("a", Path.of("a"), new Endpoint("tls", "192.0.2.1", 5082))
+                            .facts(),
+                    1));
+    private final PackageTransfer transfer = new PackageTransfer(site, site.uploads(), group);
 
     @TempDir
     Path directory;
@@ -90,6 +104,19 @@ class PackageTransferTest {
         assertThat(refused(Arrays.copyOf(update, update.length - 4096), PackageTransfer.BASE_MISSING))
                 .contains("app 1.0.0");
         assertThat(inventory().baseOf(digest(OLD))).isEmpty();
+    }
+
+    @Test
+    void refusesAPaddedHeaderWithoutReadingAllOfIt() {
+        byte[] padding = new byte[4_000_000];
+        var file = new ByteArrayInputStream(new TestTar()
+                .file("oci-layout", new byte[1])
+                .file("index.json", padding)
+                .file("envelope", padding)
+                .end());
+
+        assertThatThrownBy(() -> transfer.add(file, Actor.SYSTEM)).isInstanceOf(RefusedException.class);
+        assertThat(file.available()).isGreaterThan(3_000_000);
     }
 
     @Test

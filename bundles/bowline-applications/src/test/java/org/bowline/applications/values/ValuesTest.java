@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.model.ApplicationPlan.Difference;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ValuesTest {
-    private static Values values(String yaml, String... declared) throws RefusedException {
-        return new Values(Values.parse(yaml), Set.of(declared));
+    @AutoClose
+    private static final MemoryBudget BUDGET = MemoryBudget.open("The input");
+
+    private static Values values(String yaml, String... declared) throws IOException {
+        return new Values(Values.parse(yaml, BUDGET), Set.of(declared));
     }
 
     @Test
@@ -34,26 +39,27 @@ class ValuesTest {
 
     @Test
     void mergingKeepsWhatIsNotMentioned() throws IOException {
-        Values next =
-                values("{a: {b: 1, c: 2}, password: old}").with(Values.parse("{a: {c: null, d: 3}, e: null}"), false);
+        Values next = values("{a: {b: 1, c: 2}, password: old}")
+                .with(Values.parse("{a: {c: null, d: 3}, e: null}", BUDGET), false);
 
-        assertThat(next.unmasked()).isEqualTo(Values.parse("{a: {b: 1, d: 3}, password: old, e: null}"));
+        assertThat(next.unmasked()).isEqualTo(Values.parse("{a: {b: 1, d: 3}, password: old, e: null}", BUDGET));
     }
 
     @Test
     void replacingKeepsMaskedAndUnmentionedSecrets() throws IOException {
         Values current = values("{a: 1, db: {password: one}, token: two}");
 
-        Values next = current.with(Values.parse("token: '********'"), true);
+        Values next = current.with(Values.parse("token: '********'", BUDGET), true);
 
-        assertThat(next.unmasked()).isEqualTo(Values.parse("{db: {password: one}, token: two}"));
-        assertThat(current.with(Values.parse(current.maskedYaml()), true).unmasked())
+        assertThat(next.unmasked()).isEqualTo(Values.parse("{db: {password: one}, token: two}", BUDGET));
+        assertThat(current.with(Values.parse(current.maskedYaml(), BUDGET), true)
+                        .unmasked())
                 .isEqualTo(current.unmasked());
     }
 
     @Test
     void theMaskIsNeverStoredAsAValue() {
-        assertThatThrownBy(() -> Values.NONE.with(Values.parse("password: '********'"), false))
+        assertThatThrownBy(() -> Values.NONE.with(Values.parse("password: '********'", BUDGET), false))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
                         e -> assertThat(e.refusal()).isEqualTo(ApplicationRefusals.VALUES_INVALID));
@@ -78,11 +84,11 @@ class ValuesTest {
     }
 
     @Test
-    void aRecursiveSchemaIsFollowedToALimit() {
+    void aRecursiveSchemaIsFollowedToALimit() throws IOException {
         SchemaSecrets secrets = SchemaSecrets.of("""
                 {"properties": {"db": {"$ref": "#/$defs/db"}},
                  "$defs": {"db": {"properties": {"pin": {"x-generate": true}, "a": {"$ref": "#/$defs/db"}, "b": {"$ref": "#/$defs/db"}}}}}
-                """);
+                """, BUDGET);
 
         assertThat(secrets.generated()).contains("/db/pin", "/db/a/b/pin");
     }

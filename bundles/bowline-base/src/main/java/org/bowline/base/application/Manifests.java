@@ -4,18 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.io.Reader;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Consumer;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Image;
+import org.bowline.base.yaml.YamlDocuments;
 import org.bowline.base.yaml.YamlException;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -25,53 +22,37 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /** Reads Kubernetes objects and Helm values from untrusted YAML. Thread-safe. */
 public final class Manifests {
-    private static final int MAX_DOCUMENT = 4 << 20; // characters; etcd stores objects of up to 1.5 MiB
-    private static final int MAX_NODES = 300_000; // per document, with aliases expanded; about 30 MiB of heap
-    private static final int MAX_DEPTH = 200;
-    private static final int MAX_CHARACTERS = 24 << 20; // all values and their paths, with aliases expanded
+
     private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers");
     private static final Set<String> TRUE = Set.of("true", "yes", "on");
-
-    private int nodes;
-    private long characters;
 
     private Manifests() {}
 
     /**
      * Parses a stream of documents one at a time, and skips the empty ones. Timestamps remain strings.
      *
-     * @throws YamlException if the text is malformed or a document is too large; the message does not quote the text
+     * @see YamlDocuments#forEach
      */
-    public static void forEachDocument(Reader yaml, Consumer<JsonNode> consumer) {
-        LoaderOptions options = new LoaderOptions();
-        options.setCodePointLimit(MAX_DOCUMENT);
-        options.setNestingDepthLimit(MAX_DEPTH);
-        options.setMaxAliasesForCollections(MAX_NODES);
-        options.setMergeOnCompose(true);
-        try {
-            for (Node document : new Yaml(new SafeConstructor(options)).composeAll(yaml)) {
-                JsonNode json = new Manifests().toJson(document, 0, 0);
-                if (!json.isNull()) {
-                    consumer.accept(json);
-                }
+    public static void forEachDocument(Reader yaml, MemoryBudget budget, YamlDocuments.Handler<JsonNode> handler)
+            throws IOException {
+        YamlDocuments.forEach(yaml, budget, document -> {
+            JsonNode json = toJson(document, 0);
+            if (!json.isNull()) {
+                handler.accept(json);
             }
-        } catch (MarkedYAMLException e) { // omit the cause: it quotes the text, which may contain secrets
-            int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
-            throw new YamlException(
-                    line,
-                    "invalid YAML: " + e.getProblem().replaceFirst("(undefined alias|tag handle|character).*", "$1"));
-        } catch (YAMLException e) {
-            throw new YamlException(0, "invalid YAML: " + e.getMessage());
-        }
+        });
     }
 
     /** Like {@link #forEachDocument}, but passes on only Kubernetes objects, and the items of each List. */
-    public static void forEachObject(Reader yaml, Consumer<JsonNode> consumer) {
-        forEachDocument(yaml, document -> {
+    public static void forEachObject(Reader yaml, MemoryBudget budget, YamlDocuments.Handler<JsonNode> handler)
+            throws IOException {
+        forEachDocument(yaml, budget, document -> {
             if (document.path("kind").asText().endsWith("List") && document.has("items")) {
-                document.path("items").forEach(consumer);
+                for (JsonNode item : document.path("items")) {
+                    handler.accept(item);
+                }
             } else if (document.has("kind")) {
-                consumer.accept(document);
+                handler.accept(document);
             }
         });
     }
@@ -102,11 +83,9 @@ public final class Manifests {
                 + (parts.length == 2 ? "@" + parts[1] : ":" + Image.tag(full).orElse("latest"));
     }
 
-    private JsonNode toJson(Node node, int depth, int pathLength) {
-        characters += pathLength
-                + (node instanceof ScalarNode scalar ? scalar.getValue().length() : 0);
-        if (++nodes > MAX_NODES || characters > MAX_CHARACTERS || depth > MAX_DEPTH) {
-            throw new YamlException(node.getStartMark().getLine(), "the document is too large or too deeply nested");
+    private static JsonNode toJson(Node node, int depth) {
+        if (depth > YamlDocuments.MAX_DEPTH) {
+            throw new YamlException(node.getStartMark().getLine(), "the document is too deeply nested");
         }
         if (node instanceof MappingNode mapping) {
             ObjectNode object = JsonNodeFactory.instance.objectNode();
@@ -114,18 +93,13 @@ public final class Manifests {
                 if (!(field.getKeyNode() instanceof ScalarNode key)) {
                     throw new YamlException(field.getKeyNode().getStartMark().getLine(), "a key is not a scalar");
                 }
-                object.set(
-                        key.getValue(),
-                        toJson(
-                                field.getValueNode(),
-                                depth + 1,
-                                pathLength + key.getValue().length()));
+                object.set(key.getValue(), toJson(field.getValueNode(), depth + 1));
             }
             return object;
         }
         if (node instanceof SequenceNode sequence) {
             ArrayNode array = JsonNodeFactory.instance.arrayNode();
-            sequence.getValue().forEach(item -> array.add(toJson(item, depth + 1, pathLength)));
+            sequence.getValue().forEach(item -> array.add(toJson(item, depth + 1)));
             return array;
         }
         return scalar(node.getTag(), ((ScalarNode) node).getValue());

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.PackageHeader.Blob;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.hash.Sha256;
@@ -23,6 +24,9 @@ import org.bowline.base.release.Envelope;
  * is not omitted, in order, and then {@link #finish}. Invalid input causes a {@link PackageException}. Not thread-safe.
  */
 public final class PackageReader {
+    private static final int MAX_HEADER = StrictJson.MAX_SIZE; // bytes in all members of the header
+    private static final int PARSED_COST = 8; // bytes of heap to parse, verify and rewrite one byte of the header
+
     private final TarReader tar;
     private final PackageHeader header;
     private final ApplicationManifest application;
@@ -32,24 +36,28 @@ public final class PackageReader {
      * Reads the header.
      *
      * @param in the package, positioned at its first byte; the caller closes it
+     * @param budget is charged for the header; keep it open while the reader is in use
      */
-    public PackageReader(InputStream in) throws IOException {
+    public PackageReader(InputStream in, MemoryBudget budget) throws IOException {
         tar = new TarReader(in, this::refusal).withoutMemberLimit();
         if (!tar.next().map(TarReader.Member::path).orElse("").equals(PackageHeader.LAYOUT)) {
             throw notAPackage();
         }
         recognised = true;
         List<String> paths = new ArrayList<>(List.of(PackageHeader.LAYOUT));
-        List<byte[]> members = new ArrayList<>(List.of(tar.content().readNBytes(StrictJson.MAX_SIZE)));
+        List<byte[]> members = new ArrayList<>(List.of(budget.read(tar.content(), MAX_HEADER)));
+        long size = members.get(0).length;
         while (paths.size() < PackageHeader.MEMBERS) {
             TarReader.Member member = member();
-            if (member.size() > StrictJson.MAX_SIZE
+            if (member.size() > MAX_HEADER - size
                     || paths.size() == 3 && !member.path().equals(PackageHeader.CONTENTS)) {
                 throw notAPackage();
             }
             paths.add(member.path());
-            members.add(tar.content().readAllBytes());
+            members.add(budget.read(tar.content(), (int) member.size()));
+            size += member.size();
         }
+        budget.charge(PARSED_COST * size);
         Map<String, byte[]> expected;
         try { // only parses, so an IOException means invalid data
             var contents = StrictJson.MAPPER.readValue(members.get(3), PackageHeader.Contents.class);

@@ -4,15 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
 import org.bowline.base.yaml.YamlException;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ManifestsTest {
+    @AutoClose
+    private final MemoryBudget budget = MemoryBudget.open("The chart");
+
     @Test
-    void findsImagesInListsAndCustomResourcesButNotInSchemas() {
+    void findsImagesInListsAndCustomResourcesButNotInSchemas() throws IOException {
         List<String> images = new ArrayList<>();
 
         Manifests.forEachObject(new StringReader("""
@@ -29,7 +39,7 @@ class ManifestsTest {
                 ---
                 kind: CustomResourceDefinition
                 spec: {default: {containers: [{image: example}]}}
-                """), object -> images.addAll(Manifests.images(object)));
+                """), budget, object -> images.addAll(Manifests.images(object)));
 
         assertThat(images).containsExactly("init", "job:1", "sidecar");
     }
@@ -44,7 +54,7 @@ class ManifestsTest {
     }
 
     @Test
-    void convertsScalarsAndMergesAsKubernetesDoes() {
+    void convertsScalarsAndMergesAsKubernetesDoes() throws IOException {
         assertThat(parse("a: &a {mode: 0644, day: 2026-01-02}\nb: {<<: *a, up: yes, text: '1', none: ~}")
                         .get(0)
                         .path("b")
@@ -60,7 +70,7 @@ class ManifestsTest {
             yaml.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
         }
 
-        assertThatThrownBy(() -> parse(yaml.toString())).isInstanceOf(YamlException.class);
+        assertTooLarge(yaml.toString());
         assertThatThrownBy(() -> parse("&a [*a]")).isInstanceOf(YamlException.class);
     }
 
@@ -72,9 +82,39 @@ class ManifestsTest {
                 .hasNoCause();
     }
 
-    private static List<JsonNode> parse(String yaml) {
+    @Test
+    void refusesManyEmptyMappingsBeforeTheEndOfTheText() throws IOException {
+        Reader yaml = new StringReader("a: [" + "{},".repeat(690_000) + "]");
+
+        assertThatThrownBy(() -> Manifests.forEachDocument(yaml, budget, document -> {}))
+                .isInstanceOf(RefusedException.class);
+        assertThat(yaml.skip(Integer.MAX_VALUE)).isGreaterThan(1_000_000);
+    }
+
+    @Test
+    void chargesForWhatMergeKeysAliasesAndTagsRepeat() {
+        String keys = IntStream.range(0, 5000).mapToObj(i -> "k" + i + ": 1").collect(Collectors.joining(", "));
+        String text = "x".repeat(100_000);
+
+        assertTooLarge("a: &a {" + keys + "}\nb: [" + "{<<: *a}, ".repeat(5000) + "]");
+        assertTooLarge("a: &a " + text + "\nb: [" + "*a, ".repeat(5000) + "]");
+        assertTooLarge("%TAG !t! !" + text + "\n---\n[" + "!t!a 1, ".repeat(5000) + "]");
+    }
+
+    @Test
+    void releasesEachDocumentBeforeTheNext() throws IOException {
+        assertThat(parse(("---\n[" + "1,".repeat(10_000) + "]\n").repeat(20))).hasSize(20);
+    }
+
+    private void assertTooLarge(String yaml) {
+        assertThatThrownBy(() -> parse(yaml))
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(MemoryBudget.TOO_LARGE));
+    }
+
+    private List<JsonNode> parse(String yaml) throws IOException {
         List<JsonNode> documents = new ArrayList<>();
-        Manifests.forEachDocument(new StringReader(yaml), documents::add);
+        Manifests.forEachDocument(new StringReader(yaml), budget, documents::add);
         return documents;
     }
 }
