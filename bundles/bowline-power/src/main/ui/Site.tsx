@@ -1,27 +1,19 @@
 import {
   Button,
-  call,
   Chip,
-  Confirm,
   Dialog,
-  Field,
-  Loading,
   Notice,
-  post,
-  ProblemNotice,
+  PlanConfirm,
   sentence,
   Table,
   useAgent,
-  useDryRun,
   useRole,
   useState,
-  whyNot,
   type Tone,
 } from 'bowline';
-import type { SiteShutdownPlan as Plan, SiteShutdownTarget as Target } from 'rest';
+import type { SiteShutdownResult as Result, SiteShutdownTarget as Target } from 'rest';
 
 const PATH = '/site/poweroff';
-const CONFIRMATION = 'all hosts';
 
 const OUTCOMES: Record<Target['outcome'], [Tone, string]> = {
   'powers-off': ['calm', 'Powers off'],
@@ -34,7 +26,7 @@ export function SiteButton() {
   const reason = useRole('admin');
   const { groupRole } = useAgent();
   const [open, setOpen] = useState(false);
-  const [result, setResult] = useState<Plan | null>(null);
+  const [result, setResult] = useState<Result | null>(null);
   if (groupRole === 'standalone') return null;
   return (
     <>
@@ -48,45 +40,37 @@ export function SiteButton() {
       {open && <SiteDialog onDone={setResult} onClose={() => setOpen(false)} />}
       {result && (
         <Dialog wide title="The site is shutting down" onClose={() => setResult(null)}>
-          <Hosts plan={result} />
+          <Hosts result={result} />
         </Dialog>
       )}
     </>
   );
 }
 
-function SiteDialog({ onDone, onClose }: { onDone: (result: Plan) => void; onClose: () => void }) {
-  const [typed, setTyped] = useState('');
-  const planned = useDryRun(PATH, (more) => call<Plan>('POST', `${PATH}?dryRun=true`, undefined, more));
-  const plan = planned && 'hosts' in planned ? planned : null;
-  const confirm = typed.trim();
+function SiteDialog({ onDone, onClose }: { onDone: (result: Result) => void; onClose: () => void }) {
   return (
-    <Confirm
+    <PlanConfirm
       title="Shut down all hosts?"
+      method="POST"
+      path={PATH}
       danger
-      reason={whyNot(planned) ?? (confirm === CONFIRMATION ? null : `Type “${CONFIRMATION}”.`)}
-      action={() => post<Plan>(PATH, { confirm }).then(onDone)}
+      phraseField="confirm"
+      after={onDone}
       onClose={onClose}
     >
       <p>
         All cluster nodes stop their workloads first, which can take two minutes. The hosts then power off, and
         this host is last. Bowline cannot power them back on.
       </p>
-      {!planned && <Loading text="Checking the hosts" />}
-      {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
-      {plan && <Hosts plan={plan} />}
-      {plan && !plan.refused && (
-        <Field label={`Type “${CONFIRMATION}” to confirm`} value={typed} onInput={setTyped} autofocus />
-      )}
-    </Confirm>
+    </PlanConfirm>
   );
 }
 
-function Hosts({ plan }: { plan: Plan }) {
+function Hosts({ result }: { result: Result }) {
   return (
     <>
       <Table label="Hosts in shutdown order" columns={['Host', 'Outcome', 'Details']}>
-        {plan.hosts.map((host) => (
+        {result.hosts.map((host) => (
           <tr key={host.host}>
             <th scope="row">{host.name}</th>
             <td>
@@ -99,7 +83,7 @@ function Hosts({ plan }: { plan: Plan }) {
           </tr>
         ))}
       </Table>
-      {plan.warnings.map((warning) => (
+      {result.warnings.map((warning) => (
         <Notice kind="warn">{warning}</Notice>
       ))}
     </>

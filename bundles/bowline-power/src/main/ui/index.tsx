@@ -1,20 +1,5 @@
-import {
-  Button,
-  call,
-  Card,
-  Confirm,
-  Field,
-  Notice,
-  post,
-  ProblemNotice,
-  useAgent,
-  useDryRun,
-  useRole,
-  useState,
-  whyNot,
-  type Extension,
-} from 'bowline';
-import type { PowerPlan } from 'rest';
+import { Button, Card, Notice, PlanConfirm, useAgent, useRole, useState, type Extension } from 'bowline';
+import type { PowerScheduled } from 'rest';
 import { SiteButton } from './Site';
 
 const ACTIONS = [
@@ -34,7 +19,7 @@ function Power() {
   const { connected } = useAgent();
   const reason = useRole('admin');
   const [selected, select] = useState<Action | null>(null);
-  const [scheduled, setScheduled] = useState<PowerPlan | null>(null);
+  const [scheduled, setScheduled] = useState<PowerScheduled | null>(null);
   if (scheduled && !connected) setScheduled(null); // the host is down, which the top bar already shows
   const buttons = ACTIONS.map((action) => (
     <Button key={action.path} icon={action.icon} reason={reason} onClick={() => select(action)}>
@@ -59,33 +44,26 @@ function Power() {
 
 interface Props {
   action: Action;
-  onScheduled: (plan: PowerPlan) => void;
+  onScheduled: (scheduled: PowerScheduled) => void;
   onClose: () => void;
 }
 
 function PowerDialog({ action: { path, verb, after }, onScheduled, onClose }: Props) {
-  const [name, setName] = useState('');
-  const planned = useDryRun(path, (more) => call<PowerPlan>('POST', `${path}?dryRun=true`, undefined, more));
-  const plan = planned && 'host' in planned ? planned : null;
   return (
-    <Confirm
-      title={`${verb} ${plan?.host ?? 'this host'}?`}
+    <PlanConfirm
+      title={`${verb} ${useAgent().host?.name ?? 'this host'}?`}
+      method="POST"
+      path={path}
       danger
-      reason={whyNot(planned) ?? (name.trim() === plan?.host ? null : 'Type the name of this host.')}
-      action={() => post<PowerPlan>(path, { name: name.trim() }).then(onScheduled)}
+      phraseField="name"
+      phraseLabel="Type the name of this host to confirm"
+      after={onScheduled}
       onClose={onClose}
     >
       <p>
         Cluster workloads are stopped first, which can take two minutes. All other programs then stop. {after}
       </p>
-      {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
-      {plan?.warnings.map((warning) => (
-        <Notice kind="warn">{warning}</Notice>
-      ))}
-      {!plan?.refused && (
-        <Field label="Type the name of this host to confirm" value={name} onInput={setName} autofocus />
-      )}
-    </Confirm>
+    </PlanConfirm>
   );
 }
 

@@ -296,9 +296,11 @@ class SettingsSlowIT {
         FakeSystemd last = new FakeSystemd(systems.resolve("gamma"));
 
         JsonNode plan = c.rest().post("/site/poweroff?dryRun=true", Map.of());
-        assertThat(plan.findValuesAsText("name")).containsExactly("alpha", "beta", "gamma");
-        assertThat(plan.findValuesAsText("outcome")).containsExactly("stays-on", "powers-off", "powers-off");
-        assertThat(plan.at("/hosts/0/fix").asText()).contains("bowline manage-host");
+        assertThat(plan.findValuesAsText("subject")).containsExactly("alpha", "beta", "gamma");
+        assertThat(plan.findValuesAsText("what"))
+                .map(what -> what.replace("stops its cluster role and ", ""))
+                .containsExactly("stays on", "powers off", "powers off");
+        assertThat(plan.at("/changes/0/note").asText()).contains("bowline manage-host");
         assertThat(c.rest()
                         .send("POST", "/site/poweroff", Rest.json(Map.of("confirm", "gamma")))
                         .refusal())

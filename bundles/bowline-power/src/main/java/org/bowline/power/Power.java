@@ -17,6 +17,8 @@ import org.bowline.api.cluster.Clusters;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.base.process.HostManagement;
 import org.bowline.base.process.SystemProgram;
 import org.bowline.spi.rest.Exchange;
@@ -50,14 +52,13 @@ public final class Power implements Routes {
     }
 
     /**
-     * The consequences of rebooting or shutting down this host.
+     * A reboot or shutdown that has been scheduled.
      *
      * @param host the host name
      * @param delaySeconds the delay between the response and the start of the shutdown
-     * @param warnings how the group is affected while the host is down
-     * @param refused why the action is not allowed; empty if it can be attempted
+     * @param warnings the problems that occurred while the cluster role was being stopped
      */
-    public record Plan(String host, int delaySeconds, List<String> warnings, Optional<Reason> refused) {}
+    public record Scheduled(String host, int delaySeconds, List<String> warnings) {}
 
     record Confirmation(Optional<String> name) {}
 
@@ -111,12 +112,25 @@ public final class Power implements Routes {
     }
 
     /** Returns the consequences of a reboot or shutdown, without performing it. */
-    public Plan plan() {
+    public Plan plan(Action action) {
         String name = host.facts().name();
-        return new Plan(name, DELAY, warnings(group.view()), refused(name));
+        boolean reboots = action == Action.REBOOT;
+        Plan.Builder plan = Plan.titled((reboots ? "Reboot " : "Shut down ") + name)
+                .change(
+                        name,
+                        "stops its cluster workloads, and " + (reboots ? "reboots " : "powers off ") + DELAY
+                                + " seconds later")
+                .phrase(name);
+        for (String warning : warnings(group.view())) {
+            plan.warning(warning).basedOn(warning); // losing the quorum needs a new confirmation
+        }
+        refused().ifPresent(plan::refuse);
+        return plan.build();
     }
 
-    private Optional<Reason> refused(String name) {
+    /** Returns why this machine cannot be rebooted or shut down, or empty if it can be attempted. */
+    Optional<Reason> refused() {
+        String name = host.facts().name();
         if (!allowed) {
             return Optional.of(new Reason(SYSTEM_APPLY_OFF, "system.apply is off on " + name));
         }
@@ -141,29 +155,28 @@ public final class Power implements Routes {
      * the audit record and send a response. Blocks until the role has stopped and systemd has accepted the timer.
      *
      * @param name the name of this host, as confirmation
-     * @return the plan that is being carried out; its warnings are the problems that occurred
-     * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code HOST_NOT_CONFIRMED} or {@code POWER_FAILED}
+     * @throws RefusedException {@code SYSTEM_APPLY_OFF}, {@code PLAN_CHANGED}, {@code HOST_NOT_CONFIRMED} or
+     *     {@code POWER_FAILED}
      */
-    public Plan schedule(Action action, String name, Actor actor) throws IOException {
+    public Scheduled schedule(Action action, String name, Approval approval, Actor actor) throws IOException {
         String verb = action.name().toLowerCase(Locale.ROOT);
         return audit.call(
                 actor,
                 "host." + verb,
                 "",
-                () -> stopAndStartTimer(verb, name),
-                plan -> plan.host() + " will go down in " + DELAY + " s");
+                () -> stopAndStartTimer(plan(action), approval, verb, name),
+                scheduled -> scheduled.host() + " will go down in " + DELAY + " s");
     }
 
-    private Plan stopAndStartTimer(String verb, String name) throws IOException {
-        Plan plan = plan();
-        RefusedException.throwIf(plan.refused());
-        if (!plan.host().equals(name)) {
-            throw new RefusedException(HOST_NOT_CONFIRMED, "This host is " + plan.host());
+    private Scheduled stopAndStartTimer(Plan plan, Approval approval, String verb, String name) throws IOException {
+        approval.check(plan);
+        if (!plan.phrase().equals(name)) {
+            throw new RefusedException(HOST_NOT_CONFIRMED, "This host is " + plan.phrase());
         }
         try {
             Optional<String> problem = stopRole();
             startTimer(verb);
-            return new Plan(name, DELAY, problem.stream().toList(), Optional.empty());
+            return new Scheduled(name, DELAY, problem.stream().toList());
         } catch (IOException e) {
             clusters.resumeRole();
             throw e;
@@ -189,7 +202,7 @@ public final class Power implements Routes {
     /** Schedules the power-off as the last step of a {@link SiteShutdown}, which has already stopped the role. */
     void powerOffWithSite(Actor actor) throws IOException {
         audit.run(actor, "host.poweroff", "", "The whole site is shutting down", () -> {
-            RefusedException.throwIf(plan().refused());
+            RefusedException.throwIf(refused());
             startTimer("poweroff");
         });
     }
@@ -219,16 +232,16 @@ public final class Power implements Routes {
         return Route.of("POST", path, Role.ADMIN, exchange -> schedule(exchange, action))
                 .describedAs(summary)
                 .withBody(Confirmation.class)
-                .withDryRun(Plan.class)
-                .returns(202, Plan.class);
+                .withPlan()
+                .returns(202, Scheduled.class);
     }
 
     private void schedule(Exchange exchange, Action action) throws IOException {
         if (exchange.dryRun()) {
-            exchange.respond(plan());
+            exchange.respond(plan(action));
             return;
         }
         String name = exchange.body(Confirmation.class).name().orElse("");
-        exchange.respond(202, schedule(action, name, exchange.actor()));
+        exchange.respond(202, schedule(action, name, exchange.approval(), exchange.actor()));
     }
 }

@@ -93,7 +93,7 @@ public final class PowerProtocol implements ProtocolHandler {
     static Response respond(Power power, Request request) throws IOException {
         try {
             switch (request.step()) {
-                case CHECK -> RefusedException.throwIf(power.plan().refused());
+                case CHECK -> RefusedException.throwIf(power.refused());
                 case STOP_ROLE -> {
                     return power.stopRole()
                             .map(problem -> new Response(problem, "Check the cluster after the next start."))

@@ -28,6 +28,8 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.process.HostManagement;
 import org.bowline.base.thread.ThreadPools;
@@ -77,6 +79,17 @@ public final class SiteShutdown implements Routes {
      * @param fix the suggested fix; empty if there is no problem
      */
     public record Target(HostId host, String name, boolean stopsRole, Outcome outcome, String problem, String fix) {
+        /** Describes the outcome, with the problem and its fix as the note. */
+        public Plan.Change describe() {
+            String role = stopsRole ? "stops its cluster role and " : "";
+            String what = switch (outcome) {
+                case POWERS_OFF -> role + "powers off";
+                case STAYS_ON -> role + "stays on";
+                case UNREACHABLE -> "is unreachable and is skipped";
+            };
+            return new Plan.Change("", name, what, problem.isEmpty() ? "" : problem + ". " + fix);
+        }
+
         private Target after(Response response, Outcome onFailure) {
             Outcome next = response.succeeded() ? outcome : onFailure;
             return new Target(host, name, stopsRole, next, response.problem(), response.fix());
@@ -84,17 +97,19 @@ public final class SiteShutdown implements Routes {
     }
 
     /**
-     * The plan of a shutdown, or its result.
+     * The result of a shutdown.
      *
-     * @param hosts all linked hosts, with this host last; empty on a follower
-     * @param refused why the shutdown is not allowed; empty if it can be attempted
+     * @param hosts all linked hosts, with this host last
      */
-    public record Plan(List<Target> hosts, List<String> warnings, Optional<Reason> refused) {
+    public record Result(List<Target> hosts, List<String> warnings) {
         /** Returns the number of hosts that power off. */
         public long poweringOff() {
             return hosts.stream().filter(SiteShutdown::powersOff).count();
         }
     }
+
+    /** A plan, and the hosts that it was built from. */
+    private record Draft(Plan plan, List<Target> hosts) {}
 
     record Confirmation(Optional<String> confirm) {}
 
@@ -126,9 +141,15 @@ public final class SiteShutdown implements Routes {
 
     /** Asks each host whether it can power off, without changing anything. Blocks until all respond or time out. */
     public Plan plan(Actor actor) throws IOException {
+        return draft(actor).plan();
+    }
+
+    private Draft draft(Actor actor) throws IOException {
+        Plan.Builder plan = Plan.titled("Shut down all hosts").phrase(CONFIRMATION);
         GroupView view = group.view();
         if (!view.voter()) {
-            return new Plan(List.of(), List.of(), view.cannotChange(Instant.now()));
+            view.cannotChange(Instant.now()).ifPresent(plan::refuse);
+            return new Draft(plan.build(), List.of());
         }
         Set<HostId> nodes = clusters.view().cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
@@ -141,15 +162,16 @@ public final class SiteShutdown implements Routes {
                         member.id(), member.facts().name(), nodes.contains(member.id()), Outcome.POWERS_OFF, "", ""))
                 .toList();
         List<Target> hosts = send(new Request(Step.CHECK, actor), members, host -> true);
-        List<String> warnings = new ArrayList<>();
+        plan.changes(hosts.stream().map(Target::describe).toList());
+        hosts.forEach(host -> plan.basedOn(host.host().value()));
         if (hosts.stream().anyMatch(host -> host.stopsRole() && host.outcome() == Outcome.STAYS_ON)) {
-            warnings.add("A cluster node that stays on starts its role again after " + Clusters.SUSPENSION.toMinutes()
+            plan.warning("A cluster node that stays on starts its role again after " + Clusters.SUSPENSION.toMinutes()
                     + " minutes. Shut it down before then.");
         }
-        Optional<Reason> refused = hosts.stream().anyMatch(SiteShutdown::powersOff)
-                ? Optional.empty()
-                : Optional.of(new Reason(NO_MANAGED_HOST, "No reachable host can be powered off"));
-        return new Plan(hosts, warnings, refused);
+        if (hosts.stream().noneMatch(SiteShutdown::powersOff)) {
+            plan.refuse(new Reason(NO_MANAGED_HOST, "No reachable host can be powered off"));
+        }
+        return new Draft(plan.build(), hosts);
     }
 
     /**
@@ -158,25 +180,26 @@ public final class SiteShutdown implements Routes {
      *
      * @param confirmation must be {@link #CONFIRMATION}
      * @return what happened to each host
-     * @throws RefusedException {@code USE_THE_LEADER}, {@code NO_MANAGED_HOST} or {@code NOT_CONFIRMED}
+     * @throws RefusedException {@code USE_THE_LEADER}, {@code NO_MANAGED_HOST}, {@code PLAN_CHANGED} or
+     *     {@code NOT_CONFIRMED}
      */
-    public Plan run(String confirmation, Actor actor) throws IOException {
+    public Result run(String confirmation, Approval approval, Actor actor) throws IOException {
         return audit.call(
                 actor,
                 "site.poweroff",
                 "",
-                () -> shutDown(confirmation, actor),
+                () -> shutDown(confirmation, approval, actor),
                 done -> done.poweringOff() + " of " + done.hosts().size() + " hosts will power off");
     }
 
-    private Plan shutDown(String confirmation, Actor actor) throws IOException {
-        Plan plan = plan(actor);
-        RefusedException.throwIf(plan.refused());
+    private Result shutDown(String confirmation, Approval approval, Actor actor) throws IOException {
+        Draft draft = draft(actor);
+        approval.check(draft.plan());
         if (!CONFIRMATION.equals(confirmation)) {
             throw new RefusedException(NOT_CONFIRMED, "The confirmation must be \"" + CONFIRMATION + "\"");
         }
-        List<String> warnings = new ArrayList<>(plan.warnings());
-        List<Target> nodes = plan.hosts().stream().filter(Target::stopsRole).toList();
+        List<String> warnings = new ArrayList<>(draft.plan().warnings());
+        List<Target> nodes = draft.hosts().stream().filter(Target::stopsRole).toList();
         for (Target node : send(new Request(Step.STOP_ROLE, actor), nodes, host -> true)) {
             if (!node.problem().isEmpty()) {
                 warnings.add(node.name() + ": " + node.problem() + ". " + node.fix());
@@ -184,9 +207,9 @@ public final class SiteShutdown implements Routes {
         }
         HostId self = group.view().self();
         Request powerOff = new Request(Step.POWEROFF, actor);
-        List<Target> hosts = send(powerOff, plan.hosts(), host -> powersOff(host) && !self.equals(host.host()));
+        List<Target> hosts = send(powerOff, draft.hosts(), host -> powersOff(host) && !self.equals(host.host()));
         hosts = send(powerOff, hosts, host -> powersOff(host) && self.equals(host.host()));
-        return new Plan(hosts, warnings, Optional.empty());
+        return new Result(hosts, warnings);
     }
 
     private static boolean powersOff(Target host) {
@@ -234,8 +257,8 @@ public final class SiteShutdown implements Routes {
                 .describedAs("Stops the cluster and shuts down all linked hosts, with this leader last. The field"
                         + " 'confirm' must be '" + CONFIRMATION + "'. Responds when the cluster has stopped.")
                 .withBody(Confirmation.class)
-                .withDryRun(Plan.class)
-                .returns(202, Plan.class));
+                .withPlan()
+                .returns(202, Result.class));
     }
 
     private void post(Exchange exchange) throws IOException {
@@ -243,6 +266,7 @@ public final class SiteShutdown implements Routes {
             exchange.respond(plan(exchange.actor()));
             return;
         }
-        exchange.respond(202, run(exchange.body(Confirmation.class).confirm().orElse(""), exchange.actor()));
+        String confirmation = exchange.body(Confirmation.class).confirm().orElse("");
+        exchange.respond(202, run(confirmation, exchange.approval(), exchange.actor()));
     }
 }

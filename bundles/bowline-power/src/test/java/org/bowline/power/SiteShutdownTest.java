@@ -17,6 +17,7 @@ import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.transport.Channel;
 import org.bowline.power.PowerProtocol.Request;
 import org.bowline.power.PowerProtocol.Step;
@@ -93,7 +94,8 @@ class SiteShutdownTest {
         new Machine("d", true, "false");
         new Machine("e", true, "true").peers.close();
 
-        List<Target> hosts = leader.shutdown.run("all hosts", ADMIN).hosts();
+        Approval approval = Approval.of(leader.shutdown.plan(ADMIN));
+        List<Target> hosts = leader.shutdown.run("all hosts", approval, ADMIN).hosts();
 
         assertThat(hosts).extracting(Target::name).containsExactly("b", "c", "d", "e", "a");
         assertThat(hosts)
@@ -110,12 +112,24 @@ class SiteShutdownTest {
     }
 
     @Test
+    void aHostThatWasNotInTheConfirmedPlanIsNotShutDown() throws IOException {
+        Machine leader = new Machine("a", true, "true");
+        Approval approval = Approval.of(leader.shutdown.plan(ADMIN));
+        Machine late = new Machine("b", true, "true");
+
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(() -> leader.shutdown.run("all hosts", approval, ADMIN))
+                .matches(refused -> refused.refusal() == Refusal.PLAN_CHANGED);
+        assertThat(late.audit.events()).isEmpty();
+    }
+
+    @Test
     void aFollowerCannotShutDownAnotherHost() throws IOException {
         Machine leader = new Machine("a", true, "true");
         Machine follower = new Machine("b", true, "true");
 
         assertThatExceptionOfType(RefusedException.class)
-                .isThrownBy(() -> follower.shutdown.run("all hosts", ADMIN))
+                .isThrownBy(() -> follower.shutdown.run("all hosts", Approval.ANY, ADMIN))
                 .matches(refused -> refused.refusal() == Refusal.USE_THE_LEADER);
         for (Step step : Step.values()) {
             try (Channel channel = follower.peers.open(leader.identity.id(), PowerProtocol.NAME)) {

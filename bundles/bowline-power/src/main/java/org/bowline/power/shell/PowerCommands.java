@@ -2,6 +2,7 @@ package org.bowline.power.shell;
 
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.plan.Plan;
 import org.bowline.power.Power;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
@@ -14,16 +15,14 @@ public final class PowerCommands {
 
     /** The common base class. The prompt includes the host name, because {@code --host} may target another machine. */
     abstract static class PowerCommand extends ConfirmedCommand {
-        final int carryOut(CommandOutput out, Power.Action action, String verb) throws Exception {
+        final int carryOut(CommandOutput out, Power.Action action) throws Exception {
             Power power = service(Power.class);
-            Power.Plan plan = power.plan();
-            return confirmAndRun(
-                    out, new Preview(plan, plan.warnings(), plan.refused()), verb + " " + plan.host() + "?", () -> {
-                        power.schedule(action, plan.host(), out.actor())
-                                .warnings()
-                                .forEach(out::warn);
-                        return plan.host() + " will go down in " + plan.delaySeconds() + " seconds.";
-                    });
+            Plan plan = power.plan(action);
+            return confirmAndRun(out, plan, plan.title() + "?", approval -> {
+                Power.Scheduled scheduled = power.schedule(action, plan.phrase(), approval, out.actor());
+                scheduled.warnings().forEach(out::warn);
+                return scheduled.host() + " will go down in " + scheduled.delaySeconds() + " seconds.";
+            });
         }
     }
 
@@ -37,7 +36,7 @@ public final class PowerCommands {
     public static final class RebootCommand extends PowerCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return carryOut(out, Power.Action.REBOOT, "Reboot");
+            return carryOut(out, Power.Action.REBOOT);
         }
     }
 
@@ -54,7 +53,7 @@ public final class PowerCommands {
     public static final class PoweroffCommand extends PowerCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return carryOut(out, Power.Action.POWEROFF, "Shut down the machine");
+            return carryOut(out, Power.Action.POWEROFF);
         }
     }
 }

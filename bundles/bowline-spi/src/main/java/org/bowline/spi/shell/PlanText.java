@@ -34,7 +34,8 @@ public final class PlanText {
         return lines;
     }
 
-    private static String text(Plan.Change change) {
+    /** Returns a change as one line, without its section. */
+    public static String text(Plan.Change change) {
         String note = change.note().isEmpty() ? "" : " (" + change.note() + ")";
         return prefix(change.subject()) + change.what() + note;
     }
