@@ -1,31 +1,27 @@
 import {
   Button,
-  call,
   Card,
   Choice,
-  Confirm,
   Copy,
   dateTime,
   Dialog,
   Field,
   Icon,
-  Loading,
   Notice,
+  PlanConfirm,
   post,
   ProblemNotice,
   sentence,
   url,
   useAction,
   useAgent,
-  useDryRun,
   usePolled,
   useRef,
   useRole,
   useState,
-  whyNot,
   type Extension,
 } from 'bowline';
-import type { BackupKey, RestorePlan, SiteBackupsBackupStatus as Status } from 'rest';
+import type { BackupKey, StagedRestore, SiteBackupsBackupStatus as Status } from 'rest';
 
 const HEAD = 1 << 20; // the dry run needs only this many bytes of a backup
 
@@ -34,7 +30,7 @@ function Backup() {
   const input = useRef<HTMLInputElement>(null);
   const [making, make] = useState(false);
   const [file, choose] = useState<File | null>(null);
-  const [restored, done] = useState<RestorePlan | null>(null);
+  const [restored, done] = useState<StagedRestore | null>(null);
   const [status, , reload] = usePolled<Status>('/site/backup/status');
   const reason = useRole('admin');
   const buttons = (
@@ -72,7 +68,8 @@ function Backup() {
       {restored && (
         <Notice kind="warn">
           The agent is restarting as {restored.name}. Reload this page in 30 seconds and sign in as
-          a user of that host. The page will use either that host’s certificate or a new one.
+          a user of that host. The page will use either that host’s certificate or a new one.{' '}
+          {restored.warnings.join(' ')}
         </Notice>
       )}
       {making && status && (
@@ -157,7 +154,7 @@ function BackupDialog({ encrypted, onKey, onClose }: BackupProps) {
 
 interface RestoreProps {
   file: File;
-  onRestored: (plan: RestorePlan) => void;
+  onRestored: (staged: StagedRestore) => void;
   onClose: () => void;
 }
 
@@ -165,21 +162,18 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
   const [scope, pick] = useState(file.name.startsWith('site') ? 'site' : 'host');
   const [key, setKey] = useState('');
   const [virtualIp, setVirtualIp] = useState('');
-  const query = scope === 'site' && virtualIp.trim() ? `&virtualIp=${encodeURIComponent(virtualIp.trim())}` : '';
-  const send = (dryRun: boolean, more = {}) =>
-    call<RestorePlan>('PUT', `/${scope}/restore?dryRun=${dryRun}${query}`, dryRun ? file.slice(0, HEAD) : file, {
-      ...more,
-      'Bowline-Backup-Key': key.replace(/[^\w-]/g, ''),
-    });
-  const planned = useDryRun(scope + key + query, (more) => send(true, more), 300);
-  const plan = planned && 'host' in planned ? planned : null;
+  const query = scope === 'site' && virtualIp.trim() ? `?virtualIp=${encodeURIComponent(virtualIp.trim())}` : '';
   return (
-    <Confirm
-      title={`Restore ${scope === 'site' ? 'the site' : (plan?.name ?? file.name)} on this host?`}
+    <PlanConfirm
+      title={`Restore ${scope === 'site' ? 'the site' : file.name} on this host?`}
+      method="PUT"
+      path={`/${scope}/restore${query}`}
+      body={file}
+      dryRunBody={file.slice(0, HEAD)}
+      headers={{ 'Bowline-Backup-Key': key.replace(/[^\w-]/g, '') }}
+      typed
       danger
-      wide
-      reason={whyNot(planned)}
-      action={() => send(false).then(onRestored)}
+      after={onRestored}
       onClose={onClose}
     >
       <Choice
@@ -192,19 +186,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       {scope === 'site' && (
         <Field label="Virtual IP" hint="Leave it empty to keep the old one." value={virtualIp} onInput={setVirtualIp} />
       )}
-      {planned === null && <Loading text="Reading the backup" />}
-      {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
-      {plan && (
-        <>
-          <p>
-            Backup of <strong>{plan.name}</strong>, created on {dateTime(plan.time)}.
-          </p>
-          {plan.effects.map((effect) => (
-            <p>{effect}</p>
-          ))}
-        </>
-      )}
-    </Confirm>
+    </PlanConfirm>
   );
 }
 

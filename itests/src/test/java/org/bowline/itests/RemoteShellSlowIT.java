@@ -227,9 +227,9 @@ class RemoteShellSlowIT {
         assertThat(items("alpha", "site:time")).isNotEmpty();
         laptop.save("alpha.backup", "alpha", "host:backup");
         assertThat(laptop.json(0, "alpha", "host:restore @alpha.backup --dry-run")
-                        .path("name")
+                        .path("title")
                         .asText())
-                .isEqualTo("alpha");
+                .isEqualTo("Restore alpha on this host");
     }
 
     @Test

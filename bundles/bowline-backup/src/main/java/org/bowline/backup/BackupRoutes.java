@@ -71,8 +71,8 @@ public final class BackupRoutes implements Routes {
                 .withHeader(KEY, "The private key, if the backup is encrypted.")
                 .withBody(BYTES)
                 .onAnyHost()
-                .withDryRun(RestorePlan.class)
-                .returns(202, RestorePlan.class);
+                .withPlan()
+                .returns(202, StagedRestore.class);
     }
 
     private void restore(Exchange exchange, boolean wholeSite) throws IOException {
@@ -84,7 +84,7 @@ public final class BackupRoutes implements Routes {
             exchange.respond(
                     backups.plan(new ByteArrayInputStream(exchange.input().readNBytes(Backups.HEAD)), options));
         } else {
-            exchange.respond(202, backups.restore(exchange.input(), options, exchange.actor()));
+            exchange.respond(202, backups.restore(exchange.input(), options, exchange.approval(), exchange.actor()));
         }
     }
 }

@@ -26,6 +26,8 @@ import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.peers.Peers;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -238,7 +240,7 @@ public final class Backups {
      * @param backup at least the first {@link #HEAD} bytes of the backup
      * @throws RefusedException {@code BACKUP_INVALID}
      */
-    public RestorePlan plan(InputStream backup, RestoreOptions options) throws IOException {
+    public Plan plan(InputStream backup, RestoreOptions options) throws IOException {
         try (BackupReader reader = new BackupReader(backup, options.key())) {
             BackupManifest manifest = reader.manifest();
             return planner.plan(manifest, parts.toRestore(manifest, options.site()), options);
@@ -249,21 +251,24 @@ public final class Backups {
      * Unpacks and validates the whole backup. Shortly after this returns, the agent restarts as the backed-up host. A
      * failure leaves this host unchanged.
      *
-     * @throws RefusedException {@code BACKUP_INVALID}, {@code RESTORE_FAILED}, or the plan's refusal
+     * @throws RefusedException {@code BACKUP_INVALID}, {@code RESTORE_FAILED}, {@code PLAN_CHANGED}, or the plan's
+     *     refusal
      */
-    public RestorePlan restore(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
-        RestorePlan plan =
-                audit.call(actor, RESTORE, "", () -> unpackExclusively(backup, options, actor), Backups::detail);
-        LOG.info("Restarting the agent as {}, from the backup made at {}", plan.name(), plan.time());
+    public StagedRestore restore(InputStream backup, RestoreOptions options, Approval approval, Actor actor)
+            throws IOException {
+        StagedRestore staged = audit.call(
+                actor, RESTORE, "", () -> unpackExclusively(backup, options, approval, actor), Backups::detail);
+        LOG.info("Restarting the agent as {}, from the backup made at {}", staged.name(), staged.time());
         restart.orElseThrow().run();
-        return plan;
+        return staged;
     }
 
-    private static String detail(RestorePlan plan) {
-        return "From the backup of %s made at %s".formatted(plan.name(), plan.time());
+    private static String detail(StagedRestore staged) {
+        return "From the backup of %s made at %s".formatted(staged.name(), staged.time());
     }
 
-    private RestorePlan unpackExclusively(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
+    private StagedRestore unpackExclusively(InputStream backup, RestoreOptions options, Approval approval, Actor actor)
+            throws IOException {
         if (!restoring.tryLock()) {
             throw new RefusedException(RESTORE_FAILED, "Another backup is being restored");
         }
@@ -271,15 +276,16 @@ public final class Backups {
             if (isReady()) {
                 throw new RefusedException(RESTORE_FAILED, "Another restore is waiting for the agent to restart");
             }
-            return unpackOrDelete(backup, options, actor);
+            return unpackOrDelete(backup, options, approval, actor);
         } finally {
             restoring.unlock();
         }
     }
 
-    private RestorePlan unpackOrDelete(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
+    private StagedRestore unpackOrDelete(InputStream backup, RestoreOptions options, Approval approval, Actor actor)
+            throws IOException {
         try {
-            return unpack(backup, options, actor);
+            return unpack(backup, options, approval, actor);
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
@@ -292,12 +298,12 @@ public final class Backups {
         }
     }
 
-    private RestorePlan unpack(InputStream backup, RestoreOptions options, Actor actor) throws IOException {
+    private StagedRestore unpack(InputStream backup, RestoreOptions options, Approval approval, Actor actor)
+            throws IOException {
         try (BackupReader reader = new BackupReader(backup, options.key())) {
             BackupManifest manifest = reader.manifest();
             List<BackupPart> included = parts.toRestore(manifest, options.site());
-            RestorePlan plan = planner.plan(manifest, included, options);
-            RefusedException.throwIf(plan.refused());
+            approval.check(planner.plan(manifest, included, options));
             AtomicFiles.deleteTree(folder);
             Path files = folder.resolve("files");
             int damaged = reader.unpack(files, included);
@@ -325,8 +331,14 @@ public final class Backups {
                     planner.refusal(manifest, included, options)); // check again: unpacking can take an hour
             included.forEach(parts::remember);
             AtomicFiles.force(host.data());
-            AtomicFiles.replace(folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(plan))));
-            return damaged == 0 ? plan : withDamage(plan, damaged);
+            StagedRestore staged = new StagedRestore(
+                    manifest.host(),
+                    manifest.name(),
+                    manifest.time(),
+                    damaged == 0 ? List.of() : List.of(reportDamage(damaged)));
+            AtomicFiles.replace(
+                    folder.resolve("ready"), Json.bytes(AuditEvent.done(actor, RESTORE, "", detail(staged))));
+            return staged;
         }
     }
 
@@ -349,13 +361,11 @@ public final class Backups {
         }
     }
 
-    private static RestorePlan withDamage(RestorePlan plan, int damaged) {
+    private static String reportDamage(int damaged) {
         String warning = ("Damaged content chunks skipped: %d."
                         + " They will be fetched from other hosts. If no host has them, upload that content again.")
                 .formatted(damaged);
         LOG.warn("{}", warning);
-        List<String> effects =
-                Stream.concat(plan.effects().stream(), Stream.of(warning)).toList();
-        return new RestorePlan(plan.host(), plan.name(), plan.time(), effects, plan.refused());
+        return warning;
     }
 }

@@ -27,6 +27,7 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.peers.Peers;
+import org.bowline.api.plan.Plan;
 import org.bowline.base.file.MountPoints;
 import org.bowline.base.thread.ThreadPools;
 import org.slf4j.Logger;
@@ -60,7 +61,7 @@ final class RestorePlanner {
      * Plans the restore. If there is no other reason to refuse, this method blocks while it checks that the backed-up
      * host is unreachable.
      */
-    RestorePlan plan(BackupManifest backup, List<BackupPart> parts, RestoreOptions options) throws IOException {
+    Plan plan(BackupManifest backup, List<BackupPart> parts, RestoreOptions options) throws IOException {
         if (options.site() && backup.site() == null) {
             throw new RefusedException(
                     Backups.RESTORE_FAILED, "This is the backup of a single host. Restore it with host:restore");
@@ -70,12 +71,12 @@ final class RestorePlanner {
                     Refusal.REQUEST_INVALID,
                     "The virtual IP must be an unused IPv4 address in a subnet of this machine");
         }
-        return new RestorePlan(
-                backup.host(),
-                backup.name(),
-                backup.time(),
-                effects(backup, parts, options),
-                refusal(backup, parts, options));
+        Plan.Builder plan = Plan.titled("Restore " + (options.site() ? "the site" : backup.name()) + " on this host")
+                .change("", "A backup of %s, made at %s.".formatted(backup.name(), backup.time()))
+                .basedOn(backup.host().value());
+        effects(backup, parts, options).forEach(effect -> plan.change("", effect));
+        refusal(backup, parts, options).ifPresent(plan::refuse);
+        return plan.build();
     }
 
     /** Returns why the backup cannot be restored, or empty if it can. Blocks while probing the backed-up host. */

@@ -23,6 +23,8 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart.Kind;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.backup.Machine.Part;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
@@ -91,7 +93,7 @@ class BackupsTest {
     }
 
     private void assertRefused(byte[] backup, RefusalType reason) {
-        assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN))
+        assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, Approval.ANY, ADMIN))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(reason));
         assertThat(fresh.base.resolve("data/staged")).doesNotExist();
@@ -103,9 +105,9 @@ class BackupsTest {
         byte[] backup = backup(true);
         old.close();
 
-        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
+        StagedRestore staged = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, Approval.ANY, ADMIN);
 
-        assertThat(plan.host()).isEqualTo(old.identity.id());
+        assertThat(staged.host()).isEqualTo(old.identity.id());
         assertThat(unpacked())
                 .containsExactlyInAnyOrder(
                         "data/identity/host.key",
@@ -124,10 +126,24 @@ class BackupsTest {
         byte[] backup = backup(false);
         old.close();
 
-        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
+        Plan plan = fresh.backups.plan(new ByteArrayInputStream(backup), PLAIN);
+        fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, Approval.of(plan), ADMIN);
 
-        assertThat(plan.effects()).anyMatch(effect -> effect.contains("no content"));
+        assertThat(plan.changes()).map(Plan.Change::what).anyMatch(effect -> effect.contains("no content"));
         assertThat(unpacked()).noneMatch(path -> path.contains("store/"));
+    }
+
+    @Test
+    void aBackupOtherThanTheConfirmedOneIsRefused() throws IOException {
+        byte[] shown = backup(true);
+        byte[] other = backup(false);
+        old.close();
+        Approval approval = Approval.of(fresh.backups.plan(new ByteArrayInputStream(shown), PLAIN));
+
+        assertThatThrownBy(() -> fresh.backups.restore(new ByteArrayInputStream(other), PLAIN, approval, ADMIN))
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.PLAN_CHANGED));
+        assertThat(fresh.restarts).hasValue(0);
     }
 
     @Test
@@ -176,9 +192,10 @@ class BackupsTest {
         byte[] backup = backup(false);
         old.close();
 
-        RestorePlan plan = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
+        Plan plan = fresh.backups.plan(new ByteArrayInputStream(backup), PLAIN);
+        fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, Approval.of(plan), ADMIN);
 
-        assertThat(plan.effects()).anyMatch(effect -> effect.contains("data/hello"));
+        assertThat(plan.changes()).map(Plan.Change::what).anyMatch(effect -> effect.contains("data/hello"));
         assertThat(unpacked()).contains("data/hello/greetings");
         assertThat(fresh.base.resolve("data/backup/parts.json")).content().contains("hello");
     }
@@ -226,15 +243,10 @@ class BackupsTest {
         byte[] backup = backup(true);
         old.close();
 
-        RestorePlan done = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, ADMIN);
+        StagedRestore done = fresh.backups.restore(new ByteArrayInputStream(backup), PLAIN, Approval.ANY, ADMIN);
 
         assertThat(unpacked()).doesNotContain(CHUNK);
-        assertThat(done.effects())
-                .hasSize(fresh.backups
-                                .plan(new ByteArrayInputStream(backup), PLAIN)
-                                .effects()
-                                .size()
-                        + 1);
+        assertThat(done.warnings()).hasSize(1);
     }
 
     @Test
@@ -295,7 +307,8 @@ class BackupsTest {
                 "etc/bowline.yaml/x")) {
             assertRefused(with(path), Backups.BACKUP_INVALID);
         }
-        fresh.backups.restore(new ByteArrayInputStream(with("data/identity/members.json/x")), PLAIN, ADMIN);
+        fresh.backups.restore(
+                new ByteArrayInputStream(with("data/identity/members.json/x")), PLAIN, Approval.ANY, ADMIN);
         assertThat(unpacked()).containsExactly(KEY);
     }
 

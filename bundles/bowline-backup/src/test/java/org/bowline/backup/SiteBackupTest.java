@@ -18,6 +18,7 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.BackupPart;
+import org.bowline.api.plan.Approval;
 import org.bowline.base.process.FileTree;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
@@ -75,7 +76,7 @@ class SiteBackupTest {
                 return 0;
             }
         };
-        fresh.backups.restore(in, new RestoreOptions(site, privateKey, ""), ADMIN);
+        fresh.backups.restore(in, new RestoreOptions(site, privateKey, ""), Approval.ANY, ADMIN);
     }
 
     private void assertRefused(Audit.Work work, RefusalType... reasons) {

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
@@ -15,13 +14,14 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.support.completers.FileCompleter;
+import org.bowline.api.plan.Plan;
 import org.bowline.backup.BackupKey;
 import org.bowline.backup.BackupScope;
 import org.bowline.backup.Backups;
 import org.bowline.backup.RestoreOptions;
-import org.bowline.backup.RestorePlan;
 import org.bowline.backup.SiteBackups;
 import org.bowline.backup.SiteRestore;
+import org.bowline.backup.StagedRestore;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
@@ -165,15 +165,14 @@ public final class BackupCommands {
             RestoreOptions options = new RestoreOptions(site, readKey(out, site), virtualIp);
             try (InputStream in = open(file)) {
                 byte[] head = in.readNBytes(Backups.HEAD);
-                RestorePlan plan = backups.plan(new ByteArrayInputStream(head), options);
-                List<String> lines = new ArrayList<>(plan.effects());
-                lines.add(0, "A backup of %s, made at %s.".formatted(plan.name(), plan.time()));
-                return confirmAndRun(out, new Preview(plan, lines, plan.refused()), "Restore this backup?", () -> {
-                    RestorePlan done = backups.restore(
-                            new SequenceInputStream(new ByteArrayInputStream(head), in), options, out.actor());
-                    done.effects().stream()
-                            .filter(effect -> !lines.contains(effect))
-                            .forEach(out::warn);
+                Plan plan = backups.plan(new ByteArrayInputStream(head), options);
+                return confirmAndRun(out, plan, "Restore this backup?", approval -> {
+                    StagedRestore done = backups.restore(
+                            new SequenceInputStream(new ByteArrayInputStream(head), in),
+                            options,
+                            approval,
+                            out.actor());
+                    done.warnings().forEach(out::warn);
                     return "The agent is restarting. Run " + next + " once it is back up.";
                 });
             }
