@@ -8,7 +8,6 @@ export type {
   ReleasePart as Part,
   ReleaseView as Release,
   RolloutView as Rollout,
-  UpdatePlan,
   UpdatesFreeze as Freeze,
   UpdatesHostState as HostState,
   UpdatesPublisher as Publisher,

@@ -39,7 +39,7 @@ export function PlanView({ planned }: { planned: Planned }) {
 function Changes({ changes }: { changes: PlanChange[] }) {
   const text = ({ what, note }: PlanChange) => (
     <>
-      {what}
+      {what.replace(' -> ', ' → ')}
       {note && <span class="hint"> ({note})</span>}
     </>
   );

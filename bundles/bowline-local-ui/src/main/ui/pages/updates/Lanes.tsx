@@ -3,7 +3,6 @@ import { Chip, type Tone } from '../../parts/Chip';
 import type { IconName } from '../../parts/Icon';
 import { useStore } from '../../store';
 import type { Lane, LaneState, Rollout } from '../../updates';
-import { waveName, waves } from './PlanDialog';
 
 interface StateStyle {
   tone: Tone;
@@ -135,4 +134,17 @@ function HostLane({ lane, rollout }: { lane: Lane; rollout: Rollout }) {
       )}
     </li>
   );
+}
+
+const waveName = (wave: number) => (wave === 0 ? 'Canary' : `Wave ${wave}`);
+
+/** Groups the rows by wave, in order. The hosts in one wave update at the same time. */
+function waves<T extends { wave: number }>(rows: T[]): [number, T[]][] {
+  const found = new Map<number, T[]>();
+  rows.forEach((row) => {
+    const wave = found.get(row.wave);
+    if (wave) wave.push(row);
+    else found.set(row.wave, [row]);
+  });
+  return Array.from(found);
 }

@@ -8,31 +8,24 @@ interface StateStyle {
   tone: Tone;
   /** The effect of updating one part with this grade. */
   part: string;
-  /** The effect of a release that has this as its highest grade. */
-  release: string;
 }
 
 const GRADES: Record<Grade, StateStyle> = {
   hot: {
     tone: 'good',
     part: 'Other modules keep running.',
-    release: 'All other modules keep running.',
   },
   warm: {
     tone: 'busy',
     part: 'Dependent modules restart automatically within seconds.',
-    release: 'Modules that depend on a warm part restart automatically within seconds.',
   },
   cold: {
     tone: 'warn',
     part: 'The agent restarts, and rolls back if the new version fails.',
-    release: 'The agent on each host restarts, and rolls back if the new version fails.',
   },
 };
 
-export const effectOf = (grade: Grade) => GRADES[grade].release;
-
-export function GradeChip({ grade }: { grade: Grade }) {
+function GradeChip({ grade }: { grade: Grade }) {
   return (
     <span title={GRADES[grade].part}>
       <Chip tone={GRADES[grade].tone} text={grade} />
@@ -43,7 +36,7 @@ export function GradeChip({ grade }: { grade: Grade }) {
 export const shortFeature = (feature: string) => feature.replace(/^bowline-/, '');
 
 /** Shows the old and new version of a part, or the part that it replaces. */
-export function Change({ part }: { part: Part }) {
+function Change({ part }: { part: Part }) {
   if (part.replaces) {
     return (
       <span class="change number">

@@ -1,39 +1,36 @@
 import type { Reason } from '../../api';
-import { call, post, remove } from '../../http';
+import { post, remove } from '../../http';
 import { refresh } from '../../live';
 import { mayDeploy, type State } from '../../store';
-import type { UpdatePlan } from '../../updates';
 
 const ROOT = '/updates';
-const DRY = '?dryRun=true';
 
 /**
  * A request to roll out a release (by digest), undo a rollout (by ID) or remove a plug-in (by name). A release request
- * also specifies which hosts to update first and how many hosts are allowed to fail.
+ * also specifies which hosts to update first.
  */
 export type RolloutRequest =
-  | { release: string; first?: string[]; maxFailures?: number }
+  | { release: string; first?: string[] }
   | { back: string }
   | { remove: string };
 
-function send<T>(request: RolloutRequest, query: string, more?: Record<string, string>) {
-  if ('back' in request) return call<T>('POST', `${ROOT}/${request.back}/rollback${query}`, {}, more);
-  if ('release' in request) return call<T>('POST', `${ROOT}${query}`, request, more);
-  return call<T>('DELETE', `${ROOT}/plugins/${request.remove}${query}`, undefined, more);
+export function callFor(request: RolloutRequest): { method: 'POST' | 'DELETE'; path: string; body?: object } {
+  if ('back' in request) return { method: 'POST', path: `${ROOT}/${request.back}/rollback` };
+  if ('release' in request) return { method: 'POST', path: ROOT, body: request };
+  return { method: 'DELETE', path: `${ROOT}/plugins/${request.remove}` };
 }
 
-export const plan = (request: RolloutRequest, more: Record<string, string>) =>
-  send<UpdatePlan>(request, DRY, more);
-export const start = (request: RolloutRequest) => then(send(request, ''));
 export const pause = (rollout: string) => then(post(`${ROOT}/${rollout}/pause`));
 export const resume = (rollout: string) => then(post(`${ROOT}/${rollout}/resume`));
 export const freeze = (reason: string) => then(post(`${ROOT}/freeze`, { reason }));
 export const unfreeze = () => then(remove(`${ROOT}/freeze`));
 
-/** Runs an action, then refreshes the page. A failed refresh is ignored, because the module may be restarting. */
+/** Refreshes the page. A failure is ignored, because the module may be restarting. */
+export const after = () => refresh(['updates']).catch(() => {});
+
 async function then(action: Promise<unknown>) {
   await action;
-  await refresh(['updates']).catch(() => {});
+  await after();
 }
 
 /** Returns the reason the user cannot deploy releases, or null if it is allowed. */

@@ -126,8 +126,9 @@ class UpdateRefusalLongIT {
     @Order(3)
     void aHostWithoutThePublishersKeyRefusesTheRelease() throws Exception {
         ClusterCalls.awaitReady(a, site.agents().get(1)); // otherwise another host becomes the canary
-        JsonNode gamma = plan(published).path("steps").path(1);
-        assertThat(gamma.path("name").asText()).isEqualTo("gamma");
+        JsonNode changes = plan(published).path("changes");
+        JsonNode gamma = changes.path(changes.findValuesAsText("subject").indexOf("Wave 1"));
+        assertThat(gamma.path("what").asText()).isEqualTo("gamma");
         assertThat(gamma.path("note").asText()).contains("will refuse");
 
         JsonNode rollout = rollouts.ended(rollouts.start(published));

@@ -64,8 +64,8 @@ class WholeAgentUpdateLongIT {
 
         JsonNode rollout = Rollouts.done(rollouts.ended(rollouts.start(next)));
 
-        assertThat(plan.path("grade").asText()).isEqualTo("cold");
-        assertThat(plan.path("parts").path(0).path("feature").asText()).isEqualTo("bowline-agent");
+        assertThat(plan.findValuesAsText("what")).contains("cold");
+        assertThat(plan.findValuesAsText("subject")).contains("bowline-agent");
         assertThat(rollout.path("lanes")).hasSize(3);
         assertThat(rollout.path("lanes").path(2).path("name").asText()).isEqualTo("alpha");
         everywhere("0.2.0");

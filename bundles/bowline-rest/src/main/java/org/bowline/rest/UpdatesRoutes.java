@@ -14,7 +14,6 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.update.Inventory;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.spi.rest.EventSource;
@@ -64,7 +63,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
                                 "Rolls out a release, starting with the hosts listed in the 'first' field. The rollout"
                                         + " stops if more than maxFailures hosts fail.")
                         .withBody(RolloutRequest.class)
-                        .withDryRun(UpdatePlan.class)
+                        .withPlan()
                         .returns(202, Started.class),
                 Route.of("POST", "/updates/freeze", Role.ADMIN, this::freeze)
                         .describedAs("Blocks new rollouts and pauses the current one.")
@@ -73,7 +72,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
                         .describedAs("Allows rollouts again."),
                 Route.of("DELETE", "/updates/plugins/{name}", Role.DEPLOYER, this::remove)
                         .describedAs("Removes a plug-in from all hosts.")
-                        .withDryRun(UpdatePlan.class)
+                        .withPlan()
                         .returns(202, Started.class),
                 Route.of("GET", "/updates/{id}", Role.VIEWER, this::show)
                         .describedAs(
@@ -87,7 +86,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
                         .describedAs("Resumes a rollout and retries failed hosts."),
                 Route.of("POST", "/updates/{id}/rollback", Role.DEPLOYER, this::rollBack)
                         .describedAs("Rolls back a rollout on all hosts.")
-                        .withDryRun(UpdatePlan.class)
+                        .withPlan()
                         .returns(202, Started.class),
                 Route.of(
                                 "GET",
@@ -117,7 +116,10 @@ public final class UpdatesRoutes implements Routes, EventSource {
         if (exchange.dryRun()) {
             exchange.respond(updates.plan(release, first(request)));
         } else {
-            respondStarted(exchange, updates.start(release, request.maxFailures(), first(request), exchange.actor()));
+            respondStarted(
+                    exchange,
+                    updates.start(
+                            release, request.maxFailures(), first(request), exchange.approval(), exchange.actor()));
         }
     }
 
@@ -137,7 +139,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
         if (exchange.dryRun()) {
             exchange.respond(updates.planRemoval(name));
         } else {
-            respondStarted(exchange, updates.remove(name, exchange.actor()));
+            respondStarted(exchange, updates.remove(name, exchange.approval(), exchange.actor()));
         }
     }
 
@@ -146,7 +148,7 @@ public final class UpdatesRoutes implements Routes, EventSource {
         if (exchange.dryRun()) {
             exchange.respond(updates.planRollBack());
         } else {
-            respondStarted(exchange, updates.rollBack(exchange.actor()));
+            respondStarted(exchange, updates.rollBack(exchange.approval(), exchange.actor()));
         }
     }
 

@@ -14,12 +14,13 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.Inventory;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdateImpact;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 
@@ -108,18 +109,12 @@ final class FakeUpdates implements Updates {
     }
 
     @Override
-    public UpdatePlan plan(Digest release, Set<HostId> first) throws IOException {
+    public Plan plan(Digest release, Set<HostId> first) throws IOException {
         requireKnown(release);
-        return new UpdatePlan(
-                "bowline 0.1.1",
-                List.of(part("0.1.1")),
-                UpdateImpact.HOT,
-                List.of(),
-                List.of(
-                        new UpdatePlan.Step(FakePairing.OTHER, "edge-2", 0, Optional.empty()),
-                        new UpdatePlan.Step(FakePairing.SELF, "edge-1", 1, Optional.of("The leader updates last"))),
-                List.of("Content stays on every host"),
-                Optional.empty());
+        return Plan.titled("Roll out bowline 0.1.1")
+                .change("Canary", "edge-2")
+                .change("Wave 1", "edge-1", "The leader updates last")
+                .build();
     }
 
     private static void requireKnown(Digest release) throws RefusedException {
@@ -132,26 +127,20 @@ final class FakeUpdates implements Updates {
     }
 
     @Override
-    public UpdatePlan planRollBack() throws IOException {
+    public Plan planRollBack() throws IOException {
         requireRollout();
-        UpdatePlan forward = plan(RELEASE);
-        return new UpdatePlan(
-                "back from bowline 0.1.1",
-                List.of(part("0.1.0")),
-                forward.grade(),
-                forward.restarts(),
-                forward.steps(),
-                forward.stays(),
-                Optional.of(new Reason(Refusal.NO_WAY_BACK, "The release cannot be rolled back")));
+        return Plan.titled("Roll back bowline 0.1.1")
+                .refuse(new Reason(Refusal.NO_WAY_BACK, "The release cannot be rolled back"))
+                .build();
     }
 
     @Override
-    public UpdatePlan planRemoval(String name) throws IOException {
+    public Plan planRemoval(String name) throws IOException {
         return plan(RELEASE);
     }
 
     @Override
-    public String remove(String name, Actor actor) {
+    public String remove(String name, Approval approval, Actor actor) {
         acts.add("remove " + name);
         return begin("r3", Optional.empty(), "removal of " + name, actor);
     }
@@ -163,8 +152,9 @@ final class FakeUpdates implements Updates {
     }
 
     @Override
-    public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
-        requireKnown(release);
+    public String start(Digest release, int maxFailures, Set<HostId> first, Approval approval, Actor actor)
+            throws IOException {
+        approval.check(plan(release, first));
         String tolerance = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
         acts.add("start by " + actor.name() + " through " + actor.via() + tolerance
                 + (first.isEmpty() ? "" : ", first " + first));
@@ -200,7 +190,7 @@ final class FakeUpdates implements Updates {
     }
 
     @Override
-    public String rollBack(Actor actor) throws IOException {
+    public String rollBack(Approval approval, Actor actor) throws IOException {
         requireRollout();
         acts.add("roll back by " + actor.name());
         return begin("r2", Optional.empty(), "back from bowline 0.1.1", actor);

@@ -98,9 +98,24 @@ class UpdatesTest {
         var plan = api.send("deployer", "POST", "/updates?dryRun=true", REQUEST);
 
         assertThat(plan.statusCode()).isEqualTo(200);
-        assertThat(TestApi.json(plan).at("/steps/0/wave").asInt(-1)).isZero();
-        assertThat(TestApi.json(plan).at("/steps/1/note").asText()).isEqualTo("The leader updates last");
+        assertThat(TestApi.json(plan).at("/changes/0/subject").asText()).isEqualTo("Canary");
+        assertThat(TestApi.json(plan).at("/changes/1/note").asText()).isEqualTo("The leader updates last");
         assertThat(api.updates.acts).isEmpty();
+    }
+
+    @Test
+    void startsARolloutOnlyIfTheFingerprintMatches() throws Exception {
+        var plan = api.send("deployer", "POST", "/updates?dryRun=true", REQUEST);
+        String fingerprint = TestApi.json(plan).path("fingerprint").asText();
+
+        assertThat(TestApi.problem(api.send("deployer", "POST", "/updates?plan=other", REQUEST)))
+                .contains("plan-changed");
+        assertThat(api.send("deployer", "POST", "/updates?plan=", REQUEST).statusCode())
+                .isEqualTo(412);
+        assertThat(api.updates.acts).isEmpty();
+        assertThat(api.send("deployer", "POST", "/updates?plan=" + fingerprint, REQUEST)
+                        .statusCode())
+                .isEqualTo(202);
     }
 
     @Test

@@ -14,12 +14,13 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.Inventory;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.UpdateImpact;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 
@@ -119,7 +120,7 @@ public final class FakeUpdates implements Updates {
     }
 
     @Override
-    public UpdatePlan plan(Digest release, Set<HostId> first) {
+    public Plan plan(Digest release, Set<HostId> first) {
         ReleaseView found = releases.stream()
                 .filter(one -> one.digest().equals(release))
                 .findFirst()
@@ -127,49 +128,46 @@ public final class FakeUpdates implements Updates {
         return plan("bowline " + found.version(), found.parts(), found.refused().or(() -> refused));
     }
 
-    private static UpdatePlan plan(String title, List<ReleaseView.Part> parts, Optional<Reason> refused) {
-        return new UpdatePlan(
-                title,
-                parts,
-                UpdateImpact.WARM,
-                List.of(),
-                List.of(
-                        new UpdatePlan.Step(FakePairing.OTHER, "beta", 0, Optional.of("Unreachable")),
-                        new UpdatePlan.Step(FakePairing.SELF, "alpha", 1, Optional.empty())),
-                List.of("All content."),
-                refused);
+    private Plan plan(String title, List<ReleaseView.Part> parts, Optional<Reason> refused) {
+        Plan.Builder plan =
+                Plan.titled(title).basedOn(rollout.map(RolloutView::id).orElse(""));
+        parts.forEach(part -> plan.change(part.feature(), part.describeChange()));
+        plan.section("Rollout order").change("Canary", "beta", "Unreachable").change("Wave 1", "alpha");
+        refused.ifPresent(plan::refuse);
+        return plan.stays("All content.").build();
     }
 
     @Override
-    public UpdatePlan planRollBack() throws IOException {
+    public Plan planRollBack() throws IOException {
         if (rollout.isEmpty()) {
             throw new RefusedException(Refusal.NO_ROLLOUT, "There have been no rollouts.");
         }
-        planned.run();
         Optional<String> none = Optional.empty();
-        return plan(
+        Plan plan = plan(
                 "back from bowline 0.1.1",
                 List.of(
                         new ReleaseView.Part(
                                 "bowline-transport-ssh", "", none, Optional.of("0.1.1"), UpdateImpact.WARM),
                         new ReleaseView.Part("bowline-transport-tls", "0.1.0", none, none, UpdateImpact.WARM)),
                 refused);
+        planned.run();
+        return plan;
     }
 
     @Override
-    public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) {
+    public String start(Digest release, int maxFailures, Set<HostId> first, Approval approval, Actor actor) {
         String suffix = maxFailures == 0 ? "" : ", may fail on " + maxFailures;
         acts.add("start " + release.hex().charAt(0) + " by " + actor.name() + suffix);
         return begin();
     }
 
     @Override
-    public UpdatePlan planRemoval(String name) {
+    public Plan planRemoval(String name) {
         return plan("removal of " + name, List.of(), refused);
     }
 
     @Override
-    public String remove(String name, Actor actor) {
+    public String remove(String name, Approval approval, Actor actor) {
         acts.add("remove " + name);
         return begin();
     }
@@ -193,7 +191,8 @@ public final class FakeUpdates implements Updates {
     }
 
     @Override
-    public String rollBack(Actor actor) {
+    public String rollBack(Approval approval, Actor actor) throws IOException {
+        approval.check(planRollBack());
         acts.add("roll back by " + actor.name());
         return begin();
     }

@@ -26,9 +26,10 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.Inventory;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.base.thread.ReconcileLoop;
@@ -266,18 +267,18 @@ public final class GroupUpdates implements Updates, HealthCheck {
     }
 
     @Override
-    public UpdatePlan plan(Digest release, Set<HostId> first) throws IOException {
-        return views.plan(verified(release), first);
+    public Plan plan(Digest release, Set<HostId> first) throws IOException {
+        return commands.plan(verified(release), first);
     }
 
     @Override
-    public UpdatePlan planRemoval(String name) throws IOException {
-        return views.planRemoval(name);
+    public Plan planRemoval(String name) throws IOException {
+        return commands.planRemoval(name);
     }
 
     @Override
-    public UpdatePlan planRollBack() throws IOException {
-        return views.planRollBack();
+    public Plan planRollBack() throws IOException {
+        return commands.planRollBack();
     }
 
     private VerifiedRelease verified(Digest release) throws IOException {
@@ -288,16 +289,17 @@ public final class GroupUpdates implements Updates, HealthCheck {
     }
 
     @Override
-    public String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
+    public String start(Digest release, int maxFailures, Set<HostId> first, Approval approval, Actor actor)
+            throws IOException {
         return audited(actor, "update.start", release.value(), () -> {
             commands.requireLeader(); // fail early, before reading the whole file
-            return commands.start(verified(release), maxFailures, first, actor);
+            return commands.start(verified(release), maxFailures, first, approval, actor);
         });
     }
 
     @Override
-    public String remove(String name, Actor actor) throws IOException {
-        return audited(actor, "update.remove", name, () -> commands.remove(name, actor));
+    public String remove(String name, Approval approval, Actor actor) throws IOException {
+        return audited(actor, "update.remove", name, () -> commands.remove(name, approval, actor));
     }
 
     @Override
@@ -311,8 +313,8 @@ public final class GroupUpdates implements Updates, HealthCheck {
     }
 
     @Override
-    public String rollBack(Actor actor) throws IOException {
-        return audited(actor, "update.roll-back", "", () -> commands.rollBack(actor));
+    public String rollBack(Approval approval, Actor actor) throws IOException {
+        return audited(actor, "update.roll-back", "", () -> commands.rollBack(approval, actor));
     }
 
     /** Rolls back the given rollout, unless it has already ended. */

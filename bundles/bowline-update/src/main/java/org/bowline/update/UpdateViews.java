@@ -1,25 +1,20 @@
 package org.bowline.update;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
-import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
-import org.bowline.api.update.UpdateImpact;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.host.HostReport;
@@ -29,17 +24,14 @@ import org.bowline.update.leader.RolloutChecks;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.plan.FeatureSets;
 import org.bowline.update.plan.InstalledAgent;
-import org.bowline.update.plan.RolloutSequence;
 import org.bowline.update.release.Publishers;
-import org.bowline.update.release.ReleaseContentsCheck;
 import org.bowline.update.release.VerifiedRelease;
-import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.ReleaseSlice;
 import org.bowline.update.state.Rollout;
 import org.bowline.update.state.RolloutHistoryEntry;
 
-/** Builds the views and plans that are shown to users. Thread-safe and non-blocking. */
+/** Builds the views that are shown to users. Thread-safe and non-blocking. */
 record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledAgent agent) {
 
     UpdatesView all(List<VerifiedRelease> known, Publishers publishers) {
@@ -202,108 +194,6 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 report.map(HostReport::beyond).orElse(Map.of()),
                 upToDate,
                 upToDate.filter(Boolean.TRUE::equals).isPresent() ? Optional.empty() : reason);
-    }
-
-    /** Returns the plan for rolling out a release. */
-    UpdatePlan plan(VerifiedRelease release, Set<HostId> first) throws RefusedException {
-        ReleaseManifest manifest =
-                release.manifest().isPresent() ? release.manifest().get() : release.required();
-        ReleaseSlice.Snapshot now = slice.snapshot();
-        RolloutChecks.requireMembers(now, first);
-        List<ExtraFeature> before = now.desiredReleases().parts();
-        List<ReleaseView.Part> parts = FeatureSets.parts(manifest, agent, FeatureSets.full(agent, before));
-        List<String> restarts = restarts(parts, before, FeatureSets.with(before, manifest, release.digest()));
-        return new UpdatePlan(
-                manifest.title(),
-                parts,
-                restarts.isEmpty() ? FeatureSets.highestImpact(parts) : UpdateImpact.WARM,
-                restarts,
-                steps(now, Optional.of(release), first),
-                notes(manifest.wayBack()),
-                RolloutChecks.reason(() -> checks.requireRollout(now, release))
-                        .or(() -> RolloutChecks.reason(() -> checks.requireReachable(now, first))));
-    }
-
-    /** Returns the plan for removing a plug-in. */
-    UpdatePlan planRemoval(String name) throws RefusedException {
-        ReleaseSlice.Snapshot now = slice.snapshot();
-        DesiredReleases rest = checks.without(now, name);
-        return planChange(
-                now, Rollout.removalOf(name), now.desiredReleases(), rest, () -> checks.requireRemoval(now, rest));
-    }
-
-    /** Returns the plan for a rollback. */
-    UpdatePlan planRollBack() throws RefusedException {
-        ReleaseSlice.Snapshot now = slice.snapshot();
-        Rollout from = checks.rolloutToUndo(now);
-        return planChange(now, Rollout.rollbackOf(from), from.set(), from.before(), () -> {
-            checks.requireReversibleRollout(now);
-            checks.requireRollbackAllowed(now);
-        });
-    }
-
-    /** Returns the plan for a rollout that installs no new release (a rollback or a removal). */
-    private UpdatePlan planChange(
-            ReleaseSlice.Snapshot now,
-            String title,
-            DesiredReleases from,
-            DesiredReleases to,
-            RolloutChecks.Check check) {
-        List<ReleaseView.Part> parts = new ArrayList<>();
-        if (!from.sameAgent(to)) {
-            parts.add(FeatureSets.agent(
-                    from.agent().orElse(agent.version()), to.agent().orElse(agent.version())));
-        }
-        parts.addAll(FeatureSets.between(FeatureSets.full(agent, from.parts()), FeatureSets.full(agent, to.parts())));
-        List<String> restarts = restarts(parts, from.parts(), to.parts());
-        return new UpdatePlan(
-                title,
-                parts,
-                restarts.isEmpty() ? FeatureSets.highestImpact(parts) : UpdateImpact.WARM,
-                restarts,
-                steps(now, Optional.empty(), Set.of()),
-                notes(true),
-                RolloutChecks.reason(check));
-    }
-
-    /** Returns the unchanged features that must restart, or an empty list if the whole agent restarts. */
-    private List<String> restarts(List<ReleaseView.Part> parts, List<ExtraFeature> before, List<ExtraFeature> after) {
-        return FeatureSets.highestImpact(parts) == UpdateImpact.COLD
-                ? List.of()
-                : checks.wiring(before, after).restarts();
-    }
-
-    private static List<String> notes(boolean wayBack) {
-        List<String> notes = new ArrayList<>();
-        notes.add("Links, content, settings, users and keys are not affected.");
-        notes.add("A host rolls back automatically if its update fails."
-                + " The rollout stops if the failure limit is exceeded.");
-        if (!wayBack) {
-            notes.add("This release cannot be rolled back, because the current version cannot read its data.");
-        }
-        return notes;
-    }
-
-    private List<UpdatePlan.Step> steps(
-            ReleaseSlice.Snapshot now, Optional<VerifiedRelease> release, Set<HostId> first) {
-        return RolloutSequence.of(now.view(), hosts::healthy, first).stream()
-                .map(slot -> new UpdatePlan.Step(slot.host(), slot.name(), slot.wave(), note(slot.host(), release)))
-                .toList();
-    }
-
-    private Optional<String> note(HostId host, Optional<VerifiedRelease> release) {
-        if (!hosts.reachable(host)) {
-            return Optional.of("The host is unreachable and will be updated when it reconnects");
-        }
-        Optional<HostReport> report = hosts.report(host);
-        if (report.isEmpty()) {
-            return Optional.of("The host has not reported its installed versions");
-        }
-        boolean unknown = release.isPresent() && release.get().keys().stream().noneMatch(report.get()::knows);
-        return unknown
-                ? Optional.of("The host does not have this publisher's key and will refuse the release")
-                : release.flatMap(VerifiedRelease::manifest)
-                        .flatMap(manifest -> report.get().lacks(ReleaseContentsCheck.unpacked(manifest)));
     }
 
     private static Optional<String> nonEmpty(String text) {

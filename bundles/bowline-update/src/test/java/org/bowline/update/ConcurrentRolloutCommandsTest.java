@@ -19,6 +19,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView.State;
 import org.bowline.update.leader.HostStatuses;
@@ -78,7 +79,7 @@ class ConcurrentRolloutCommandsTest {
 
         assertThat(leader.rollout().state()).isEqualTo(State.RUNNING);
 
-        commandsOvertakenBy(this::finishHost).rollBack(ADMIN);
+        commandsOvertakenBy(this::finishHost).rollBack(Approval.ANY, ADMIN);
 
         assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.1");
     }
@@ -103,9 +104,9 @@ class ConcurrentRolloutCommandsTest {
     @Test
     void concurrentRollbacksRollBackOnlyOnce() throws Exception {
         completeRollout();
-        RolloutControl commands = commandsOvertakenBy(() -> leader.updates().rollBack(ADMIN));
+        RolloutControl commands = commandsOvertakenBy(() -> leader.updates().rollBack(Approval.ANY, ADMIN));
 
-        refused(Refusal.STALE_REVISION, () -> commands.rollBack(ADMIN));
+        refused(Refusal.STALE_REVISION, () -> commands.rollBack(Approval.ANY, ADMIN));
 
         assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.1");
     }
@@ -114,7 +115,7 @@ class ConcurrentRolloutCommandsTest {
     void aRollbackDoesNotUndoThePreviousRolloutIfTheCurrentOneFailsConcurrently() throws Exception {
         RolloutControl commands = commandsOvertakenBy(() -> lead(run -> run.to(State.ENDED, "activation failed")));
 
-        refused(Refusal.STALE_REVISION, () -> commands.rollBack(ADMIN));
+        refused(Refusal.STALE_REVISION, () -> commands.rollBack(Approval.ANY, ADMIN));
 
         assertThat(leader.rollout().id()).isEqualTo(id);
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.api.Refusal;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView.State;
 import org.bowline.update.release.ReleaseBuilder;
@@ -59,14 +60,27 @@ class EarlierRollbackTest {
     }
 
     private void assertRollsBackFirstRelease() throws Exception {
-        assertThat(leader.updates().planRollBack().title()).isEqualTo("rollback of bowline 0.1.1");
-        leader.updates().rollBack(ADMIN);
+        assertThat(leader.updates().planRollBack().title()).isEqualTo("Roll back bowline 0.1.1");
+        leader.updates().rollBack(Approval.ANY, ADMIN);
         awaitState(State.DONE);
         assertThat(List.of(leader, follower))
                 .allMatch(node -> node.installer.features().equals(BUILT_IN));
         assertThat(leader.view().history())
                 .anyMatch(line ->
                         line.title().equals("bowline 0.1.1") && line.outcome().equals("Rolled back"));
+    }
+
+    @Test
+    void aRepeatedRollbackDoesNotUndoAnotherRollout() throws Exception {
+        roll(next("0.1.1", 2), State.DONE);
+        roll(next("0.1.2", 3), State.DONE);
+        Approval approval = Approval.of(leader.updates().planRollBack());
+        leader.updates().rollBack(approval, ADMIN);
+        awaitState(State.DONE);
+
+        refused(Refusal.PLAN_CHANGED, () -> leader.updates().rollBack(approval, ADMIN));
+
+        assertThat(leader.view().wanted()).containsEntry("bowline-content", "0.1.1");
     }
 
     @Test
@@ -80,14 +94,14 @@ class EarlierRollbackTest {
         assertRollsBackTo("0.1.2");
         assertRollsBackTo("0.1.1");
         assertRollsBackFirstRelease();
-        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
     }
 
     @Test
     void aCancelledRollbackCanBeRequestedAgain() throws Exception {
         roll(next("0.1.1", 2), State.DONE);
         follower.installer.sleep(true);
-        leader.updates().cancel(leader.updates().rollBack(ADMIN), ADMIN);
+        leader.updates().cancel(leader.updates().rollBack(Approval.ANY, ADMIN), ADMIN);
         follower.installer.sleep(false);
         awaitState(State.DONE);
         assertThat(leader.installer.features()).isEqualTo(CONTENT_NEXT);
@@ -96,7 +110,7 @@ class EarlierRollbackTest {
     }
 
     private void assertRollsBackTo(String version) throws Exception {
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
         awaitState(State.DONE);
         assertThat(follower.installer.features()).contains("bowline-content/" + version);
     }
@@ -115,7 +129,7 @@ class EarlierRollbackTest {
         roll(next("0.1.1", 2), State.DONE);
         leader.installer.gate(order -> order.toString().contains("0.1.2") ? "activation failed" : "");
         roll(next("0.1.2", 3), State.STOPPED);
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
         awaitState(State.DONE);
 
         assertRollsBackFirstRelease();
@@ -161,7 +175,7 @@ class EarlierRollbackTest {
 
     private void rollBack() {
         try {
-            leader.updates().rollBack(ADMIN);
+            leader.updates().rollBack(Approval.ANY, ADMIN);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

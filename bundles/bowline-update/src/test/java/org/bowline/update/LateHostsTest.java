@@ -12,6 +12,7 @@ import java.util.List;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView.State;
 import org.bowline.update.release.ReleaseBuilder;
@@ -90,7 +91,7 @@ class LateHostsTest {
     void aHostThatMissedARolloutAndItsRollbackInstallsNothing() throws Exception {
         follower.leave();
         rollOut();
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
         fleet.whileTimePasses(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
 
         follower.comeBack();
@@ -104,7 +105,7 @@ class LateHostsTest {
         follower.leave();
         rollOut();
         leader.installer.sleep(true);
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
         follower.comeBack();
         Fleet.Node late = fleet.host("edge-3");
         trust(late);
@@ -215,7 +216,7 @@ class LateHostsTest {
         Files.writeString(follower.folder.resolve("host.json"), "{\"count\":");
         follower.comeBack();
 
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(follower.installer.features()).isEqualTo(BUILT_IN);

@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.RolloutView;
-import org.bowline.api.update.UpdateImpact;
-import org.bowline.api.update.UpdatePlan;
+import org.bowline.testkit.PlanLines;
 import org.bowline.update.release.ReleaseBuilder;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,13 +56,13 @@ class PluginApiTest {
         roll(plugin("another", "", "c.api"));
         Digest next = plugin("provider", "p.api;version=1.1", "");
 
-        UpdatePlan plan = leader.updates().plan(next, Set.of());
+        Plan plan = leader.updates().plan(next, Set.of());
         roll(next);
 
-        assertThat(plan.restarts()).containsExactly("another", "consumer");
-        assertThat(plan.grade()).isEqualTo(UpdateImpact.WARM);
-        assertThat(leader.updates().planRollBack().restarts()).containsExactly("another", "consumer");
-        assertThat(leader.updates().planRemoval("another").grade()).isEqualTo(UpdateImpact.HOT);
+        assertThat(PlanLines.of(plan, "")).contains("Also restarts: another, consumer");
+        assertThat(PlanLines.of(plan, "")).contains("Grade: warm");
+        assertThat(PlanLines.of(leader.updates().planRollBack(), "")).contains("Also restarts: another, consumer");
+        assertThat(PlanLines.of(leader.updates().planRemoval("another"), "")).contains("Grade: hot");
     }
 
     @Test
@@ -82,7 +83,7 @@ class PluginApiTest {
         assertThat(refused(Refusal.RELEASE_UNFIT, () -> roll(incompatible)).detail())
                 .contains("consumer", "p.api", "provider");
         assertThat(leader.updates().planRemoval("provider").refused()).isPresent();
-        refused(Refusal.RELEASE_UNFIT, () -> leader.updates().remove("provider", ADMIN));
+        refused(Refusal.RELEASE_UNFIT, () -> leader.updates().remove("provider", Approval.ANY, ADMIN));
         assertThat(leader.updates().planRemoval("consumer").refused()).isEmpty();
     }
 }

@@ -9,7 +9,9 @@ import static org.bowline.update.Fleet.soon;
 import java.nio.file.Path;
 import java.util.List;
 import org.bowline.api.Refusal;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.update.RolloutView;
+import org.bowline.testkit.PlanLines;
 import org.bowline.update.release.ReleaseBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,22 +53,23 @@ class PluginRemovalTest {
     void removingAPluginKeepsLaterUpdatesAndCanBeRolledBack() throws Exception {
         roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0"));
         roll(new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1"));
-        assertThat(leader.updates().planRemoval("acme-plugin").parts())
-                .extracting(part -> part.feature() + "/" + part.version())
-                .containsExactly("acme-plugin/");
+        assertThat(PlanLines.of(leader.updates().planRemoval("acme-plugin"), "Modules"))
+                .singleElement()
+                .asString()
+                .contains("acme-plugin", "-> removed");
 
-        leader.updates().remove("acme-plugin", ADMIN);
+        leader.updates().remove("acme-plugin", Approval.ANY, ADMIN);
         awaitDone();
 
         assertThat(follower.installer.features()).isEqualTo(CONTENT_NEXT);
         assertThat(leader.view().history().get(0).title()).isEqualTo("removal of acme-plugin");
-        assertThat(refused(Refusal.PLUGIN_UNKNOWN, () -> leader.updates().remove("acme-plugin", ADMIN))
+        assertThat(refused(Refusal.PLUGIN_UNKNOWN, () -> leader.updates().remove("acme-plugin", Approval.ANY, ADMIN))
                         .detail())
                 .endsWith("installed: bowline-content");
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
         awaitDone();
         assertThat(follower.installer.features()).contains("acme-plugin/1.0.0");
-        assertThat(leader.updates().planRollBack().title()).isEqualTo("rollback of bowline 0.1.1");
+        assertThat(leader.updates().planRollBack().title()).isEqualTo("Roll back bowline 0.1.1");
     }
 
     @Test
@@ -74,7 +77,7 @@ class PluginRemovalTest {
         roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0"));
         follower.installer.gate(order -> "another plug-in needs it");
 
-        leader.updates().remove("acme-plugin", ADMIN);
+        leader.updates().remove("acme-plugin", Approval.ANY, ADMIN);
 
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(RolloutView.State.ENDED));
         assertThat(leader.installer.features()).contains("acme-plugin/1.0.0");
@@ -84,7 +87,7 @@ class PluginRemovalTest {
     void aPluginThatCannotBeRolledBackCannotBeRemoved() throws Exception {
         roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0").noWayBack());
 
-        refused(Refusal.NO_WAY_BACK, () -> leader.updates().remove("acme-plugin", ADMIN));
-        refused(Refusal.USE_THE_LEADER, () -> follower.updates().remove("acme-plugin", ADMIN));
+        refused(Refusal.NO_WAY_BACK, () -> leader.updates().remove("acme-plugin", Approval.ANY, ADMIN));
+        refused(Refusal.USE_THE_LEADER, () -> follower.updates().remove("acme-plugin", Approval.ANY, ADMIN));
     }
 }

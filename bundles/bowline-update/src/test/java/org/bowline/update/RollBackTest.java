@@ -18,12 +18,13 @@ import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.HostRollout;
-import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.RolloutView.State;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.UpdatesView;
+import org.bowline.testkit.PlanLines;
 import org.bowline.update.release.ReleaseBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +90,7 @@ class RollBackTest {
         assertThat(all.subList(0, done))
                 .allMatch(node -> node.installer.features().equals(CONTENT_NEXT));
 
-        String id = leader.updates().rollBack(ADMIN);
+        String id = leader.updates().rollBack(Approval.ANY, ADMIN);
         busy.installer.sleep(false);
 
         awaitState(State.DONE);
@@ -109,20 +110,20 @@ class RollBackTest {
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.DONE);
 
-        UpdatePlan plan = leader.updates().planRollBack();
-        leader.updates().rollBack(ADMIN);
+        Plan plan = leader.updates().planRollBack();
+        leader.updates().rollBack(Approval.ANY, ADMIN);
 
-        assertThat(plan.title()).isEqualTo("rollback of bowline 0.1.1");
+        assertThat(plan.title()).isEqualTo("Roll back bowline 0.1.1");
         assertThat(plan.refused()).isEmpty();
-        assertThat(plan.steps()).extracting(UpdatePlan.Step::name).containsExactly("edge-2", "edge-3", "edge-1");
-        assertThat(plan.parts()).extracting(ReleaseView.Part::feature).containsExactly("bowline-content");
-        assertThat(plan.parts()).extracting(ReleaseView.Part::version).containsExactly("0.1.0");
+        assertThat(PlanLines.of(plan, "Rollout order"))
+                .containsExactly("Canary: edge-2", "Wave 1: edge-3", "Wave 2: edge-1");
+        assertThat(PlanLines.of(plan, "Modules")).containsExactly("bowline-content: 0.1.1 -> 0.1.0, hot");
         awaitState(State.DONE);
         assertOnlyBuiltInFeatures();
         assertThat(history())
                 .containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
 
-        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
     }
 
     @Test
@@ -133,7 +134,7 @@ class RollBackTest {
         assertThat(leader.rollout().reason()).contains("edge-3 rolled back: activation failed");
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
 
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
 
         awaitState(State.DONE);
         assertOnlyBuiltInFeatures();
@@ -165,7 +166,7 @@ class RollBackTest {
         awaitState(State.DONE);
         all.get(0).installer.gate(order -> "the disk is full");
 
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
 
         awaitState(State.STOPPED);
         assertThat(leader.rollout().reason()).contains("edge-2 rolled back: the disk is full");
@@ -183,7 +184,7 @@ class RollBackTest {
         awaitState(State.STOPPED);
         all.get(0).installer.sleep(true);
 
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
 
         awaitLane(all.get(0), HostRollout.State.INSTALLING);
         assertThat(all.get(1).installer.features()).isEqualTo(CONTENT_NEXT);
@@ -198,10 +199,10 @@ class RollBackTest {
         all.get(1).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.STOPPED);
-        leader.updates().rollBack(ADMIN);
+        leader.updates().rollBack(Approval.ANY, ADMIN);
         awaitState(State.DONE);
 
-        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
 
         assertOnlyBuiltInFeatures();
     }
@@ -217,14 +218,14 @@ class RollBackTest {
                         0,
                         ADMIN);
         awaitState(State.STOPPED);
-        refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
 
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
 
         awaitState(State.DONE);
         assertThat(all).allMatch(node -> node.installer.features().contains("content/0.1.2"));
-        refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
         assertThat(history())
                 .containsExactly(
                         "bowline 0.1.2: Done on 3 of 3", "bowline 0.1.1: edge-3 rolled back: activation failed");
@@ -300,7 +301,7 @@ class RollBackTest {
 
     @Test
     void aRollbackIsRefusedIfThereIsNothingToUndo() throws Exception {
-        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().planRollBack());
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().pause(ADMIN));
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().resume(ADMIN));
@@ -309,7 +310,7 @@ class RollBackTest {
         leader.updates().start(next(), 0, ADMIN);
         awaitState(State.ENDED);
 
-        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().resume(ADMIN));
     }
 
@@ -321,7 +322,7 @@ class RollBackTest {
         leader.updates().start(release, 0, ADMIN);
         awaitState(State.DONE);
 
-        refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(ADMIN));
+        refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
 
         assertThat(leader.updates().planRollBack().refused().map(Reason::refusal))
                 .contains(Refusal.NO_WAY_BACK);

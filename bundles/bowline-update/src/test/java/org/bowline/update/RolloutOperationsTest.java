@@ -18,6 +18,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.RolloutView.State;
@@ -92,7 +93,7 @@ class RolloutOperationsTest {
             leader.installer.sleep(true);
             String second = leader.updates().start(release(fleet, "0.1.2", 3), 0, ADMIN);
             awaitInstalling(leader);
-            String third = leader.updates().rollBack(ADMIN);
+            String third = leader.updates().rollBack(Approval.ANY, ADMIN);
 
             assertThat(operations.operations())
                     .extracting(Operation::id, Operation::status)

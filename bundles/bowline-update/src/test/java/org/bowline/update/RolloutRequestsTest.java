@@ -19,13 +19,13 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.HostRollout;
-import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView.State;
-import org.bowline.api.update.UpdateImpact;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.PlanLines;
 import org.bowline.update.plan.ExtraFeature;
 import org.bowline.update.release.ReleaseBuilder;
 import org.bowline.update.state.DesiredReleases;
@@ -72,23 +72,20 @@ class RolloutRequestsTest {
                 fleet.share(next("0.1.1", 2).module("bowline-audit", "0.1.3").noWayBack());
         soon(() -> assertThat(steps(leader, release))
                 .containsExactly(
-                        "0 edge-2",
-                        "1 edge-3 The host does not have this publisher's key and will refuse the release",
-                        "1 edge-4 The host is unreachable and will be updated when it reconnects",
-                        "2 edge-1"));
+                        "Canary edge-2",
+                        "Wave 1 edge-3 The host does not have this publisher's key and will refuse the release",
+                        "Wave 1 edge-4 The host is unreachable and will be updated when it reconnects",
+                        "Wave 2 edge-1"));
         long revision = leader.group.view().revision();
 
-        UpdatePlan plan = leader.updates().plan(release);
+        Plan plan = leader.updates().plan(release);
 
-        assertThat(plan.title()).isEqualTo("bowline 0.1.1");
-        assertThat(plan.grade()).isEqualTo(UpdateImpact.WARM);
-        assertThat(plan.parts())
+        assertThat(plan.title()).isEqualTo("Roll out bowline 0.1.1");
+        assertThat(PlanLines.of(plan, "")).contains("Grade: warm");
+        assertThat(PlanLines.of(plan, "Modules"))
                 .containsExactlyInAnyOrder(
-                        new ReleaseView.Part(
-                                "bowline-audit", "0.1.3", Optional.empty(), Optional.of("0.1.0"), UpdateImpact.WARM),
-                        new ReleaseView.Part(
-                                "bowline-content", "0.1.1", Optional.empty(), Optional.of("0.1.0"), UpdateImpact.HOT));
-        assertThat(plan.stays()).anyMatch(line -> line.contains("cannot be rolled back"));
+                        "bowline-audit: 0.1.0 -> 0.1.3, warm", "bowline-content: 0.1.0 -> 0.1.1, hot");
+        assertThat(plan.warnings()).anyMatch(line -> line.contains("cannot be rolled back"));
         assertThat(plan.refused()).isEmpty();
         assertThat(leader.group.view().revision()).isEqualTo(revision);
         assertThat(all).allMatch(node -> node.installer.orders().isEmpty());
@@ -96,11 +93,10 @@ class RolloutRequestsTest {
 
     private static List<String> steps(Fleet.Node leader, Digest release) {
         try {
-            return leader.updates().plan(release).steps().stream()
-                    .map(step -> step.wave()
-                            + " "
-                            + step.name()
-                            + step.note().map(note -> " " + note).orElse(""))
+            return leader.updates().plan(release).changes().stream()
+                    .filter(change -> change.section().equals("Rollout order"))
+                    .map(step -> String.join(" ", step.subject(), step.what(), step.note())
+                            .strip())
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -246,7 +242,7 @@ class RolloutRequestsTest {
                 .detail();
         refused(Refusal.USE_THE_LEADER, () -> follower.pause(ADMIN));
         refused(Refusal.USE_THE_LEADER, () -> follower.resume(ADMIN));
-        refused(Refusal.USE_THE_LEADER, () -> follower.rollBack(ADMIN));
+        refused(Refusal.USE_THE_LEADER, () -> follower.rollBack(Approval.ANY, ADMIN));
         refused(Refusal.USE_THE_LEADER, () -> follower.freeze("no", ADMIN));
 
         assertThat(detail).startsWith("Use the leader ");
@@ -285,13 +281,13 @@ class RolloutRequestsTest {
         }
         host.content.drop(MemoryContent.digest(first));
 
-        String reason = refused(Refusal.CONTENT_UNKNOWN, () -> host.updates().rollBack(ADMIN))
+        String reason = refused(Refusal.CONTENT_UNKNOWN, () -> host.updates().rollBack(Approval.ANY, ADMIN))
                 .detail();
 
         assertThat(reason).endsWith("bowline-content 0.1.1");
         assertThat(host.updates().planRollBack().refused().map(Reason::detail)).contains(reason);
         fleet.share(first);
-        host.updates().rollBack(ADMIN);
+        host.updates().rollBack(Approval.ANY, ADMIN);
         soon(() -> assertThat(host.view().wanted()).containsEntry("bowline-content", "0.1.1"));
     }
 
@@ -309,7 +305,7 @@ class RolloutRequestsTest {
         assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().start(second, 0, ADMIN))
                         .detail())
                 .isEqualTo(reason);
-        assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().rollBack(ADMIN))
+        assertThat(refused(Refusal.UPDATES_FROZEN, () -> host.updates().rollBack(Approval.ANY, ADMIN))
                         .detail())
                 .isEqualTo(reason);
         assertThat(host.updates().plan(second).refused().map(Reason::detail)).contains(reason);

@@ -11,10 +11,11 @@ import java.util.Set;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView.State;
-import org.bowline.api.update.UpdateImpact;
-import org.bowline.api.update.UpdatePlan;
+import org.bowline.testkit.PlanLines;
 import org.bowline.update.release.ReleaseBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,15 +74,16 @@ class RolloutTest {
         fleet.awaitUpToDate(leader);
         leader.installer.sleep(true);
         Set<HostId> stranger = Set.of(new HostId("a".repeat(26)));
-        Fleet.refused(Refusal.HOST_UNKNOWN, () -> leader.updates().start(release, 0, stranger, ADMIN));
+        Fleet.refused(Refusal.HOST_UNKNOWN, () -> leader.updates().start(release, 0, stranger, Approval.ANY, ADMIN));
         fleet.board.reachable(all.get(2).identity.id(), false);
-        Fleet.refused(Refusal.PEER_UNREACHABLE, () -> leader.updates().start(release, 0, first, ADMIN));
+        Fleet.refused(Refusal.PEER_UNREACHABLE, () -> leader.updates().start(release, 0, first, Approval.ANY, ADMIN));
         fleet.board.reachable(all.get(2).identity.id(), true);
 
-        assertThat(leader.updates().plan(release, first).steps())
-                .extracting(step -> step.name() + " " + step.wave())
-                .containsExactly("edge-3 0", "edge-1 0", "edge-2 1");
-        leader.updates().start(release, 0, first, ADMIN);
+        assertThat(PlanLines.of(leader.updates().plan(release, first), "Rollout order"))
+                .containsExactly("Canary: edge-3", "Canary: edge-1", "Wave 1: edge-2");
+        Approval otherOrder = Approval.of(leader.updates().plan(release));
+        Fleet.refused(Refusal.PLAN_CHANGED, () -> leader.updates().start(release, 0, first, otherOrder, ADMIN));
+        leader.updates().start(release, 0, first, Approval.ANY, ADMIN);
 
         soon(() -> assertThat(leader.lane(leader).state()).isEqualTo(HostRollout.State.INSTALLING));
         assertThat(all.get(1).installer.orders()).isEmpty();
@@ -119,12 +121,12 @@ class RolloutTest {
         soon(() -> assertThat(leader.view().hosts())
                 .allMatch(host -> host.upToDate().isPresent()));
 
-        UpdatePlan plan = leader.updates().plan(release);
+        Plan plan = leader.updates().plan(release);
         leader.updates().start(release, 0, ADMIN);
 
-        assertThat(plan.steps()).extracting(UpdatePlan.Step::name).containsExactly("edge-2", "edge-3", "edge-1");
-        assertThat(plan.steps()).extracting(UpdatePlan.Step::wave).containsExactly(0, 1, 2);
-        assertThat(plan.grade()).isEqualTo(UpdateImpact.HOT);
+        assertThat(PlanLines.of(plan, "Rollout order"))
+                .containsExactly("Canary: edge-2", "Wave 1: edge-3", "Wave 2: edge-1");
+        assertThat(PlanLines.of(plan, "")).contains("Grade: hot");
         assertThat(plan.refused()).isEmpty();
         soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
         assertThat(leader.rollout().lanes()).extracting(HostRollout::state).containsOnly(HostRollout.State.DONE);

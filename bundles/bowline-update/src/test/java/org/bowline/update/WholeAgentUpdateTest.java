@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView.State;
-import org.bowline.api.update.UpdateImpact;
-import org.bowline.api.update.UpdatePlan;
+import org.bowline.testkit.PlanLines;
 import org.bowline.update.plan.InstalledAgent;
 import org.bowline.update.release.ReleaseBuilder;
 import org.junit.jupiter.api.AfterEach;
@@ -63,13 +64,12 @@ class WholeAgentUpdateTest {
         Fleet.Node host = fleet.host("edge-1");
         Digest release = fleet.share(agent());
 
-        UpdatePlan plan = host.updates().plan(release);
+        Plan plan = host.updates().plan(release);
         host.updates().start(release, 0, ADMIN);
         Properties order = awaitOrder(host, 1);
 
-        assertThat(plan.grade()).isEqualTo(UpdateImpact.COLD);
-        assertThat(plan.parts()).extracting("feature").containsExactly("bowline-agent");
-        assertThat(plan.parts()).extracting("version").containsExactly("0.2.0");
+        assertThat(PlanLines.of(plan, "")).contains("Grade: cold");
+        assertThat(PlanLines.of(plan, "Modules")).containsExactly("bowline-agent: 0.1.0 -> 0.2.0, cold");
         assertThat(order)
                 .containsEntry("home", "0.2.0")
                 .containsEntry("trial.seconds", "90")
@@ -214,11 +214,11 @@ class WholeAgentUpdateTest {
         startsFrom(host, "0.2.0");
         soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
 
-        UpdatePlan plan = host.updates().planRollBack();
-        host.updates().rollBack(ADMIN);
+        Plan plan = host.updates().planRollBack();
+        host.updates().rollBack(Approval.ANY, ADMIN);
         Properties order = awaitOrder(host, 2);
 
-        assertThat(plan.grade()).isEqualTo(UpdateImpact.COLD);
+        assertThat(PlanLines.of(plan, "")).contains("Grade: cold");
         assertThat(order).containsEntry("home", "own").containsEntry("features", BUILT_IN);
         host.stop(); // the launcher switches installations after the agent exits
         host.installer.arrive();

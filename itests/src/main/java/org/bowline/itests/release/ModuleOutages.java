@@ -143,7 +143,7 @@ public final class ModuleOutages {
             Site.awaitHosts(agent, HOSTS, ModuleOutages::reached, "all hosts reachable", ROLLOUT);
         }
         GroupWatch.Seen seen = watch.seen();
-        String grade = plan.path("grade").asText();
+        String grade = plan.at("/changes/1/what").asText(); // the line after the summary
         print(feature, grade, taken, seen);
         check(feature, version, rollout, TARGETS.get(grade), seen);
     }

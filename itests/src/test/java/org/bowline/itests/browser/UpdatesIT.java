@@ -181,7 +181,7 @@ class UpdatesIT {
     @Order(7)
     void theRolloutIsRolledBack() {
         a.press("Roll back");
-        a.see("Roll back “bowline 0.1.1”?", "will return to the previous release");
+        a.see("Roll back bowline 0.1.1?", "will return to the previous release");
         a.see("0.1.1 → 0.1.0");
         a.look("updates-roll-back");
 

@@ -44,5 +44,12 @@ public record ReleaseView(
      * @param grade how much of the agent restarts during the installation
      */
     public record Part(
-            String feature, String version, Optional<String> replaces, Optional<String> now, UpdateImpact grade) {}
+            String feature, String version, Optional<String> replaces, Optional<String> now, UpdateImpact grade) {
+        /** Describes the change of version, such as {@code 0.1.0 -> 0.1.1}. */
+        public String describeChange() {
+            String from = now.map(installed -> installed + " -> ").orElse("");
+            String replaced = replaces.map(other -> " replacing " + other).orElse("");
+            return from + (version.isEmpty() ? "removed" : version) + replaced;
+        }
+    }
 }

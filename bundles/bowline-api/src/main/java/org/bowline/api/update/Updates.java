@@ -6,12 +6,15 @@ import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Manages the group's releases and rollouts. Changing code requires two approvals: a publisher must sign the release
  * with a key that an operator has installed on each host, and a deployer must start the rollout on a leader. Each host
- * verifies both before it installs anything, and rolls back automatically if the new version does not work.
+ * verifies both before it installs anything, and rolls back automatically if the new version does not work. A method
+ * that takes an {@link Approval} refuses with {@code PLAN_CHANGED} if its plan is no longer the confirmed one.
  *
  * <p>Thread-safe. {@link #view} does not block. The other methods block on disk I/O and on the group's commit.
  */
@@ -25,7 +28,7 @@ public interface Updates {
      *
      * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN}, {@code NOT_A_RELEASE}
      */
-    default UpdatePlan plan(Digest release) throws IOException {
+    default Plan plan(Digest release) throws IOException {
         return plan(release, Set.of());
     }
 
@@ -35,7 +38,7 @@ public interface Updates {
      * @throws org.bowline.api.RefusedException {@code CONTENT_UNKNOWN}, {@code NOT_A_RELEASE} or {@code HOST_UNKNOWN}
      * @since 1.1
      */
-    UpdatePlan plan(Digest release, Set<HostId> first) throws IOException;
+    Plan plan(Digest release, Set<HostId> first) throws IOException;
 
     /**
      * Returns the effects of {@link #remove}, without removing the plug-in.
@@ -43,10 +46,10 @@ public interface Updates {
      * @throws org.bowline.api.RefusedException {@code PLUGIN_UNKNOWN}
      * @since 1.1
      */
-    UpdatePlan planRemoval(String name) throws IOException;
+    Plan planRemoval(String name) throws IOException;
 
     /** Returns the effects of {@link #rollBack}, without starting the rollback. */
-    UpdatePlan planRollBack() throws IOException;
+    Plan planRollBack() throws IOException;
 
     /**
      * Starts rolling out a release to all hosts.
@@ -61,7 +64,7 @@ public interface Updates {
      *     commit
      */
     default String start(Digest release, int maxFailures, Actor actor) throws IOException {
-        return start(release, maxFailures, Set.of(), actor);
+        return start(release, maxFailures, Set.of(), Approval.ANY, actor);
     }
 
     /**
@@ -72,7 +75,7 @@ public interface Updates {
      *     other overload's refusals
      * @since 1.1
      */
-    String start(Digest release, int maxFailures, Set<HostId> first, Actor actor) throws IOException;
+    String start(Digest release, int maxFailures, Set<HostId> first, Approval approval, Actor actor) throws IOException;
 
     /**
      * Starts a rollout that removes a plug-in from all hosts, and restores any module that the plug-in replaced. The
@@ -84,7 +87,7 @@ public interface Updates {
      *     irreversible, {@code ROLLOUT_UNDER_WAY} or {@code UPDATES_FROZEN}, or if the group refuses the commit
      * @since 1.1
      */
-    String remove(String name, Actor actor) throws IOException;
+    String remove(String name, Approval approval, Actor actor) throws IOException;
 
     /**
      * Pauses the rollout, so that no more hosts start updating. Has no effect if it is already paused.
@@ -104,7 +107,7 @@ public interface Updates {
      * @throws org.bowline.api.RefusedException {@code NO_ROLLOUT} if there is nothing to roll back, {@code NO_WAY_BACK}
      *     if the release is marked as irreversible, or for the same reasons as {@link #start}
      */
-    String rollBack(Actor actor) throws IOException;
+    String rollBack(Approval approval, Actor actor) throws IOException;
 
     /**
      * Freezes or unfreezes rollouts.

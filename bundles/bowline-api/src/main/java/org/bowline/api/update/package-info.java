@@ -3,7 +3,7 @@
  * serialised as JSON.
  */
 @NullMarked
-@Version("2.0.0")
+@Version("3.0.0")
 package org.bowline.api.update;
 
 import org.jspecify.annotations.NullMarked;

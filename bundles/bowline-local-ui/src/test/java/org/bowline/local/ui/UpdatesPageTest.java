@@ -90,7 +90,7 @@ class UpdatesPageTest extends PageTest {
         browser.press("Roll out bowline 0.1.1");
         browser.see("Roll out bowline 0.1.1?", "installed on 4 hosts", "restart automatically");
         browser.see("Canary", "Wave 1", "Unreachable; will install the release when it reconnects.");
-        browser.see("site-probe", "new → 1.0.0", "Not affected", "Members, content and settings");
+        browser.see("site-probe", "1.0.0, hot", "Not affected", "Members, content and settings");
         browser.press("Confirm");
 
         browser.see("Running", "1 of 4 hosts done", "Installing", "This host’s wave has not started yet.");
@@ -190,11 +190,11 @@ class UpdatesPageTest extends PageTest {
     void anOpenRollbackDialogKeepsItsTargetWhenAnotherRolloutStarts() throws Exception {
         open("rollout-done");
         browser.press("Roll back");
-        browser.see("Roll back “bowline 0.1.1”?");
+        browser.see("Roll back bowline 0.1.1?");
 
         changeRollout(rollout -> rollout.put("id", "4").put("title", "bowline 0.1.2"));
 
-        browser.see("bowline 0.1.2", "Roll back “bowline 0.1.1”?");
+        browser.see("bowline 0.1.2", "Roll back bowline 0.1.1?");
     }
 
     @Test
@@ -205,7 +205,7 @@ class UpdatesPageTest extends PageTest {
 
         browser.press("Roll back");
 
-        browser.see("Roll back “bowline 0.1.1”?", "0.1.1 → 0.1.0");
+        browser.see("Roll back bowline 0.1.1?", "0.1.1 → 0.1.0");
     }
 
     @Test
@@ -214,7 +214,7 @@ class UpdatesPageTest extends PageTest {
         assertThat(browser.why("Resume")).contains("finished on every reachable host");
 
         browser.press("Roll back");
-        browser.see("Roll back “bowline 0.1.1”?", "will return to the previous release");
+        browser.see("Roll back bowline 0.1.1?", "will return to the previous release");
         browser.see("0.1.1 → 0.1.0");
         browser.press("Confirm");
 

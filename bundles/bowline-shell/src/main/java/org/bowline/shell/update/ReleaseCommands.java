@@ -8,9 +8,9 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.shell.command.Completers;
@@ -19,6 +19,7 @@ import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.PlanText;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 
@@ -85,8 +86,8 @@ public final class ReleaseCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             Updates updates = service(Updates.class);
-            UpdatePlan plan = updates.plan(ReleaseLookup.find(services(), words).digest());
-            print(out, plan, () -> ReleaseLookup.lines(plan).forEach(out::line));
+            Plan plan = updates.plan(ReleaseLookup.find(services(), words).digest());
+            print(out, plan, () -> PlanText.lines(plan).forEach(out::line));
             RefusedException.throwIf(plan.refused());
             return OK;
         }

@@ -1,16 +1,13 @@
 package org.bowline.shell.update;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.update.ReleaseView;
-import org.bowline.api.update.UpdatePlan;
 import org.bowline.api.update.Updates;
 import org.bowline.shell.content.ContentLookup;
-import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ServiceLookup;
 import org.bowline.spi.shell.ServiceWait;
 import org.bowline.spi.shell.UsageException;
@@ -86,26 +83,6 @@ final class ReleaseLookup {
 
     /** Describes a version change, such as {@code bowline-content 0.1.0 -> 0.1.1}. */
     static String change(ReleaseView.Part part) {
-        String now = part.now().map(version -> version + " -> ").orElse("");
-        String replaced = part.replaces().map(other -> " replacing " + other).orElse("");
-        String then = part.version().isEmpty() ? "removed" : part.version();
-        return part.feature() + " " + now + then + replaced;
-    }
-
-    /** Describes the plan in human-readable lines. */
-    static List<String> lines(UpdatePlan plan) {
-        List<String> lines = new ArrayList<>();
-        lines.add(plan.title() + ", " + CommandOutput.text(plan.grade()) + ":");
-        plan.parts().forEach(part -> lines.add("  " + change(part) + ", " + CommandOutput.text(part.grade())));
-        if (!plan.restarts().isEmpty()) {
-            lines.add("Also restarts: " + String.join(", ", plan.restarts()));
-        }
-        for (UpdatePlan.Step step : plan.steps()) {
-            String wave = step.wave() == 0 ? "Canary" : "Wave " + step.wave();
-            lines.add(wave + ": " + step.name()
-                    + step.note().map(text -> ": " + text).orElse(""));
-        }
-        plan.stays().forEach(line -> lines.add("Unchanged: " + line));
-        return lines;
+        return part.feature() + " " + part.describeChange();
     }
 }

@@ -2,20 +2,15 @@ package org.bowline.shell.update;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.bowline.api.Refusal;
-import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.update.RolloutView;
-import org.bowline.api.update.UpdatePlan;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.Updates;
 import org.bowline.shell.command.Completers;
 import org.bowline.shell.command.WaitingCommand;
@@ -33,14 +28,14 @@ public final class RolloutCommands {
     /** The base class of the commands that start a rollout. They show the plan and then ask for confirmation. */
     abstract static class RolloutCommand extends WaitingCommand {
         /** @param start returns the id of the rollout */
-        final int start(CommandOutput out, UpdatePlan plan, String question, Callable<String> start) throws Exception {
+        final int start(CommandOutput out, Plan plan, ConfirmedAction start) throws Exception {
             String[] id = {""};
             return carryOut(
                     out,
-                    new Preview(plan, ReleaseLookup.lines(plan), plan.refused()),
-                    question,
-                    () -> {
-                        id[0] = start.call();
+                    plan,
+                    plan.title() + "?",
+                    approval -> {
+                        id[0] = start.run(approval);
                         return "Rollout " + id[0] + " has started. Follow its progress with update:status.";
                     },
                     limit -> new RolloutFollower(out, services()).follow(id[0], limit));
@@ -76,10 +71,8 @@ public final class RolloutCommands {
             for (String host : first.isEmpty() ? new String[0] : first.split(",")) {
                 chosen.add(hosts().resolve(host).id());
             }
-            UpdatePlan plan = updates.plan(release, chosen);
-            String question = "Roll out %s to %d hosts?"
-                    .formatted(plan.title(), plan.steps().size());
-            return start(out, plan, question, () -> updates.start(release, failureLimit, chosen, out.actor()));
+            Plan plan = updates.plan(release, chosen);
+            return start(out, plan, approval -> updates.start(release, failureLimit, chosen, approval, out.actor()));
         }
     }
 
@@ -98,10 +91,8 @@ public final class RolloutCommands {
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "plug-in");
             Updates updates = service(Updates.class);
-            UpdatePlan plan = updates.planRemoval(name);
-            String question =
-                    "Remove %s from %d hosts?".formatted(name, plan.steps().size());
-            return start(out, plan, question, () -> updates.remove(name, out.actor()));
+            Plan plan = updates.planRemoval(name);
+            return start(out, plan, approval -> updates.remove(name, approval, out.actor()));
         }
     }
 
@@ -116,28 +107,7 @@ public final class RolloutCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             Updates updates = service(Updates.class);
-            Optional<String> newest =
-                    newest(updates); // read before planning, because another rollout may start in between
-            UpdatePlan plan = updates.planRollBack();
-            String question = "Roll back (%s) on %d hosts?"
-                    .formatted(plan.title(), plan.steps().size());
-            return start(out, plan, question, () -> {
-                if (!newest(updates).equals(newest)
-                        || !updates.planRollBack().title().equals(plan.title())) {
-                    throw new RefusedException(
-                            Refusal.STALE_REVISION,
-                            "Since the plan was shown, another rollout has started or the latest one has ended");
-                }
-                return updates.rollBack(out.actor());
-            });
-        }
-
-        /**
-         * Identifies the latest rollout and whether it has ended. Once it has ended, a rollback applies to the previous
-         * rollout instead.
-         */
-        private static Optional<String> newest(Updates updates) {
-            return updates.view().rollout().map(rollout -> rollout.id() + (rollout.state() == RolloutView.State.ENDED));
+            return start(out, updates.planRollBack(), approval -> updates.rollBack(approval, out.actor()));
         }
     }
 

@@ -73,20 +73,24 @@ class UpdateCommandsTest {
 
         assertThat(good.code()).as(good.error()).isZero();
         assertThat(good.out()).isEqualTo("""
-                        bowline 0.1.1, warm:
-                          bowline-content 0.1.0 -> 0.1.1, hot
-                          bowline-transport-ssh 0.1.1 replacing bowline-transport-tls, warm
-                        Canary: beta: Unreachable
-                        Wave 1: alpha
+                        bowline 0.1.1
+                        bowline-content: 0.1.0 -> 0.1.1
+                        bowline-transport-ssh: 0.1.1 replacing bowline-transport-tls
+                        Rollout order:
+                          Canary: beta (Unreachable)
+                          Wave 1: alpha
                         Unchanged: All content.
                         """);
         assertThat(refused.code()).isEqualTo(5);
-        assertThat(refused.out()).startsWith("bowline 0.1.2, warm:");
+        assertThat(refused.out()).startsWith("bowline 0.1.2");
         assertThat(refused.error()).startsWith("The release is not signed: No signature was found.");
         Ran json = shell.run("", "update:check", "bbbbbb", "-o", "json");
         assertThat(json.code()).isEqualTo(5);
-        assertThat(new ObjectMapper().readTree(json.out()).at("/parts/0/grade").asText())
-                .isEqualTo("hot");
+        assertThat(new ObjectMapper()
+                        .readTree(json.out())
+                        .at("/changes/0/subject")
+                        .asText())
+                .isEqualTo("bowline-content");
     }
 
     @Test
@@ -151,7 +155,7 @@ class UpdateCommandsTest {
         Ran result = shell.run("", "update:apply", "bowline", "0.1.1", "-y");
 
         assertThat(result.code()).as(result.error()).isZero();
-        assertThat(result.out()).startsWith("bowline 0.1.1, warm:").contains("Rollout r1 ", "update:status");
+        assertThat(result.out()).startsWith("bowline 0.1.1").contains("Rollout r1 ", "update:status");
         assertThat(updates.acts).containsExactly("start a by local");
     }
 
@@ -203,9 +207,9 @@ class UpdateCommandsTest {
         Ran dry = shell.run("", "update:rollback", "--dry-run");
         assertThat(dry.code()).isZero();
         assertThat(dry.out()).startsWith("""
-                        back from bowline 0.1.1, warm:
-                          bowline-transport-ssh 0.1.1 -> removed, warm
-                          bowline-transport-tls 0.1.0, warm
+                        back from bowline 0.1.1
+                        bowline-transport-ssh: 0.1.1 -> removed
+                        bowline-transport-tls: 0.1.0
                         """);
         updates.refused = Optional.of(new Reason(Refusal.NO_WAY_BACK, "The release is irreversible."));
         assertThat(shell.run("", "update:rollback", "-y").code()).isEqualTo(5);
@@ -227,7 +231,7 @@ class UpdateCommandsTest {
         Ran result = shell.run("", "update:rollback", "-y");
 
         assertThat(result.code()).isEqualTo(5);
-        assertThat(result.error()).startsWith(Refusal.STALE_REVISION.title());
+        assertThat(result.error()).startsWith(Refusal.PLAN_CHANGED.title());
         assertThat(updates.acts).isEmpty();
     }
 

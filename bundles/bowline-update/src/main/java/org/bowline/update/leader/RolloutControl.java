@@ -19,6 +19,8 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.RolloutView.State;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.update.plan.ExtraFeature;
@@ -51,20 +53,39 @@ public record RolloutControl(
         checks.requireLeader(slice.snapshot());
     }
 
+    /** Returns the plan for {@link #start}. */
+    public Plan plan(VerifiedRelease release, Set<HostId> first) throws RefusedException {
+        return plans(slice.snapshot(), first).rollOut(release, first);
+    }
+
+    /** Returns the plan for {@link #remove}. */
+    public Plan planRemoval(String name) throws RefusedException {
+        return plans(slice.snapshot(), Set.of()).remove(name);
+    }
+
+    /** Returns the plan for a rollback. */
+    public Plan planRollBack() throws RefusedException {
+        return plans(slice.snapshot(), Set.of()).rollBack();
+    }
+
+    private RolloutPlans plans(ReleaseSlice.Snapshot now, Set<HostId> first) {
+        return new RolloutPlans(checks, now, RolloutSequence.of(now.view(), hosts::healthy, first));
+    }
+
     /**
      * Starts the rollout of a release.
      *
      * @param maxFailures the number of hosts that may fail without stopping the rollout
      * @param first the hosts to update before all others
      */
-    public Rollout start(VerifiedRelease release, int maxFailures, Set<HostId> first, Actor actor) throws IOException {
+    public Rollout start(VerifiedRelease release, int maxFailures, Set<HostId> first, Approval approval, Actor actor)
+            throws IOException {
         if (maxFailures < 0) {
             throw new IllegalArgumentException("maxFailures must not be negative: " + maxFailures);
         }
         ReleaseSlice.Snapshot now = slice.snapshot();
-        checks.requireRollout(now, release);
-        RolloutChecks.requireMembers(now, first);
-        checks.requireReachable(now, first);
+        RolloutPlans plans = plans(now, first);
+        approval.check(plans.rollOut(release, first));
         ReleaseManifest manifest = release.required();
         Optional<Entry<LastRequestedRelease>> line = slice.lastRequested(manifest.name());
         List<ExtraFeature> parts = FeatureSets.with(now.desiredReleases().parts(), manifest, release.digest());
@@ -74,8 +95,8 @@ public record RolloutControl(
         DesiredReleases before = checks.before(now, manifest, set);
         Optional<Rollout> stuck = now.run().filter(checks::isStuck);
         boolean canGoBack = manifest.wayBack() && stuck.isEmpty();
-        Rollout run =
-                rollout(now, release.digest(), 0, manifest.title(), canGoBack, maxFailures, set, before, first, actor);
+        Rollout run = rollout(
+                plans.order(), release.digest(), 0, manifest.title(), canGoBack, maxFailures, set, before, actor);
         List<String> signers =
                 release.signers().stream().map(Publishers.Publisher::id).toList();
         List<Change> changes = changes(now, run, signers);
@@ -94,21 +115,22 @@ public record RolloutControl(
     }
 
     /** Starts a rollout that removes a plug-in from all hosts. */
-    public Rollout remove(String name, Actor actor) throws IOException {
+    public Rollout remove(String name, Approval approval, Actor actor) throws IOException {
         ReleaseSlice.Snapshot now = slice.snapshot();
         DesiredReleases rest = checks.without(now, name);
-        checks.requireRemoval(now, rest);
+        RolloutPlans plans = plans(now, Set.of());
+        approval.check(plans.remove(name));
         Rollout run =
-                rollout(now, null, 0, Rollout.removalOf(name), true, 0, rest, now.desiredReleases(), Set.of(), actor);
+                rollout(plans.order(), null, 0, Rollout.removalOf(name), true, 0, rest, now.desiredReleases(), actor);
         group.commit(new Commit(changes(now, run, List.of()), preconditions(now), actor));
         return run;
     }
 
     /** Rolls back the rollout in progress, or else the last successful one. */
-    public Rollout rollBack(Actor actor) throws IOException {
+    public Rollout rollBack(Approval approval, Actor actor) throws IOException {
         return retrying(
                 run -> run.id() + isTooLateToRollBack(run), // if this changes, a different rollout would be undone
-                now -> rollBack(now, actor));
+                now -> rollBack(now, approval, actor));
     }
 
     /** Returns whether it is too late to undo this rollout with a rollback. */
@@ -123,16 +145,18 @@ public record RolloutControl(
                 throw new RefusedException(
                         Refusal.NO_ROLLOUT, "The rollout has already ended; start a rollback instead");
             }
-            return rollBack(now, actor);
+            return rollBack(now, Approval.ANY, actor);
         });
     }
 
-    private Rollout rollBack(ReleaseSlice.Snapshot now, Actor actor) throws IOException {
+    private Rollout rollBack(ReleaseSlice.Snapshot now, Approval approval, Actor actor) throws IOException {
         checks.requireRollbackAllowed(now);
         Rollout old = checks.requireReversibleRollout(now);
+        RolloutPlans plans = plans(now, Set.of());
+        approval.check(plans.rollBack());
         boolean kept = old.state() == State.DONE;
         Rollout run = rollout(
-                now,
+                plans.order(),
                 null,
                 old.number(),
                 Rollout.rollbackOf(old),
@@ -140,7 +164,6 @@ public record RolloutControl(
                 old.maxFailures(),
                 old.before(),
                 old.set(),
-                Set.of(),
                 actor);
         List<Change> changes = changes(now, run, List.of());
         end(old, "Rolled back", changes);
@@ -156,7 +179,7 @@ public record RolloutControl(
 
     /** Creates a rollout. See {@link Rollout} for the parameters. */
     private Rollout rollout(
-            ReleaseSlice.Snapshot now,
+            List<RolloutSequence.Slot> order,
             @Nullable Digest release,
             long undoes,
             String title,
@@ -164,7 +187,6 @@ public record RolloutControl(
             int maxFailures,
             DesiredReleases set,
             DesiredReleases before,
-            Set<HostId> first,
             Actor actor) {
         long time = millis.getAsLong();
         long number = 1
@@ -174,7 +196,7 @@ public record RolloutControl(
                         .orElse(0L);
         String random =
                 HexFormat.of().toHexDigits((short) ThreadLocalRandom.current().nextInt());
-        List<HostRolloutValue> lanes = RolloutSequence.of(now.view(), hosts::healthy, first).stream()
+        List<HostRolloutValue> lanes = order.stream()
                 .map(one -> HostRolloutValue.waiting(one.host(), one.name(), one.wave(), time))
                 .toList();
         return new Rollout(
