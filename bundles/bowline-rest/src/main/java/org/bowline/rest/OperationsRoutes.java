@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterChange;
@@ -32,8 +33,8 @@ public final class OperationsRoutes implements Routes {
     /** The number of built-in modules that provide operations: pairing, update and cluster. */
     private static final int BUILT_IN_PROVIDERS = 3;
 
-    /** The package prefix of built-in providers. Providers from plug-ins are optional and are not counted. */
-    private static final String BUILT_IN_PREFIX = "org.bowline.";
+    /** Matches the class names of those providers. All others are optional and are not counted. */
+    Pattern builtIn = Pattern.compile("org\\.bowline\\.(pairing|update|cluster)\\..*");
 
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<Operations> providers = List.of();
@@ -91,7 +92,8 @@ public final class OperationsRoutes implements Routes {
 
     private long builtInProviders() {
         return providers.stream()
-                .filter(provider -> provider.getClass().getName().startsWith(BUILT_IN_PREFIX))
+                .map(provider -> provider.getClass().getName())
+                .filter(builtIn.asMatchPredicate())
                 .count();
     }
 
