@@ -15,9 +15,10 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.base.process.FileTree;
 
 /**
- * The scheduled backups of one group. Their names contain a serial number, so retention does not depend on the clock.
+ * The scheduled backups of one {@link BackupSeries}. Their names contain a serial number, so retention does not depend
+ * on the clock.
  */
-record BackupDirectory(Path path, String group) {
+record BackupDirectory(Path path, String series) {
     /** If the disk is not mounted, backups would fill the host's own disk, and be lost with it. */
     void requireOtherDisk(Path data) throws IOException {
         if (!Files.isDirectory(path)
@@ -33,7 +34,7 @@ record BackupDirectory(Path path, String group) {
     /** Writes a backup, and returns its name. The oldest ones are deleted only once it is on disk. */
     String add(int keep, AtomicFiles.Content content) throws IOException {
         String prefix =
-                "site-" + Sha256.hex(group.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
+                "site-" + Sha256.hex(series.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
         List<String> old = FileTree.children(path).stream()
                 .map(file -> file.getFileName().toString())
                 .filter(name -> name.matches(prefix + "\\d{6}-[\\d-]{10}\\.tar\\.gz\\.age"))

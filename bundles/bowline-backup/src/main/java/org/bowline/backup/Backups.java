@@ -218,7 +218,8 @@ public final class Backups {
                                 one.facts().name(),
                                 one.facts().endpoints().stream().limit(4).toList()))
                         .toList(),
-                cluster.map(one -> one.parameters().get(SiteRestore.VIRTUAL_IP)).orElse(""));
+                cluster.map(one -> one.parameters().get(RestoreSteps.VIRTUAL_IP))
+                        .orElse(""));
         return new BackupManifest(
                 BackupManifest.FORMAT,
                 view.self(),
@@ -316,15 +317,9 @@ public final class Backups {
                             .toList());
             BackupManifest.Site site = manifest.site();
             if (options.site() && site != null) {
-                Path intent = files.resolve("data").resolve(SiteRestore.FILE);
-                Files.createDirectories(intent.getParent());
-                new StateFile(intent)
-                        .write(Json.bytes(new SiteRestore.Intent(
-                                actor,
-                                site.virtualIp(),
-                                options.virtualIp().isEmpty() ? site.virtualIp() : options.virtualIp(),
-                                site.parts(),
-                                null)));
+                String virtualIp = options.virtualIp().isEmpty() ? site.virtualIp() : options.virtualIp();
+                RestoreState state = RestoreState.initial(site.virtualIp(), virtualIp, site.parts());
+                SiteRestoreLog.stage(files.resolve("data"), manifest.host(), state, actor);
             }
             stage(files, included);
             RefusedException.throwIf(

@@ -77,6 +77,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     private final Settings settings;
     private final Group group;
     private final Host host;
+    private final SiteRestoreLog restores;
     private final Slice<Last> slice;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-backup", this::round);
     private final Subscription watch;
@@ -91,11 +92,16 @@ public final class SiteBackups implements SiteCheck, MetricSource {
 
     @Activate
     public SiteBackups(
-            @Reference Backups backups, @Reference Settings settings, @Reference Group group, @Reference Host host) {
+            @Reference Backups backups,
+            @Reference Settings settings,
+            @Reference Group group,
+            @Reference Host host,
+            @Reference SiteRestoreLog restores) {
         this.backups = backups;
         this.settings = settings;
         this.group = group;
         this.host = host;
+        this.restores = restores;
         slice = group.slice("site-backup", Last.class);
         watch = settings.watch(loop::wake);
         retry.recordFailure(); // lets the other modules and the cluster start first
@@ -226,8 +232,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         Last last = last(values);
         Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         try {
-            BackupDirectory directory = new BackupDirectory(
-                    Path.of(values.directory()), group.view().id());
+            BackupSeries series = BackupSeries.currentOrNew(group, restores);
+            BackupDirectory directory = new BackupDirectory(Path.of(values.directory()), series.id());
             directory.requireOtherDisk(host.data());
             String file = directory.add(
                     values.keep(),

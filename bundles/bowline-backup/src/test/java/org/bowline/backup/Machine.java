@@ -85,6 +85,10 @@ final class Machine implements Closeable {
         Stream.of(parts).forEach(backups::addPart);
     }
 
+    SiteRestoreLog restores() throws IOException {
+        return new SiteRestoreLog(host, identity);
+    }
+
     void write(String path, String text) throws IOException {
         Files.createDirectories(base.resolve(path).getParent());
         Files.writeString(base.resolve(path), text);

@@ -18,10 +18,12 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.BackupPart;
+import org.bowline.api.operation.Operation;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.process.FileTree;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,10 @@ class SiteBackupTest {
         restore(backup, true, "# a comment\n" + key.privateKey());
         assertThat(fresh.base.resolve("data/staged/files/data/volumes/rows"))
                 .hasSameBinaryContentAs(old.base.resolve("data/volumes/rows"));
+        TestHost restarted = TestHost.linkable("old", fresh.base.resolve("data/staged/files/data"));
+        assertThat(new SiteRestoreLog(restarted, old.identity).operations())
+                .extracting(Operation::status)
+                .containsExactly(Operation.Status.IN_PROGRESS);
     }
 
     @Test

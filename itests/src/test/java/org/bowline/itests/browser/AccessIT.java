@@ -238,6 +238,10 @@ class AccessIT {
         Site.await(
                 "the site restore has ended",
                 Site.TIMEOUT,
-                () -> Files.notExists(alpha.base().resolve("data/backup/site-restore.json")));
+                () -> alpha.rest()
+                        .get("/operations")
+                        .at("/items/0/status")
+                        .asText()
+                        .equals("completed"));
     }
 }

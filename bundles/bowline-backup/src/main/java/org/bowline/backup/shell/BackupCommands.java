@@ -20,7 +20,7 @@ import org.bowline.backup.BackupScope;
 import org.bowline.backup.Backups;
 import org.bowline.backup.RestoreOptions;
 import org.bowline.backup.SiteBackups;
-import org.bowline.backup.SiteRestore;
+import org.bowline.backup.SiteRestoreLog;
 import org.bowline.backup.StagedRestore;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.rest.Role;
@@ -120,7 +120,7 @@ public final class BackupCommands {
             status.time().ifPresent(time -> out.line("Last backup: %s (%s)", status.file(), time));
             List<SiteCheck.Finding> problems = Stream.of(
                             service(SiteBackups.class).problems(),
-                            service(SiteRestore.class).problems())
+                            service(SiteRestoreLog.class).problems())
                     .flatMap(List::stream)
                     .toList();
             problems.forEach(one -> out.warn(

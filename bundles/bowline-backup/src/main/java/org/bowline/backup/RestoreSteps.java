@@ -1,0 +1,145 @@
+package org.bowline.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.Clusters;
+import org.bowline.api.group.Entry;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.peers.PresenceReport;
+import org.bowline.api.plan.Approval;
+import org.bowline.backup.RestoreState.Phase;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.Outcome;
+import org.bowline.base.operation.Run;
+import org.bowline.base.operation.StepAction;
+import org.bowline.base.process.FileTree;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The steps of a site restore: takes over the group, and removes the other hosts. The owners of the {@code SITE} parts
+ * restore the cluster and the volumes, and then empty their directories.
+ */
+record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, Clusters clusters)
+        implements StepAction<RestoreState> {
+    static final String VIRTUAL_IP = "virtual-ip";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreSteps.class);
+    private static final String SURVIVOR =
+            "Another host of the site is running, so the cluster and the volumes are not restored from the backup";
+
+    @Override
+    public Outcome<RestoreState> perform(Run<RestoreState> run, Attempt attempt) throws IOException {
+        attempt.await(() -> group.view().hasState());
+        RestoreState state = run.state();
+        return switch (state.phase()) {
+            case READING -> Outcome.next(state.withLostHosts(group.view()).in(Phase.TAKING_OVER));
+            case TAKING_OVER -> takeOver(state, run.actor(), attempt);
+            case REMOVING_HOSTS -> removeHosts(state, run.actor(), attempt);
+            case CHANGING_ADDRESS -> changeAddress(state, run.actor(), attempt);
+            case IMPORTING -> awaitImport(state, attempt);
+            case ABANDONING -> abandon(state);
+        };
+    }
+
+    private Outcome<RestoreState> takeOver(RestoreState state, Actor actor, Attempt attempt) throws IOException {
+        attempt.await(() -> hasSurvivor(state) || group.view().voter() || canTakeOver());
+        if (hasSurvivor(state)) {
+            return Outcome.next(state.in(Phase.ABANDONING));
+        }
+        if (!group.view().voter()) {
+            pairing.takeOver(Approval.ANY, actor);
+        }
+        return Outcome.next(state.in(Phase.REMOVING_HOSTS));
+    }
+
+    private boolean canTakeOver() throws IOException {
+        return pairing.plan(Pairing.Action.TAKE_OVER, Optional.empty())
+                .refused()
+                .isEmpty();
+    }
+
+    private boolean hasSurvivor(RestoreState state) {
+        GroupView view = group.view();
+        Map<HostId, PresenceReport> reports = presence.reports();
+        return !view.leads()
+                && state.remaining(view).stream()
+                        .map(reports::get)
+                        .anyMatch(report -> report != null && report.reachable());
+    }
+
+    /** Makes one change, and continues in the same phase until no lost host remains. */
+    private Outcome<RestoreState> removeHosts(RestoreState state, Actor actor, Attempt attempt) throws IOException {
+        attempt.await(() -> group.view().leader().isPresent() || hasSurvivor(state));
+        if (hasSurvivor(state)) {
+            return Outcome.next(state.in(Phase.ABANDONING));
+        }
+        List<HostId> remaining = state.remaining(group.view());
+        if (remaining.isEmpty()) {
+            return Outcome.next(state.in(Phase.CHANGING_ADDRESS));
+        }
+        HostId host = remaining.get(0);
+        Optional<Cluster.Node> node = node(host);
+        if (node.isEmpty()) {
+            pairing.forget(host, Approval.ANY, actor);
+            attempt.await(() -> !state.remaining(group.view()).contains(host));
+        } else {
+            if (node.get().stage() != Cluster.Stage.LEAVING) {
+                clusters.change(new ClusterChange.Remove(host), actor);
+            }
+            attempt.await(() -> node(host).isEmpty() || hasSurvivor(state));
+        }
+        return Outcome.next(state);
+    }
+
+    /** A refused address is retried and reported until the operator has set another one. */
+    private Outcome<RestoreState> changeAddress(RestoreState state, Actor actor, Attempt attempt) throws IOException {
+        if (!state.virtualIp().equals(state.oldVirtualIp())) {
+            attempt.check();
+            Optional<String> current =
+                    cluster().map(cluster -> cluster.parameters().get(VIRTUAL_IP));
+            if (current.equals(Optional.of(state.oldVirtualIp()))) {
+                clusters.change(new ClusterChange.Configure(Map.of(VIRTUAL_IP, state.virtualIp())), actor);
+            }
+        }
+        return Outcome.next(state.in(Phase.IMPORTING));
+    }
+
+    private Outcome<RestoreState> awaitImport(RestoreState state, Attempt attempt) throws IOException {
+        for (String name : state.directories()) {
+            Path directory = data.resolve(name);
+            attempt.await(() ->
+                    Files.notExists(directory) || FileTree.children(directory).isEmpty());
+        }
+        return Outcome.finished(state);
+    }
+
+    /** A host that has survived may have newer data, so only this host is restored. */
+    private Outcome<RestoreState> abandon(RestoreState state) throws IOException {
+        LOG.error(SURVIVOR);
+        for (String directory : state.directories()) {
+            AtomicFiles.deleteTree(data.resolve(directory));
+        }
+        return Outcome.failed(SURVIVOR);
+    }
+
+    private Optional<Cluster> cluster() {
+        return group.slice(Cluster.SLICE, Cluster.class).get(Cluster.KEY).map(Entry::value);
+    }
+
+    private Optional<Cluster.Node> node(HostId host) {
+        return cluster().flatMap(cluster -> cluster.node(host));
+    }
+}
