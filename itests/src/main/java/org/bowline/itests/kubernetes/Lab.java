@@ -10,7 +10,7 @@ import org.bowline.itests.ExternalProgram;
 /**
  * Hosts that can run a kubelet, on a LAN of their own; see {@code itests/kubernetes-hosts}. This process is on the same
  * LAN. Several labs can exist at once. A lab is removed with all its processes and files when it is closed, or when
- * this JVM exits or is killed.
+ * this JVM exits or is killed. Its addresses are then unreachable, and are never routed to the default gateway.
  */
 public final class Lab implements AutoCloseable {
     private static final String SCRIPT =

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A LAN of network namespaces on one bridge. Each host has its own namespace and address, and this process is host
  * number 1. Requires root, {@code ip}, {@code tc} and {@code iptables}. {@link #close} removes everything that was
- * created.
+ * created, except for an {@code unreachable} route to each subnet. These routes keep a client that outlives the network
+ * from sending to this machine's default gateway.
  */
 public final class VirtualNetwork implements AutoCloseable {
     /** Concurrent JVMs use different numbers, so they do not share a bridge or subnet. */
@@ -28,10 +29,16 @@ public final class VirtualNetwork implements AutoCloseable {
     /** The name prefix of namespaces and interfaces. */
     private static final String PREFIX = "bw" + LAN + "-";
 
+    /** The highest metric that a route can have. */
+    private static final long LOWEST_PRIORITY = 0xFFFF_FFFFL;
+
     private final List<Host> hosts = new ArrayList<>();
 
     public VirtualNetwork() throws IOException {
         close(); // clean up after a killed run
+        for (String subnet : List.of(address(0), addressElsewhere(0))) {
+            run("ip route replace unreachable " + subnet + "/24 metric " + LOWEST_PRIORITY);
+        }
         run("ip link add " + BRIDGE + " type bridge");
         run("ip addr add " + SELF + "/24 dev " + BRIDGE);
         run("ip addr add " + SELF_ELSEWHERE + "/24 dev " + BRIDGE);
