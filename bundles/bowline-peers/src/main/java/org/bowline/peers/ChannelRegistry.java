@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bowline.api.Subscription;
@@ -63,8 +62,8 @@ public final class ChannelRegistry {
 
     @Activate
     void start() {
-        long round = Math.min(MAX_INTERVAL_MS, limits.write_deadline_ms() / 4 + 1);
-        timer.scheduleWithFixedDelay(this::closeStuck, round, round, TimeUnit.MILLISECONDS);
+        Duration round = Duration.ofMillis(Math.min(MAX_INTERVAL_MS, limits.write_deadline_ms() / 4 + 1));
+        ThreadPools.repeat(timer, this::closeStuck, round, round);
         trustWatch = trust.watch(this::closeUntrusted);
     }
 
@@ -166,7 +165,7 @@ public final class ChannelRegistry {
 
     /** Schedules a short task on the watch thread. No tasks run after this component has stopped. */
     void later(Runnable task, Duration delay) {
-        timer.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+        ThreadPools.schedule(timer, task, delay);
     }
 
     /** Returns the transports of the open channels, by host. */

@@ -2,12 +2,14 @@ package org.bowline.itests.benchmark;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.base.thread.ThreadPools;
 import org.bowline.itests.Agent;
 
 /**
@@ -20,23 +22,23 @@ final class StatusWatch implements AutoCloseable {
     private final List<Agent> agents;
     private final Set<String> noted = new ConcurrentSkipListSet<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-    private volatile int polls; // written only by the polling thread
+    private final AtomicInteger polls = new AtomicInteger();
 
     /** @param nodes the hosts that must appear healthy, with the leader first */
     StatusWatch(List<Node> nodes) {
         agents = nodes.stream().map(Node::agent).toList();
-        thread.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);
+        ThreadPools.repeat(thread, this::poll, Duration.ofSeconds(1), Duration.ofSeconds(1));
     }
 
     private void poll() {
         int followers = agents.size() - 1;
-        Agent asked = agents.get(polls % 2 == 0 || followers == 0 ? 0 : 1 + polls / 2 % followers);
+        Agent asked = agents.get(polls.get() % 2 == 0 || followers == 0 ? 0 : 1 + polls.get() / 2 % followers);
         try {
             asked.rest().get("/hosts").path("items").forEach(this::note);
         } catch (IOException e) {
             noted.add(asked.name() + " did not respond: " + e.getMessage());
         }
-        polls++;
+        polls.incrementAndGet();
     }
 
     private void note(JsonNode row) {

@@ -1,6 +1,8 @@
 package org.bowline.base.thread;
 
+import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -39,5 +41,31 @@ public final class ThreadPools {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         return timer;
+    }
+
+    /** Runs a task once after a delay. An exception goes to the thread's handler, instead of an unread future. */
+    public static void schedule(ScheduledExecutorService timer, Runnable task, Duration delay) {
+        var unused = timer.schedule(() -> runAndReport(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Repeats a task until the timer is shut down. An exception goes to the thread's handler, and does not end the
+     * repetition.
+     *
+     * @param delay the time before the first run
+     * @param pause the time from the end of one run to the start of the next
+     */
+    public static void repeat(ScheduledExecutorService timer, Runnable task, Duration delay, Duration pause) {
+        var unused = timer.scheduleWithFixedDelay(
+                () -> runAndReport(task), delay.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private static void runAndReport(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error e) { // for example, no thread can be created
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+        }
     }
 }

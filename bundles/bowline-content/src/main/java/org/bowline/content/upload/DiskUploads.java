@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
@@ -106,7 +105,7 @@ public final class DiskUploads implements Uploads {
 
     @Activate
     void start() {
-        stale.scheduleWithFixedDelay(this::dropStale, 1, 1, TimeUnit.HOURS);
+        ThreadPools.repeat(stale, this::dropStale, Duration.ofHours(1), Duration.ofHours(1));
     }
 
     /**

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.bowline.api.Reason;
 import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.HealthReport;
@@ -45,7 +44,7 @@ public final class HealthMonitor {
 
     @Activate
     void start() {
-        timer.scheduleWithFixedDelay(this::round, 0, PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        ThreadPools.repeat(timer, this::round, Duration.ZERO, PAUSE);
     }
 
     @Deactivate

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HostResources;
@@ -56,7 +56,7 @@ public final class ResourceMonitor {
 
     @Activate
     void start() {
-        timer.scheduleWithFixedDelay(this::round, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        ThreadPools.repeat(timer, this::round, Duration.ZERO, Duration.ofSeconds(INTERVAL_SECONDS));
     }
 
     @Deactivate

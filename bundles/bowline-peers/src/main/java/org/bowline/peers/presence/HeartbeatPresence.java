@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -99,8 +100,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     void start() {
         trustWatch = trust.watch(this::trustChanged);
         trustChanged();
-        long beat = timing.beat().toMillis();
-        ticker.scheduleWithFixedDelay(this::beatUnlessStandalone, beat, beat, TimeUnit.MILLISECONDS);
+        ThreadPools.repeat(ticker, this::beatUnlessStandalone, timing.beat(), timing.beat());
     }
 
     @Deactivate
@@ -237,7 +237,7 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         if (flushDue.compareAndSet(false, true)) {
             long pause = (table.isDetector() ? timing.mergePause() : timing.ownPause()).toNanos();
             long wait = Math.max(0, flushedAt + pause - System.nanoTime());
-            ticker.schedule(this::flush, wait, TimeUnit.NANOSECONDS);
+            ThreadPools.schedule(ticker, this::flush, Duration.ofNanos(wait));
         }
     }
 
@@ -267,7 +267,8 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
     private void beat() {
         try {
             registry.withdraw(table.isReplaced());
-            boolean updated = table.beat() | progressPending.getAndSet(false);
+            boolean updated = table.beat();
+            updated |= progressPending.getAndSet(false);
             updated |= table.publish(COPIES, copies());
             updated |= table.publish(ClockDifference.KEY, clock());
             if (updated) {

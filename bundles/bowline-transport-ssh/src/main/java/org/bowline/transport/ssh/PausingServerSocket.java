@@ -6,11 +6,12 @@ import java.net.SocketOption;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import org.bowline.base.thread.ThreadPools;
 
 /**
  * A server socket that pauses briefly before reporting a failed accept. MINA retries immediately, which would keep a
@@ -46,7 +47,7 @@ class PausingServerSocket extends AsynchronousServerSocketChannel {
     private void later(Runnable callback) {
         if (socket.isOpen()) {
             try {
-                timer.schedule(callback, PAUSE_MS, TimeUnit.MILLISECONDS);
+                ThreadPools.schedule(timer, callback, Duration.ofMillis(PAUSE_MS));
                 return;
             } catch (RejectedExecutionException e) {
                 // the transport is stopping; report the failure to MINA immediately

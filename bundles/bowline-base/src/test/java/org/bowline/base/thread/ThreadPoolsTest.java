@@ -1,0 +1,45 @@
+package org.bowline.base.thread;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ThreadPoolsTest {
+    private final BlockingQueue<Throwable> reported = new LinkedBlockingQueue<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task);
+        thread.setUncaughtExceptionHandler((failed, cause) -> reported.add(cause));
+        return thread;
+    });
+
+    @AfterEach
+    void stop() {
+        timer.shutdownNow();
+    }
+
+    @Test
+    void aRepeatedTaskRunsAgainAfterItFails() throws InterruptedException {
+        ThreadPools.repeat(timer, ThreadPoolsTest::fail, Duration.ZERO, Duration.ofMillis(1));
+
+        assertThat(reported.poll(1, TimeUnit.MINUTES)).as("first run").hasMessage("broken");
+        assertThat(reported.poll(1, TimeUnit.MINUTES)).as("second run").hasMessage("broken");
+    }
+
+    @Test
+    void theFailureOfADelayedTaskIsReported() throws InterruptedException {
+        ThreadPools.schedule(timer, ThreadPoolsTest::fail, Duration.ZERO);
+
+        assertThat(reported.poll(1, TimeUnit.MINUTES)).hasMessage("broken");
+    }
+
+    private static void fail() {
+        throw new IllegalStateException("broken");
+    }
+}
