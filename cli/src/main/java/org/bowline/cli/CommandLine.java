@@ -67,7 +67,7 @@ public final class CommandLine {
         try {
             return Path.of(argument);
         } catch (InvalidPathException e) {
-            throw usageError(e.getMessage());
+            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 

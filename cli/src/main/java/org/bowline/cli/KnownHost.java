@@ -44,8 +44,9 @@ record KnownHost(Path file, URI url, String pin, String token) {
      */
     KnownHost at(String address) throws IOException {
         URI target = url(address);
-        if (pin.isEmpty() && Files.isDirectory(file.getParent())) {
-            try (DirectoryStream<Path> all = Files.newDirectoryStream(file.getParent(), "[!.]*")) {
+        Path directory = file.getParent();
+        if (pin.isEmpty() && directory != null && Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "[!.]*")) {
                 for (Path other : all) {
                     KnownHost known = read(other);
                     if (known.url.equals(target)) {

@@ -122,7 +122,8 @@ public final class Main {
     }
 
     private static int missing(Path socket, Exception cause) {
-        if (Files.isDirectory(socket.getParent()) && !Files.isExecutable(socket.getParent())) {
+        Path directory = socket.getParent();
+        if (directory != null && Files.isDirectory(directory) && !Files.isExecutable(directory)) {
             return refused(socket);
         }
         for (String line : ShellDiagnosis.of(socket, String.valueOf(cause.getMessage()))) {

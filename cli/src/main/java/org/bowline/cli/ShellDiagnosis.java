@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /** Inspects the files in the agent's base directory to explain why its shell is unreachable. */
 final class ShellDiagnosis {
@@ -14,7 +15,7 @@ final class ShellDiagnosis {
 
     /** Returns two lines: the reason and the fix. */
     static List<String> of(Path socket, String cause) {
-        Path run = socket.toAbsolutePath().getParent();
+        Path run = Objects.requireNonNull(socket.toAbsolutePath().getParent());
         String problem = read(run.resolve("trouble"));
         if (!isRunning(read(run.resolve("agent.pid")))) {
             String refused = read(run.resolve("refused"));

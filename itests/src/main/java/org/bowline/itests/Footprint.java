@@ -56,7 +56,7 @@ public final class Footprint {
         Subject both = new Subject("tls-and-ssh", home, "transports: [tls, ssh]\ntransport: tls\n");
         for (int round = 1; round <= rounds; round++) {
             for (Subject subject : List.of(emptyKaraf, tls, both)) {
-                measure(subject, round, round == rounds && subject != emptyKaraf);
+                measure(subject, round, round == rounds && !subject.equals(emptyKaraf));
             }
         }
         for (Subject subject : List.of(tls, both)) {
@@ -67,7 +67,7 @@ public final class Footprint {
 
     /** Measures the first start, then stops the agent cleanly and measures a warm start with the class data archive. */
     private void measure(Subject subject, int round, boolean atRest) throws Exception {
-        int port = subject == emptyKaraf ? emptyPort : Ports.free(IP);
+        int port = subject.equals(emptyKaraf) ? emptyPort : Ports.free(IP);
         AgentFiles files = new AgentFiles("edge", IP, port, Ports.free(IP), "", AgentFiles.secret(), subject.settings);
         try (Agent agent = new Agent(subject.home, folder.resolve(subject.name + "-" + round), files)) {
             subject.first.add(start(subject, agent));
@@ -83,7 +83,7 @@ public final class Footprint {
     private Start start(Subject subject, Agent agent) throws Exception {
         long began = System.nanoTime();
         agent.start();
-        if (subject == emptyKaraf) {
+        if (subject.equals(emptyKaraf)) {
             Site.await("the empty Karaf responds", Site.TIMEOUT, () -> responds(agent));
         } else {
             agent.awaitReady();

@@ -115,7 +115,8 @@ public final class Rest {
                 exchange(request("GET", path, BodyPublishers.noBody()), BodyHandlers.ofInputStream());
         if (response.statusCode() != 200) {
             try (InputStream body = response.body()) {
-                throw new IOException(response.statusCode() + " " + new String(body.readAllBytes()));
+                throw new IOException(
+                        response.statusCode() + " " + new String(body.readAllBytes(), StandardCharsets.UTF_8));
             }
         }
         return response.body();
@@ -205,7 +206,7 @@ public final class Rest {
         try {
             return body.length == 0 ? Json.MAPPER.nullNode() : Json.MAPPER.readTree(body);
         } catch (IOException e) {
-            return Json.MAPPER.getNodeFactory().textNode(new String(body));
+            return Json.MAPPER.getNodeFactory().textNode(new String(body, StandardCharsets.UTF_8));
         }
     }
 

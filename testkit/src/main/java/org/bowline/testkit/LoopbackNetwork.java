@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -82,12 +84,12 @@ public final class LoopbackNetwork {
 
     private boolean isCut(Line line) {
         return cuts.contains(line)
-                || isolated.contains(line.one()) && !line.one().equals(line.other())
-                || isolated.contains(line.other()) && !line.one().equals(line.other());
+                || (isolated.contains(line.one()) && !line.one().equals(line.other()))
+                || (isolated.contains(line.other()) && !line.one().equals(line.other()));
     }
 
     private void breakCutLines() {
-        for (Live channel : live) {
+        for (Live channel : List.copyOf(live)) {
             if (isCut(channel.line())) {
                 channel.end().abort();
                 live.remove(channel);
@@ -142,7 +144,7 @@ public final class LoopbackNetwork {
             LoopbackPipe to = new LoopbackPipe(sending);
             LoopbackPipe from = new LoopbackPipe(sending);
             AtomicReference<Runnable> gone = new AtomicReference<>(() -> {});
-            Runnable closed = () -> gone.get().run();
+            Runnable closed = () -> Objects.requireNonNull(gone.get()).run();
             LoopbackChannel mine = new LoopbackChannel(there.self, protocol, there.here, from, to, closed);
             if (!there.trust.mayOpen(self.id(), protocol)) {
                 mine.abort();

@@ -3,6 +3,7 @@ package org.bowline.testkit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -112,7 +113,7 @@ public final class LoopbackPeers implements Peers, Closeable {
     }
 
     private void closeUntrusted() {
-        for (Channel channel : open) {
+        for (Channel channel : List.copyOf(open)) {
             if (!trust.mayOpen(channel.peer(), channel.protocol())) {
                 open.remove(channel);
                 channel.close();

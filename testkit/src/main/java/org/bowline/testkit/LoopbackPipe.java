@@ -111,6 +111,7 @@ final class LoopbackPipe {
     }
 
     /** Waits for a change. A timeout of zero waits indefinitely. */
+    @SuppressWarnings("WaitNotInLoop") // the loop is in the caller
     private void await(long nanos) throws IOException {
         if (nanos < 0) {
             throw new SocketTimeoutException("read timed out");

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -246,7 +247,7 @@ public final class MemoryGroup implements Group {
         if (!view().hasSingleMember()) {
             throw new RefusedException(Refusal.HAS_FOLLOWERS, "Other hosts are linked to this one");
         }
-        moveTo(world.states.get(invitation.groupId()));
+        moveTo(Objects.requireNonNull(world.states.get(invitation.groupId())));
     }
 
     @Override
@@ -278,7 +279,7 @@ public final class MemoryGroup implements Group {
         Takeover takeover = new Takeover(
                 bare.group(), bare.generation(), bare.by(), bare.ancestors(), signer.apply(bare.message()));
         world.states.put(takeover.group(), new MemoryReplicatedState(takeover, old));
-        moveTo(world.states.get(takeover.group()));
+        moveTo(Objects.requireNonNull(world.states.get(takeover.group())));
         return takeover;
     }
 
@@ -302,7 +303,7 @@ public final class MemoryGroup implements Group {
         if (!lost && !from.equals(now.leader())) {
             throw new RefusedException(Refusal.LEADER_REACHABLE, "This host follows " + now.leader());
         }
-        moveTo(world.states.get(takeover.group()));
+        moveTo(Objects.requireNonNull(world.states.get(takeover.group())));
     }
 
     @Override
@@ -310,7 +311,7 @@ public final class MemoryGroup implements Group {
         if (challenge.filter(desired::equals).isEmpty()) {
             throw new RefusedException(Refusal.NOT_CHALLENGED, "No host has taken over");
         }
-        moveTo(world.states.get(desired.group()));
+        moveTo(Objects.requireNonNull(world.states.get(desired.group())));
     }
 
     @Override

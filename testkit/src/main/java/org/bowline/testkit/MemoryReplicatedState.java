@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -105,12 +106,13 @@ final class MemoryReplicatedState {
     }
 
     synchronized Set<String> sliceNames() {
-        return slices.keySet().stream()
-                .filter(name -> !slices.get(name).isEmpty())
+        return slices.entrySet().stream()
+                .filter(slice -> !slice.getValue().isEmpty())
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    synchronized TreeMap<String, Stored> slice(String name) {
+    synchronized NavigableMap<String, Stored> slice(String name) {
         return new TreeMap<>(slices.getOrDefault(name, new TreeMap<>()));
     }
 

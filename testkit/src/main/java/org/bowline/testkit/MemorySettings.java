@@ -19,7 +19,6 @@ import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.Setting.State;
-import org.bowline.api.settings.Setting.Type;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.SettingChange.FieldChange;
 import org.bowline.api.settings.SettingPlan;
@@ -99,7 +98,7 @@ public final class MemorySettings implements Settings {
                 id,
                 id,
                 "A description of the field.",
-                Type.TEXT,
+                Setting.Type.TEXT,
                 pid.equals(NTP),
                 options,
                 Optional.empty(),

@@ -40,7 +40,7 @@ final class MemorySlice<T> implements Slice<T> {
     private synchronized Map<String, Entry<T>> decode(Map<String, MemoryReplicatedState.Stored> now) {
         if (!now.equals(stored)) {
             Map<String, Entry<T>> all = new LinkedHashMap<>();
-            now.forEach((key, value) -> all.put(key, value == stored.get(key) ? decoded.get(key) : entry(value)));
+            now.forEach((key, value) -> all.put(key, value.equals(stored.get(key)) ? decoded.get(key) : entry(value)));
             stored = now;
             decoded = Collections.unmodifiableMap(all);
         }

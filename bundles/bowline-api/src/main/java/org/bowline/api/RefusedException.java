@@ -2,6 +2,7 @@ package org.bowline.api;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when a request is refused for a known reason. Unless the refusal states otherwise, nothing was changed. */
 public class RefusedException extends IOException {
@@ -20,7 +21,7 @@ public class RefusedException extends IOException {
         this.refusal = refusal;
     }
 
-    public RefusedException(RefusalType refusal, String detail, Throwable cause) {
+    public RefusedException(RefusalType refusal, String detail, @Nullable Throwable cause) {
         super(detail, cause);
         this.refusal = refusal;
     }

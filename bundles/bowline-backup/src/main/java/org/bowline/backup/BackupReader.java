@@ -65,9 +65,12 @@ final class BackupReader implements Closeable {
 
     /** Reads the manifest, which is the first file in the backup. */
     BackupManifest manifest() throws IOException {
-        reading(tar::next)
+        boolean found = reading(tar::next)
                 .filter(first -> first.path().equals(BackupManifest.FILE) && first.size() <= MAX_MANIFEST_SIZE)
-                .orElseThrow(() -> invalid("The backup does not begin with " + BackupManifest.FILE));
+                .isPresent();
+        if (!found) {
+            throw invalid("The backup does not begin with " + BackupManifest.FILE);
+        }
         byte[] json = reading(() -> tar.content().readAllBytes());
         BackupManifest manifest = Json.parse(new String(json, StandardCharsets.UTF_8), BackupManifest.class)
                 .orElseThrow(() -> invalid("The backup's " + BackupManifest.FILE + " cannot be read"));
@@ -94,7 +97,7 @@ final class BackupReader implements Closeable {
             BackupPart part = etc ? BackupParts.ETC : partOf(path, parts);
             String name = etc ? path : path.split("/", 3)[2];
             boolean included = !next.get().directory() && BackupParts.includes(part, name);
-            boolean bulk = part.kind() == BackupPart.Kind.SITE || included && part.kind() == BackupPart.Kind.CONTENT;
+            boolean bulk = part.kind() == BackupPart.Kind.SITE || (included && part.kind() == BackupPart.Kind.CONTENT);
             if (!bulk && ++stateFiles > MAX_STATE_FILES) {
                 throw invalid("The backup contains more than " + MAX_STATE_FILES + " non-content files");
             }

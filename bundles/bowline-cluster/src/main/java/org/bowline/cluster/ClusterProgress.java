@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Refusal;
@@ -52,7 +53,7 @@ final class ClusterProgress {
      */
     boolean isOf(Details cluster) {
         return cluster.id().equals(id)
-                || cluster.since().equals(created) && cluster.name().equals(name);
+                || (cluster.since().equals(created) && cluster.name().equals(name));
     }
 
     /** Records the current state of the cluster, or its deletion, and returns the updated operation. */
@@ -117,7 +118,7 @@ final class ClusterProgress {
         Set<HostId> nodes = new HashSet<>();
         cluster.nodes().forEach(node -> nodes.add(node.host()));
         Set<HostId> known = new HashSet<>(steps.keySet());
-        known.removeIf(host -> steps.get(host).message().equals(LEFT));
+        known.removeIf(host -> Objects.requireNonNull(steps.get(host)).message().equals(LEFT));
         return !known.isEmpty() && !known.equals(nodes);
     }
 
@@ -176,7 +177,7 @@ final class ClusterProgress {
     }
 
     private void step(HostId host, Status status, String message) {
-        step(host, steps.get(host).title(), status, message);
+        step(host, Objects.requireNonNull(steps.get(host)).title(), status, message);
     }
 
     /** Updates a step. Its timestamp changes only when its status does. */

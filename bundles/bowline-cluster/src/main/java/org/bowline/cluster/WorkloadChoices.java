@@ -106,7 +106,11 @@ final class WorkloadChoices {
         inspected = results;
         incomplete = !results.values().stream().allMatch(Inspection::complete);
         choices.replaceAll(choice -> new ProviderOption(
-                choice.driver(), choice.content(), choice.title(), choice.unfit(), definitions.get(choice.driver())));
+                choice.driver(),
+                choice.content(),
+                choice.title(),
+                choice.unfit(),
+                definitions.getOrDefault(choice.driver(), List.of())));
         boolean changed = !known.equals(choices) || !parameters.equals(definitions);
         parameters = definitions;
         known = List.copyOf(choices);

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -143,7 +144,8 @@ public final class GroupCatalog implements Catalog {
         return view.members().stream()
                 .filter(member -> !member.id().equals(view.self()))
                 .filter(member -> free.getOrDefault(member.id(), bytes) < bytes)
-                .map(member -> new Shortage(member.id(), member.facts().name(), bytes, free.get(member.id())))
+                .map(member -> new Shortage(
+                        member.id(), member.facts().name(), bytes, Objects.requireNonNull(free.get(member.id()))))
                 .sorted(Comparator.comparing(Shortage::name))
                 .toList();
     }

@@ -41,6 +41,7 @@ final class ChangeSignal implements Closeable {
     }
 
     /** Waits briefly for the next change. */
+    @SuppressWarnings("WaitNotInLoop") // the loop is in the caller
     synchronized void pause(Duration limit) {
         try {
             wait(Math.max(1, Math.min(limit.toMillis(), RECHECK)));

@@ -23,8 +23,8 @@ record EntryCommitter(HostId self, ChangeSignal changes) {
 
     /** Rejects changes that other modules are not allowed to make. */
     static void check(Change change) {
-        if (change instanceof Change.Put put && put.slice().equals(VoterSlice.SLICE)
-                || change instanceof Change.Remove remove && remove.slice().equals(VoterSlice.SLICE)) {
+        if ((change instanceof Change.Put put && put.slice().equals(VoterSlice.SLICE))
+                || (change instanceof Change.Remove remove && remove.slice().equals(VoterSlice.SLICE))) {
             throw new IllegalArgumentException("only the group module may write to slice " + VoterSlice.SLICE);
         }
         if (change instanceof Change.Admit admit) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
@@ -104,7 +105,7 @@ final class GroupStorage {
         Path kept = Files.createDirectories(directory.resolve("damaged"))
                 .resolve(path.getFileName() + "-" + CurrentGroup.newId());
         AtomicFiles.move(path, kept);
-        AtomicFiles.force(path.getParent());
+        AtomicFiles.force(Objects.requireNonNull(path.getParent()));
         LOG.warn("Moved {} to {}. You can delete it once this host is Healthy", path, kept);
     }
 

@@ -74,7 +74,7 @@ final class JsonSlice<T> implements Slice<T> {
         Map<String, Entry<T>> all = new LinkedHashMap<>();
         now.forEach((key, stored) -> {
             Decoded<T> known = before.get(key);
-            if (known == null || known.stored() != stored) {
+            if (known == null || !known.stored().equals(stored)) {
                 known = new Decoded<>(stored, decode(key, stored));
             }
             decoded.put(key, known);

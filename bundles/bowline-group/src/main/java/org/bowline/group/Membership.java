@@ -172,8 +172,8 @@ final class Membership implements Closeable {
         GroupState state = state();
         RaftVoter now = voter;
         return voterSlice.isDesired(state, host)
-                || state.has(host) && settledVoters().contains(host)
-                || votes() && now != null && now.isVoter(host);
+                || (state.has(host) && settledVoters().contains(host))
+                || (votes() && now != null && now.isVoter(host));
     }
 
     /** Accepts a removal notice only if the sender has a newer revision. */
@@ -228,8 +228,9 @@ final class Membership implements Closeable {
     /** Whether this host has yet to commit the group's founding entry, which must precede all others. */
     boolean isNew() {
         Takeover origin = current.origin();
-        boolean seeded = origin != null && origin.by().equals(self);
-        return state().revision() == (seeded ? origin.parent().revision() : 0) && voters().equals(Set.of(self));
+        long seeded =
+                origin != null && origin.by().equals(self) ? origin.parent().revision() : 0;
+        return state().revision() == seeded && voters().equals(Set.of(self));
     }
 
     /** Records on this voter that another host has taken over the group. */
@@ -344,7 +345,7 @@ final class Membership implements Closeable {
             now.checkVoterStatus();
         }
         boolean isConfirmed = removedAt > state().revision(); // ignore outdated notices
-        return isIsolated && isConfirmed || removed.exceeds(RESTART_DELAY);
+        return (isIsolated && isConfirmed) || removed.exceeds(RESTART_DELAY);
     }
 
     private void stepUp(RaftVoter now) throws IOException {
@@ -381,7 +382,7 @@ final class Membership implements Closeable {
     /** Whether this host has applied every entry that it knows to be committed. */
     boolean isReadable() {
         RaftVoter now = voter;
-        return !votes() || now != null && now.caughtUp() && state().revision() > 0;
+        return !votes() || (now != null && now.caughtUp() && state().revision() > 0);
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.bowline.api.group.Member;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.SetAsideChanges;
 import org.bowline.api.group.SetAsideChanges.Item;
-import org.bowline.api.group.SetAsideChanges.Type;
 import org.bowline.api.group.Takeover;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -71,22 +70,33 @@ final class SetAsideStorage {
     private List<Item> beyond(GroupState state, long forkRevision) throws IOException {
         List<Item> items = new ArrayList<>();
         for (Member member : state.memberList()) {
-            items.add(host(Type.ADMITTED, member.id().value(), Json.MAPPER.writeValueAsBytes(member), member.link()));
+            items.add(host(
+                    SetAsideChanges.Type.ADMITTED,
+                    member.id().value(),
+                    Json.MAPPER.writeValueAsBytes(member),
+                    member.link()));
         }
-        state.removed().forEach((id, since) -> items.add(host(Type.EXPELLED, id, null, since)));
+        state.removed().forEach((id, since) -> items.add(host(SetAsideChanges.Type.EXPELLED, id, null, since)));
         state.slices().forEach((slice, values) -> values.forEach((key, stored) -> items.add(item(slice, key, stored))));
         items.removeIf(item -> item.revision() <= forkRevision || BOOKKEEPING.contains(item.slice()));
         items.sort(Comparator.comparingLong(Item::revision));
         return items;
     }
 
-    private static Item host(Type what, String id, byte @Nullable [] value, long revision) {
+    private static Item host(SetAsideChanges.Type what, String id, byte @Nullable [] value, long revision) {
         return new Item(what, Precondition.MEMBERS, id, value, revision, null, null, null);
     }
 
     private static Item item(String slice, String key, StoredValue stored) {
         return new Item(
-                Type.PUT, slice, key, stored.value(), stored.revision(), stored.actor(), stored.host(), stored.time());
+                SetAsideChanges.Type.PUT,
+                slice,
+                key,
+                stored.value(),
+                stored.revision(),
+                stored.actor(),
+                stored.host(),
+                stored.time());
     }
 
     /**

@@ -50,7 +50,7 @@ final class TakeoverClaims {
             return false;
         }
         Decision known = last;
-        return known != null && known.claim().equals(claim)
+        return (known != null && known.claim().equals(claim))
                 ? known.counts()
                 : decide(now, claim).counts();
     }

@@ -207,17 +207,17 @@ record TakeoverRules(Identity identity, Duration lost, BiPredicate<HostId, Durat
             return false;
         }
         Long removed = state.removed().get(challenge.by().value());
-        return complete && !state.has(challenge.by())
-                || removed != null && removed > fork(current, challenge).orElse(0);
+        return (complete && !state.has(challenge.by()))
+                || (removed != null && removed > fork(current, challenge).orElse(0));
     }
 
     /** Whether the takeover ranks higher than this host's current group. */
     private static boolean outranks(Takeover takeover, CurrentGroup current) {
         Takeover origin = current.origin();
         return takeover.generation() > current.generation()
-                || takeover.generation() == current.generation()
+                || (takeover.generation() == current.generation()
                         && origin != null
-                        && Takeover.RANK.compare(takeover, origin) > 0;
+                        && Takeover.RANK.compare(takeover, origin) > 0);
     }
 
     /** Returns the last revision that this host and the takeover have in common, or empty if they share no group. */

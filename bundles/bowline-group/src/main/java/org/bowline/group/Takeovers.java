@@ -76,7 +76,7 @@ record Takeovers(HostId self, SetAsideStorage storage, TakeoverRules rules, Memb
     private static boolean isKnown(Membership now, Takeover takeover) {
         Takeover challenge = now.current().challenge();
         return takeover.group().equals(now.current().group())
-                || challenge != null && Takeover.RANK.compare(takeover, challenge) <= 0;
+                || (challenge != null && Takeover.RANK.compare(takeover, challenge) <= 0);
     }
 
     /** Prepares the move to the new leader's group, after saving the changes that exist only on this host. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,7 +73,7 @@ final class UnreachableMemberDialler {
             HostId id = member.id();
             PresenceReport report = reports.get(id);
             boolean isReachable = report != null && report.reachable();
-            if (id.equals(self) || found.contains(id) || isReachable && (several || !targets.contains(id))) {
+            if (id.equals(self) || found.contains(id) || (isReachable && (several || !targets.contains(id)))) {
                 continue;
             }
             long since = unreachableSince.getOrDefault(id, now);
@@ -87,13 +88,13 @@ final class UnreachableMemberDialler {
     }
 
     /** Selects all hosts that responded, plus a rotating subset of the others. */
-    private Set<HostId> chosen(TreeMap<HostId, Boolean> candidates, long now) {
+    private Set<HostId> chosen(NavigableMap<HostId, Boolean> candidates, long now) {
         if (candidates.size() <= MAX_HOSTS) {
             return Set.copyOf(candidates.keySet());
         }
         Set<HostId> chosen = new TreeSet<>();
         candidates.forEach((id, found) -> {
-            if (found || targets.contains(id) && now - rotatedAt <= ROTATION_INTERVAL) {
+            if (found || (targets.contains(id) && now - rotatedAt <= ROTATION_INTERVAL)) {
                 chosen.add(id);
             }
         });

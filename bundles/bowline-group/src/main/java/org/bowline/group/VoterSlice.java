@@ -47,7 +47,7 @@ final class VoterSlice {
                 return Optional.empty();
             }
             Read<T> known = last;
-            if (known == null || known.from() != stored) {
+            if (known == null || !known.from().equals(stored)) {
                 known = new Read<>(stored, read(stored));
                 last = known;
             }

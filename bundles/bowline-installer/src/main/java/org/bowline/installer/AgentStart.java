@@ -18,7 +18,7 @@ final class AgentStart {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     /** The startup timeout when Karaf's cache is empty and all modules must be installed first. */
-    static final Duration MAX_TIMEOUT = Duration.ofSeconds(180);
+    static final Duration MAX_TIMEOUT = Duration.ofMinutes(3);
 
     private final InstalledFeatures karaf;
     private final FeatureInstaller changes;

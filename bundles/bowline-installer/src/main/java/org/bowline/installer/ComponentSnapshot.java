@@ -3,6 +3,7 @@ package org.bowline.installer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,7 +51,7 @@ record ComponentSnapshot(List<BundleStatus> bundles, Map<String, ComponentStatus
 
     ComponentBaseline before() {
         Set<String> satisfied = new HashSet<>(components.keySet());
-        satisfied.removeIf(name -> !components.get(name).satisfied());
+        satisfied.removeIf(name -> !Objects.requireNonNull(components.get(name)).satisfied());
         return new ComponentBaseline(components.keySet(), satisfied);
     }
 

@@ -145,7 +145,7 @@ final class FeatureInstaller {
             }
             boolean late = now.compareTo(deadline) > 0;
             if (permanentFailure.holds(verifier.permanentFailure(snapshot), now, limits.steady())
-                    || late && problem.isPresent()) {
+                    || (late && problem.isPresent())) {
                 return problem;
             }
             time.pause(POLL_INTERVAL);

@@ -154,7 +154,7 @@ final class InstallerStateMachine {
             requested = InstallRequest.read(file);
         } catch (IllegalArgumentException e) {
             LOG.warn("Cannot execute install request {}: {}", id, e.getMessage());
-            write(now.withPhase(InstallPhase.RETURNED, e.getMessage(), time.now()));
+            write(now.withPhase(InstallPhase.RETURNED, String.valueOf(e.getMessage()), time.now()));
             return;
         }
         LOG.info("Starting install request {}: {}", id, requested.features().without(now.features()));

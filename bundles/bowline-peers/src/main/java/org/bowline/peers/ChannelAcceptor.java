@@ -45,7 +45,8 @@ public final class ChannelAcceptor {
     final ThreadPoolExecutor threads;
     private final List<ProtocolHandler> handlers = new CopyOnWriteArrayList<>();
     private final Map<Channel, ProtocolHandler> served = new ConcurrentHashMap<>();
-    private final Map<Transport, TransportListener> listeners = new IdentityHashMap<>(); // guarded by listeners
+    private final IdentityHashMap<Transport, TransportListener> listeners =
+            new IdentityHashMap<>(); // guarded by listeners
     private final LogRateLimiter fullWarnings = new LogRateLimiter();
     private final LogRateLimiter strangerWarnings = new LogRateLimiter();
     private boolean started; // guarded by listeners

@@ -10,26 +10,31 @@ import org.jspecify.annotations.Nullable;
  * the requested protocol is available.
  */
 enum ChannelAck {
-    /** Sent as the byte 0. */
-    ACCEPTED,
-    /** Sent as the byte 1, after which the channel is closed. */
-    NO_SUCH_PROTOCOL;
+    ACCEPTED(0),
+    /** The channel is closed after this byte. */
+    NO_SUCH_PROTOCOL(1);
+
+    private final int code;
+
+    ChannelAck(int code) {
+        this.code = code;
+    }
 
     void write(Channel channel) throws IOException {
-        channel.output().write(ordinal());
+        channel.output().write(code);
         channel.output().flush();
     }
 
     /** Waits for the acknowledgement, and throws unless the channel was accepted. */
     static void expect(WatchedChannel channel) throws IOException {
         int first = read(channel);
-        if (first == NO_SUCH_PROTOCOL.ordinal()) {
+        if (first == NO_SUCH_PROTOCOL.code) {
             throw new IOException(channel.peer() + " is not currently serving " + channel.protocol());
         }
         if (first < 0) {
             throw new IOException(channel.peer() + " closed the channel; it is busy or does not trust this host");
         }
-        if (first != ACCEPTED.ordinal()) {
+        if (first != ACCEPTED.code) {
             throw new IOException(channel.peer() + " sent acknowledgement byte " + first + ", expected 0");
         }
     }

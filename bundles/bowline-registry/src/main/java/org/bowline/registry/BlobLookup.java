@@ -97,7 +97,7 @@ final class BlobLookup {
                     429, "TOOMANYREQUESTS", "Too many requests are waiting for images that are syncing.");
         }
         try {
-            return ConditionWait.until(watch::apply, () -> syncing.stream().anyMatch(this::isHere), limit);
+            return ConditionWait.until(watch, () -> syncing.stream().anyMatch(this::isHere), limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the registry is stopping");

@@ -73,7 +73,7 @@ final class Referrers {
      * closes the connection.
      */
     private void write(Response response, List<BlobLookup.Found> manifests) throws IOException {
-        long length = START.length() + Math.max(0, manifests.size() - 1) + "]}".length();
+        long length = START.length() + Math.max(0L, manifests.size() - 1) + "]}".length();
         for (BlobLookup.Found manifest : manifests) {
             length += descriptorStart(manifest).length + referrer(manifest).annotationsLength() + "}".length();
         }

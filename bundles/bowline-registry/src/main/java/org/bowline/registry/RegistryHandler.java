@@ -94,7 +94,8 @@ final class RegistryHandler extends Handler.Abstract {
             return;
         }
         Matcher route = ROUTE.matcher(path);
-        if (!route.matches() || route.group(2).equals("tags") && !route.group(3).equals("list")) {
+        if (!route.matches()
+                || (route.group(2).equals("tags") && !route.group(3).equals("list"))) {
             throw new RegistryException(404, "UNSUPPORTED", "This registry has no such route.");
         }
         Repository repository = Repository.find(images, route.group(1), query(request, "ns"));

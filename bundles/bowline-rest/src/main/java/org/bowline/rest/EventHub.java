@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -155,14 +156,17 @@ public final class EventHub {
         return true;
     }
 
+    private long lastEvent(Topic topic) {
+        return Objects.requireNonNull(sent.get(topic.name())).event();
+    }
+
     /** Sends the topics that changed after the given event, then a ping to signal that the client is up to date. */
     private void resume(EventStream stream, List<Topic> now, long last) {
         Audience to = stream.audience();
         now.stream()
-                .filter(topic -> topic.isFor(to) && sent.get(topic.name()).event() > last)
-                .sorted(Comparator.comparingLong(topic -> sent.get(topic.name()).event()))
-                .forEach(topic ->
-                        stream.offer(topic.name(), event(sent.get(topic.name()).event(), to, topic)));
+                .filter(topic -> topic.isFor(to) && lastEvent(topic) > last)
+                .sorted(Comparator.comparingLong(this::lastEvent))
+                .forEach(topic -> stream.offer(topic.name(), event(lastEvent(topic), to, topic)));
         stream.offer(PING_EVENT, event(++events, to.role(), PING_EVENT, Map.of()));
     }
 

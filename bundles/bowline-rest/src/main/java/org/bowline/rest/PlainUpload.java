@@ -106,7 +106,7 @@ final class PlainUpload {
         long from = Long.parseLong(range.group(1));
         long last = Long.parseLong(range.group(2));
         long total = Long.parseLong(range.group(3));
-        if (last != total - 1 || bodyLength >= 0 && bodyLength != total - from) {
+        if (last != total - 1 || (bodyLength >= 0 && bodyLength != total - from)) {
             throw Exchange.invalid("Content-Range must extend to the end of the file and match the length of the body."
                     + " To upload a file in parts, use tus");
         }

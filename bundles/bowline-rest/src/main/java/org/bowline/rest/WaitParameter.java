@@ -3,6 +3,7 @@ package org.bowline.rest;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -61,7 +62,7 @@ final class WaitParameter {
                     watch,
                     () -> isFinal.test(latest.updateAndGet(last -> current.get().orElse(last))),
                     wait);
-            return latest.get();
+            return Objects.requireNonNull(latest.get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for an operation to complete");

@@ -135,8 +135,8 @@ record SettingViews(
         List<SettingChange> merged = new ArrayList<>();
         while (!shared.isEmpty() || !local.isEmpty()) {
             boolean first = local.isEmpty()
-                    || !shared.isEmpty()
-                            && shared.get(0).time().isAfter(local.get(0).time());
+                    || (!shared.isEmpty()
+                            && shared.get(0).time().isAfter(local.get(0).time()));
             JournalEntry entry = (first ? shared : local).remove(0);
             forms.find(entry.pid()).ifPresent(form -> merged.add(change(form, entry, view)));
         }

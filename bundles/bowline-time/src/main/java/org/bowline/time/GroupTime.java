@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -152,7 +153,9 @@ public final class GroupTime implements ProtocolHandler, Routes {
                 view.voters(),
                 reachable.keySet().stream()
                         .filter(host -> view.voters().contains(host) || host.equals(view.self()))
-                        .collect(Collectors.toMap(host -> host, host -> ClockDifference.of(reachable.get(host)))));
+                        .collect(Collectors.toMap(
+                                host -> host,
+                                host -> ClockDifference.of(Objects.requireNonNull(reachable.get(host))))));
         if (!last.equals(Optional.of(inputs)) || System.nanoTime() - due >= 0) {
             last = Optional.of(inputs);
             if (isOff(setting)) {

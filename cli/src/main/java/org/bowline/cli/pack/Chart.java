@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -70,7 +71,7 @@ final class Chart {
         boolean packaged = source.matches(".*\\.(tgz|tar\\.gz)");
         if (!directory && !packaged && !source.startsWith(OCI)) {
             archive = wrapManifests();
-        } else if (options.sources.size() > 1 || options.name != null || packaged && options.version != null) {
+        } else if (options.sources.size() > 1 || options.name != null || (packaged && options.version != null)) {
             throw options.line.usageError(
                     "a chart must be the only source, and has its own name. A chart archive also has its own version");
         } else if (source.startsWith(OCI)) {
@@ -137,7 +138,7 @@ final class Chart {
                             source + " is a Kustomize configuration",
                             "Run \"kubectl kustomize " + file.toAbsolutePath().getParent()
                                     + " > app.yaml\", and pack app.yaml");
-                } else if (file.equals(path) || Files.isRegularFile(file) && name.matches(".*\\.(ya?ml|json)")) {
+                } else if (file.equals(path) || (Files.isRegularFile(file) && name.matches(".*\\.(ya?ml|json)"))) {
                     manifests.add(file);
                 }
             }
@@ -275,7 +276,7 @@ final class Chart {
             for (String path : files.keySet().stream()
                     .sorted(Comparator.comparing(one -> !one.matches("[^/]+/Chart\\.yaml")))
                     .toList()) {
-                tar.addFile(path, files.get(path));
+                tar.addFile(path, Objects.requireNonNull(files.get(path)));
             }
             tar.finish();
         }

@@ -37,8 +37,8 @@ enum Component {
     /** Returns whether the text has the form of this component's versions. Some pause versions have two numbers. */
     boolean isVersion(String text) {
         return KubernetesManifest.VERSION.matcher(text).matches()
-                || this == PAUSE
-                        && KubernetesManifest.VERSION.matcher(text + ".0").matches();
+                || (this == PAUSE
+                        && KubernetesManifest.VERSION.matcher(text + ".0").matches());
     }
 
     private String key() {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.kubernetes.KubernetesManifest;
 
@@ -34,7 +35,7 @@ record KubernetesBundle(
         TarWriter tar = new TarWriter(out);
         tar.addFile(KubernetesManifest.FILE, manifest.toJson());
         for (String name : manifest.programs().keySet()) {
-            tar.addProgram(KubernetesManifest.BIN + name, programs.get(name));
+            tar.addProgram(KubernetesManifest.BIN + name, Objects.requireNonNull(programs.get(name)));
         }
         images.writeTo(tar);
         tar.finish();

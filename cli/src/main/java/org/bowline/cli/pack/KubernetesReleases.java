@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,7 +65,7 @@ final class KubernetesReleases {
         String pause = pull(layout, "pause", versions.apply(Component.PAUSE));
         String dns = pull(layout, "coredns/coredns", "v" + versions.apply(Component.COREDNS));
         for (Asset asset : assets) {
-            download(asset, hashes.get(asset));
+            download(asset, Objects.requireNonNull(hashes.get(asset)));
         }
         return new KubernetesBundle(
                 version, architecture, versions.apply(Component.ETCD), programs, layout, pause, dns);

@@ -89,7 +89,8 @@ final class PackApplication {
             try {
                 images.add(client(parts[0], workspace).resolve(parts[1], options.platforms));
             } catch (CliException e) {
-                problems.add("  " + reference + "\n" + e.getMessage().indent(4));
+                problems.add(
+                        "  " + reference + "\n" + String.valueOf(e.getMessage()).indent(4));
                 code = code == 0 ? e.code() : code;
             }
         }

@@ -99,7 +99,7 @@ final class PackOptions {
                 String size =
                         line.nextMatches("\\d+[a-zA-Z]*") ? value(argument, "[1-9]\\d{0,5}[KMG]", "700M") : "4095M";
                 int unit = size.length() - 1;
-                partSize = Long.parseLong(size.substring(0, unit)) << 10 * (1 + "KMG".indexOf(size.charAt(unit)));
+                partSize = Long.parseLong(size.substring(0, unit)) << (10 * (1 + "KMG".indexOf(size.charAt(unit))));
             }
             case "-o", "--output" -> output = line.output(line.value(argument));
             case "--mirror" -> {

@@ -74,7 +74,7 @@ final class Registry {
         String home = environment.containsKey("HOME") ? environment.get("HOME") + "/.docker" : "";
         String directory = environment.getOrDefault("DOCKER_CONFIG", "");
         Path file = Path.of(directory.isEmpty() ? home : directory, "config.json");
-        if (directory.isEmpty() && home.isEmpty() || !Files.exists(file)) {
+        if ((directory.isEmpty() && home.isEmpty()) || !Files.exists(file)) {
             return "";
         }
         JsonNode config = parse(Files.readString(file), file.toString());
@@ -96,7 +96,7 @@ final class Registry {
     private JsonNode entry(JsonNode map) {
         for (Map.Entry<String, JsonNode> entry : map.properties()) {
             String key = entry.getKey().replaceFirst("^https?://", "").replaceFirst("/.*", "");
-            if (key.equals(host) || DOCKER_HUB.contains(key) && DOCKER_HUB.contains(host)) {
+            if (key.equals(host) || (DOCKER_HUB.contains(key) && DOCKER_HUB.contains(host))) {
                 return entry.getValue();
             }
         }

@@ -114,7 +114,7 @@ final class BuildRelease implements OfflineCommand {
             return Optional.of(FeatureRepository.Part.of(
                     first.name, first.version, "", List.of(BundleJar.read(first.jars.get(0)))));
         } catch (IllegalArgumentException e) {
-            throw line.usageError(e.getMessage());
+            throw line.usageError(String.valueOf(e.getMessage()));
         }
     }
 

@@ -27,7 +27,7 @@ final class InstallationDirectory {
         try {
             return AgentDescriptor.read(home.resolve(AgentDescriptor.FILE)).version();
         } catch (IOException e) {
-            throw CliException.preconditionFailed(e.getMessage(), FIX);
+            throw CliException.preconditionFailed(String.valueOf(e.getMessage()), FIX);
         }
     }
 
@@ -62,7 +62,7 @@ final class InstallationDirectory {
             try {
                 members.add(PackedFile.of(ReleaseManifest.AGENT_PREFIX + home.relativize(file), file));
             } catch (IllegalArgumentException e) {
-                throw CliException.preconditionFailed(e.getMessage(), FIX);
+                throw CliException.preconditionFailed(String.valueOf(e.getMessage()), FIX);
             }
         }
         return members;

@@ -38,7 +38,7 @@ final class Keygen implements OfflineCommand {
         try {
             Names.name("the publisher", name);
         } catch (IllegalArgumentException e) {
-            throw line.usageError(e.getMessage());
+            throw line.usageError(String.valueOf(e.getMessage()));
         }
         SigningKey key = SigningKey.generate();
         Path privateKey = publisher.resolveSibling(name + ".key");

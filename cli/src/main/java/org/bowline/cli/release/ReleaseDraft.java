@@ -35,7 +35,7 @@ public final class ReleaseDraft {
             repository = new FeatureRepository(
                     Names.name("the release", name), Names.version("the release's version", version));
         } catch (IllegalArgumentException e) {
-            throw CliException.usage(e.getMessage(), "Choose a different name or version");
+            throw CliException.usage(String.valueOf(e.getMessage()), "Choose a different name or version");
         }
         this.sequence = sequence;
     }
@@ -80,7 +80,7 @@ public final class ReleaseDraft {
         try {
             parts.add(FeatureRepository.Part.of(name, version, replaces, bundles));
         } catch (IllegalArgumentException e) {
-            throw CliException.usage(e.getMessage(), "Choose a different name or version");
+            throw CliException.usage(String.valueOf(e.getMessage()), "Choose a different name or version");
         }
         return this;
     }

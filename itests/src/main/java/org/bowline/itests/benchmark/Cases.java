@@ -151,7 +151,7 @@ final class Cases {
     }
 
     private List<Node> without(Node one) {
-        return group.nodes().stream().filter(node -> node != one).toList();
+        return group.nodes().stream().filter(node -> !node.equals(one)).toList();
     }
 
     private Figures update(Options options, Payload next) throws IOException {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The results of one run, as a table row. Not thread-safe. */
@@ -19,7 +20,7 @@ final class Figures {
     }
 
     double get(String column) {
-        return columns.get(column);
+        return Objects.requireNonNull(columns.get(column), column);
     }
 
     /** Appends a note to the row. */
@@ -32,10 +33,8 @@ final class Figures {
     static Figures median(List<Figures> runs) {
         Figures median = new Figures();
         for (String column : runs.get(0).columns.keySet()) {
-            double[] sorted = runs.stream()
-                    .mapToDouble(run -> run.columns.get(column))
-                    .sorted()
-                    .toArray();
+            double[] sorted =
+                    runs.stream().mapToDouble(run -> run.get(column)).sorted().toArray();
             median.put(column, (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2);
         }
         return median;

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.bowline.itests.Site;
 
@@ -109,7 +110,7 @@ final class Transfer implements AutoCloseable {
 
     /** Returns the number of bytes that the host has received since the upload started. */
     long received(Node node) throws IOException {
-        return node.link().received() - before.get(node).received();
+        return node.link().received() - Objects.requireNonNull(before.get(node)).received();
     }
 
     /**
@@ -120,7 +121,8 @@ final class Transfer implements AutoCloseable {
     Figures finish(double mbits) throws IOException {
         double seconds = awaitHeld(measured);
         Node leader = measured.get(0);
-        double sent = leader.link().sent() - before.get(leader).sent();
+        double sent = leader.link().sent()
+                - Objects.requireNonNull(before.get(leader)).sent();
         Figures figures = new Figures().put("seconds", seconds);
         if (mbits > 0) {
             figures.put("x", seconds / payload.secondsAt(mbits));
@@ -137,7 +139,8 @@ final class Transfer implements AutoCloseable {
     }
 
     private double cpuSeconds(Node node) {
-        return node.agent().cpuSeconds() - before.get(node).cpuSeconds();
+        return node.agent().cpuSeconds()
+                - Objects.requireNonNull(before.get(node)).cpuSeconds();
     }
 
     /** The states that the host tables have shown so far. */

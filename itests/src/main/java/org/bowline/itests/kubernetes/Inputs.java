@@ -39,7 +39,8 @@ public final class Inputs {
 
     /** One of the outputs of {@code itests/application-packages}, such as {@code guestbook-1.0.0.tar}. */
     public static synchronized Path application(String name) throws IOException {
-        Path directory = program("helm").getParent().getParent();
+        program("helm"); // the script needs it
+        Path directory = directory();
         if (Files.notExists(directory.resolve(name))) {
             ExternalProgram.run(checkout("itests/application-packages").toString(), directory.toString());
         }
@@ -53,11 +54,15 @@ public final class Inputs {
                 .normalize();
     }
 
-    private static synchronized Path built(String name) throws IOException {
+    private static Path directory() {
         String configured = System.getProperty("kubernetes.bundles", "");
-        Path directory = configured.isEmpty()
+        return configured.isEmpty()
                 ? Path.of(System.getProperty("user.home"), ".cache/bowline/kubernetes")
                 : Path.of(configured).toAbsolutePath();
+    }
+
+    private static synchronized Path built(String name) throws IOException {
+        Path directory = directory();
         if (Files.notExists(directory.resolve(name))) {
             System.out.println("Building the Kubernetes bundles in " + directory);
             ExternalProgram.run(checkout("itests/kubernetes-bundles").toString(), directory.toString());

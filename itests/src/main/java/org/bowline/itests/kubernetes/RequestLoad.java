@@ -35,7 +35,7 @@ public final class RequestLoad implements AutoCloseable {
 
     /** Starts sending requests. */
     public RequestLoad(String address, int port) {
-        timer.scheduleAtFixedRate(
+        var unused = timer.scheduleAtFixedRate(
                 () -> senders.execute(() -> send(address, port)), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -116,7 +117,7 @@ public final class LeakCheck {
         for (String one : repeated) {
             repeat(one, TIMES);
             Map<Agent, Usage> after = usage(one);
-            after.forEach((agent, usage) -> usage.growth(before.get(agent))
+            after.forEach((agent, usage) -> usage.growth(Objects.requireNonNull(before.get(agent)))
                     .forEach(what -> grown.add(one + " on " + agent.name() + ": " + what)));
             before.putAll(after);
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
@@ -145,7 +146,7 @@ public final class ModuleOutages {
         GroupWatch.Seen seen = watch.seen();
         String grade = plan.at("/changes/1/what").asText(); // the line after the summary
         print(feature, grade, taken, seen);
-        check(feature, version, rollout, TARGETS.get(grade), seen);
+        check(feature, version, rollout, Objects.requireNonNull(TARGETS.get(grade)), seen);
     }
 
     private Path release(String feature, String version) throws IOException {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.itests.Agent;
 import org.bowline.itests.RandomFile;
 import org.bowline.itests.Site;
@@ -29,8 +30,8 @@ final class SyncLoad implements AutoCloseable {
     private final Random random = new Random(1);
     private final Thread thread = new Thread(this::run, "load");
     private volatile boolean closing;
-    private volatile int rounds;
-    private volatile int repeated; // number of retried calls
+    private final AtomicInteger rounds = new AtomicInteger();
+    private final AtomicInteger repeated = new AtomicInteger(); // number of retried calls
     private volatile @Nullable Exception failure;
 
     /**
@@ -59,7 +60,7 @@ final class SyncLoad implements AutoCloseable {
         try {
             while (!closing) {
                 round();
-                rounds++;
+                rounds.incrementAndGet();
             }
         } catch (IOException | InterruptedException e) {
             failure = e;
@@ -77,7 +78,7 @@ final class SyncLoad implements AutoCloseable {
         for (Agent agent : agents) {
             retried(() -> held(agent, digest));
         }
-        for (Agent agent : closing ? agents : List.of(agents.get(1 + rounds % (agents.size() - 1)))) {
+        for (Agent agent : closing ? agents : List.of(agents.get(1 + rounds.get() % (agents.size() - 1)))) {
             String found = retried(() -> Site.digestOf(agent, digest));
             if (!found.equals(digest)) {
                 throw new IOException(name + " is " + found + " on " + agent.name());
@@ -118,7 +119,7 @@ final class SyncLoad implements AutoCloseable {
                 if (System.nanoTime() > deadline) {
                     throw e;
                 }
-                repeated++;
+                repeated.incrementAndGet();
                 TimeUnit.MILLISECONDS.sleep(PAUSE);
             }
         }

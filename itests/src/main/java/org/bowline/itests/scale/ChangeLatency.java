@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +69,7 @@ final class ChangeLatency {
             taken.add(untilAll(
                     watching,
                     (host, changed) -> host.presence().watch(changed),
-                    host -> host.presence().reports().get(speaker.id()).text(KEY).stream()
+                    host -> Objects.requireNonNull(host.presence().reports().get(speaker.id())).text(KEY).stream()
                             .anyMatch(said::equals),
                     () -> speaker.presence().publish(KEY, said.getBytes(StandardCharsets.UTF_8))));
         }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
@@ -59,7 +60,7 @@ public final class ClusterCosts {
         Map<Agent, Double> used = new LinkedHashMap<>(); // read before ProcessUsage forces a GC
         before.forEach((agent, cpu) -> used.put(agent, agent.cpuSeconds() - cpu));
         for (Agent agent : agents) {
-            double share = 100 * used.get(agent) / seconds;
+            double share = 100 * Objects.requireNonNull(used.get(agent)) / seconds;
             System.out.printf(
                     Locale.ROOT,
                     "%-10s %s  CPU %.2f %% of a core  %s%n",

@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,6 +72,6 @@ final class Events {
     /** Waits until the name appears, and returns the {@link System#nanoTime} of its first appearance. */
     long seen(String name, Duration limit) throws IOException {
         Site.await(name + " in the events", limit, () -> seen.containsKey(name));
-        return seen.get(name);
+        return Objects.requireNonNull(seen.get(name));
     }
 }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.bowline.itests.Agent;
@@ -92,7 +93,7 @@ public final class IdleCpu {
         }
         TimeUnit.SECONDS.sleep(seconds);
         for (Agent agent : agents) {
-            print(agent.name(), before.get(agent), usage(agent), seconds);
+            print(agent.name(), Objects.requireNonNull(before.get(agent)), usage(agent), seconds);
         }
     }
 
@@ -108,7 +109,7 @@ public final class IdleCpu {
                             new Task(task.toString(), name),
                             new Usage(Long.parseLong(counts[0]), Long.parseLong(counts[2])));
                 } catch (NoSuchFileException e) {
-                    continue; // the thread has exited
+                    // The thread has exited.
                 }
             }
         }

@@ -123,7 +123,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
                     String target = Files.readSymbolicLink(one).toString();
                     count += target.startsWith("socket:") == sockets ? 1 : 0;
                 } catch (NoSuchFileException e) {
-                    continue; // closed concurrently
+                    // The file was closed concurrently.
                 }
             }
         }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ public abstract class HostileDiallerContract {
     protected void assertGarbageIsRefusedAfter(byte[] begin) throws IOException {
         byte[] garbage = new byte[100_000];
         new Random(3).nextBytes(garbage);
-        try (Socket socket = new Socket("127.0.0.1", target.transport.port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), target.transport.port())) {
             socket.getOutputStream().write(begin);
             assertThatThrownBy(() -> {
                         while (true) {
@@ -107,7 +108,7 @@ public abstract class HostileDiallerContract {
     @Test
     protected void aSlowHandshakeIsCutOff() throws Exception {
         try (TransportHost hasty = new TransportHost(factory, Map.of("handshake_timeout_ms", 400));
-                Socket socket = new Socket("127.0.0.1", hasty.transport.port())) {
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), hasty.transport.port())) {
             socket.getOutputStream().write(partialHandshake());
             socket.setSoTimeout((int) TransportHost.LIMIT.toMillis());
 
@@ -120,7 +121,7 @@ public abstract class HostileDiallerContract {
     @Test
     protected void idleConnectionsDoNotLockOutOtherHosts() throws Exception {
         for (int i = 0; i < 200; i++) {
-            opened.add(new Socket("127.0.0.1", target.transport.port()));
+            opened.add(new Socket(InetAddress.getLoopbackAddress(), target.transport.port()));
         }
         await().ignoreExceptions().untilAsserted(this::assertHonestIsAccepted);
     }

@@ -355,7 +355,7 @@ public abstract class TransportContract {
                 dialled.output().write(8);
                 assertThat(accepted.input().read()).isEqualTo(8);
                 assertThat(accepted.peer()).isEqualTo(one.id());
-                assertThat(InetAddress.getByName(accepted.remote().ip())).isEqualTo(InetAddress.getByName("::1"));
+                assertThat(InetAddress.getByName(accepted.remote().ip())).isEqualTo(InetAddress.getAllByName("::1")[0]);
             }
         }
     }
@@ -391,7 +391,7 @@ public abstract class TransportContract {
 
     private static void assumeIpv6() throws IOException {
         assumeTrue(
-                NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null,
+                NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null,
                 "skipping the IPv6 test because this machine does not have the address ::1");
     }
 }

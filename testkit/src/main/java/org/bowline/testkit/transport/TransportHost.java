@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,7 @@ public final class TransportHost implements AutoCloseable {
     public TransportHost(TransportFactory factory, Map<String, Object> changed) throws IOException {
         this.factory = factory;
         Map<String, Object> config = with(changed);
-        ip = (String) config.get("bind");
+        ip = (String) Objects.requireNonNull(config.get("bind"));
         transport = factory.create(identity, trust, config);
         listener = transport.listen(accepted::add);
     }

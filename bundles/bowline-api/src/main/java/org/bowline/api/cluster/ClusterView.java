@@ -113,7 +113,7 @@ public record ClusterView(
 
         private boolean settled() {
             return state == State.UPGRADE_STOPPED
-                    || state == State.RUNNING && nodes.stream().noneMatch(node -> node.state() == NodeState.STARTING);
+                    || (state == State.RUNNING && nodes.stream().noneMatch(node -> node.state() == NodeState.STARTING));
         }
     }
 

@@ -68,6 +68,6 @@ public record ContentReport(
      */
     public boolean contains(Digest digest, long listed) {
         return !missing.containsKey(digest.value())
-                && (listed <= revision || listed <= upTo && !others.contains(prefix(digest)));
+                && (listed <= revision || (listed <= upTo && !others.contains(prefix(digest))));
     }
 }

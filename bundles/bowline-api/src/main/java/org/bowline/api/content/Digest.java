@@ -28,7 +28,7 @@ public record Digest(@JsonValue String value) implements Comparable<Digest> {
     private static boolean endsInHexDigits(String value) {
         for (int i = PREFIX.length(); i < value.length(); i++) {
             char c = value.charAt(i);
-            if (!(c >= '0' && c <= '9' || c >= 'a' && c <= 'f')) {
+            if (!((c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'))) {
                 return false;
             }
         }

@@ -73,8 +73,8 @@ public record HostId(@JsonValue String value) implements Comparable<HostId> {
         }
         StringBuilder letters = new StringBuilder(LENGTH);
         for (int bit = 0; bit < LENGTH * 5; bit += 5) {
-            int window = (hash[bit / 8] & 0xff) << 8 | hash[bit / 8 + 1] & 0xff;
-            letters.append(ALPHABET.charAt(window >> 11 - bit % 8 & 31));
+            int window = (hash[bit / 8] & 0xff) << 8 | (hash[bit / 8 + 1] & 0xff);
+            letters.append(ALPHABET.charAt(window >> (11 - bit % 8) & 31));
         }
         return new HostId(letters.toString());
     }

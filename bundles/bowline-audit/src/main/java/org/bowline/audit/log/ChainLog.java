@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.audit.AuditEvent;
@@ -217,7 +218,7 @@ public final class ChainLog implements Closeable {
         }
         if (output == null) {
             try {
-                output = opener.open(newest);
+                output = opener.open(Objects.requireNonNull(newest));
             } catch (ForeignException e) {
                 abandonFile(e);
             }

@@ -54,7 +54,7 @@ public final class PageMerge {
     private void trim() {
         while (lines.size() > maxLines
                 || characters > MAX_CHARACTERS
-                || !lines.isEmpty() && PagePosition.of(lines.last()).isBefore(horizon)) {
+                || (!lines.isEmpty() && PagePosition.of(lines.last()).isBefore(horizon))) {
             AuditLine oldest = lines.last();
             lines.remove(oldest);
             characters -= characters(oldest);
@@ -71,7 +71,7 @@ public final class PageMerge {
 
     private static long characters(AuditLine line) {
         AuditEvent event = line.event();
-        return FRAME
+        return (long) FRAME
                 + event.actor().name().length()
                 + event.actor().via().length()
                 + event.subject().length()

@@ -38,7 +38,7 @@ public final class PagePosition {
         }
         Instant own = limit.minusNanos(nanos(host));
         long millis = own.toEpochMilli();
-        return own.getNano() % NANOS_PER_MS == 0 ? millis : millis + 1;
+        return own.equals(Instant.ofEpochMilli(millis)) ? millis : millis + 1;
     }
 
     private static int nanos(HostId host) {

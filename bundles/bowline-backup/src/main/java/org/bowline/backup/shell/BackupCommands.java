@@ -144,7 +144,7 @@ public final class BackupCommands {
         List<String> words;
 
         private String readKey(CommandOutput out, boolean site) throws IOException, UsageException {
-            if (key.equals("-") || key.isEmpty() && site && out.isInteractive()) {
+            if (key.equals("-") || (key.isEmpty() && site && out.isInteractive())) {
                 return out.promptSecret("Private key: ");
             }
             if (key.isEmpty()) {

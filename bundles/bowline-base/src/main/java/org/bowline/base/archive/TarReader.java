@@ -232,7 +232,7 @@ public final class TarReader {
         }
         Boolean before = seenPaths.put(path, folder);
         seenPathsLength += before == null ? path.length() : 0;
-        require(before == null || before && folder, "contains a duplicate path: " + printable(path));
+        require(before == null || (before && folder), "contains a duplicate path: " + printable(path));
         require(seenPaths.size() <= MAX_MEMBERS, "has more than " + MAX_MEMBERS + " members");
         require(seenPathsLength <= MAX_PATHS, "contains paths that exceed " + MAX_PATHS + " characters in total");
     }

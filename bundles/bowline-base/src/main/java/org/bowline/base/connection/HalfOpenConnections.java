@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -120,7 +121,7 @@ public final class HalfOpenConnections<C> {
     }
 
     private boolean isEvictable(Slot slot, Map<InetAddress, Source> sources, Source own) {
-        Source other = sources.get(slot.source());
+        Source other = Objects.requireNonNull(sources.get(slot.source()));
         if (other.open() > own.open() + 1) {
             return true;
         }

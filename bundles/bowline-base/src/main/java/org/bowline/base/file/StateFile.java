@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -115,6 +116,7 @@ public final class StateFile {
     }
 
     /** Thrown when neither the file nor its copy can be parsed. */
+    @SuppressWarnings("OverrideThrowableToString") // users see this text, so it omits the class name
     public static final class DamagedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -129,11 +131,15 @@ public final class StateFile {
     }
 
     /** Thrown when the agent's user cannot read the file, for example because the agent was once run as root. */
+    @SuppressWarnings("OverrideThrowableToString") // users see this text, so it omits the class name
     private static final class DeniedException extends IOException {
         private static final long serialVersionUID = 1L;
 
         private DeniedException(Path path, Exception cause) {
-            super(path + " cannot be read by the agent's user; " + ownerFix(path.getParent()), cause);
+            super(
+                    path + " cannot be read by the agent's user; "
+                            + ownerFix(Objects.requireNonNullElse(path.getParent(), path)),
+                    cause);
         }
 
         @Override

@@ -109,7 +109,7 @@ public final class NetworkCards {
                     .map(entry -> entry.substring("lower_".length()))
                     .anyMatch(port -> UPLINK_NAME.matcher(port).matches()
                             || Files.exists(card.resolveSibling(port).resolve("device"))
-                            || depth > 1 && hasUplink(card.resolveSibling(port), depth - 1));
+                            || (depth > 1 && hasUplink(card.resolveSibling(port), depth - 1)));
         } catch (IOException | UncheckedIOException e) {
             LOG.debug("Cannot list the ports of {}; it may have just been removed", card, e);
             return false;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 
@@ -51,7 +52,7 @@ public final class FileTree {
 
     /** Returns the other entries in the path's parent directory, or an empty list if that directory does not exist. */
     public static List<Path> siblings(Path path) throws IOException {
-        return children(path.getParent()).stream()
+        return children(Objects.requireNonNull(path.getParent())).stream()
                 .filter(other -> !other.equals(path))
                 .toList();
     }

@@ -15,6 +15,6 @@ public final class HostManagement {
     /** Returns whether a write was denied. The systemd sandbox denies writes by mounting file systems read-only. */
     public static boolean isPermissionError(Exception e) {
         return e instanceof AccessDeniedException
-                || e instanceof FileSystemException failure && "Read-only file system".equals(failure.getReason());
+                || (e instanceof FileSystemException failure && "Read-only file system".equals(failure.getReason()));
     }
 }

@@ -72,7 +72,7 @@ public final class ProcessTable {
                     found.add(row.pid());
                 }
             } catch (IOException e) {
-                continue; // the process has exited or belongs to another user
+                // The process has exited or belongs to another user.
             }
         }
         return found;

@@ -22,8 +22,10 @@ final class ReleaseJson {
             }
             return value;
         } catch (JsonProcessingException e) {
-            boolean invalidValue = e.getCause() instanceof IllegalArgumentException; // thrown by a record's constructor
-            String reason = invalidValue ? String.valueOf(e.getCause().getMessage()) : e.getOriginalMessage();
+            // A record's constructor throws an IllegalArgumentException for an invalid value.
+            String reason = e.getCause() instanceof IllegalArgumentException invalid
+                    ? String.valueOf(invalid.getMessage())
+                    : e.getOriginalMessage();
             throw new ReleaseFormatException(
                     "is not a release: " + printable(reason.lines().findFirst().orElse("")));
         } catch (ReleaseFormatException e) {

@@ -187,6 +187,7 @@ public final class ProcessSupervisor {
     }
 
     /** Blocks until the next step is due. Returns false if the thread should exit. */
+    @SuppressWarnings("WaitNotInLoop") // the loop is in the caller
     private synchronized boolean awaitNextStep(Optional<ProcessSpec> seen) {
         notifyAll(); // wake the callers that are waiting for this step
         try {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
@@ -306,7 +307,7 @@ public final class RoleReconciler {
         if (changed && next.state() == RoleState.State.FAILED) {
             LOG.warn("This host's cluster role has failed: {}. {}", next.reason(), next.fix());
         } else if (changed) {
-            LOG.info("This host's cluster role is {}", next.state().name().toLowerCase());
+            LOG.info("This host's cluster role is {}", next.state().name().toLowerCase(Locale.ROOT));
         }
     }
 

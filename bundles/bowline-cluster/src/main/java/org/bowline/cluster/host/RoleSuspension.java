@@ -3,6 +3,7 @@ package org.bowline.cluster.host;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,7 +41,7 @@ final class RoleSuspension {
         try {
             result.get(Clusters.STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IOException(e.getCause().getMessage(), e.getCause());
+            throw new IOException(Objects.requireNonNull(e.getCause()).getMessage(), e.getCause());
         } catch (TimeoutException e) {
             throw new IOException("The role is still stopping after " + Clusters.STOP_TIMEOUT.toSeconds() + " s", e);
         } catch (InterruptedException e) {

@@ -12,7 +12,7 @@ import org.bowline.cluster.host.RoleReport;
 public record ClusterHosts(HostId self, Map<HostId, PresenceReport> reports) {
     public boolean reachable(HostId host) {
         PresenceReport report = reports.get(host);
-        return host.equals(self) || report != null && report.reachable();
+        return host.equals(self) || (report != null && report.reachable());
     }
 
     public Optional<RoleReport> report(HostId host) {

@@ -156,10 +156,10 @@ public final class ClusterReconciler {
             commit(snapshot, slices.put(next));
             return Duration.ZERO;
         }
-        boolean moved =
-                driver.filter(RoleDriver::joinsInOrder).isPresent() && requeueTimedOutNode(snapshot, transitions, hosts)
-                        || leave(snapshot, transitions.leaving(atOnce), hosts)
-                        || join(snapshot, transitions);
+        boolean moved = (driver.filter(RoleDriver::joinsInOrder).isPresent()
+                        && requeueTimedOutNode(snapshot, transitions, hosts))
+                || leave(snapshot, transitions.leaving(atOnce), hosts)
+                || join(snapshot, transitions);
         boolean stable = cluster.nodes().stream().allMatch(node -> node.stage() == Stage.JOINED);
         return moved ? Duration.ZERO : stable ? RETRY_DELAY : POLL_INTERVAL;
     }

@@ -132,7 +132,7 @@ record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
      */
     private boolean isAboutToJoin(Node node) {
         return node.stage() == Stage.JOINING
-                || node.stage() == Stage.WAITING && node.why().isEmpty() && hosts.reachable(node.host());
+                || (node.stage() == Stage.WAITING && node.why().isEmpty() && hosts.reachable(node.host()));
     }
 
     /** Returns the nodes at the given stage. */

@@ -17,7 +17,6 @@ import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
-import org.bowline.api.cluster.Cluster.Provider;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.NodeRole;
@@ -186,7 +185,7 @@ public final class ClusterChangePlanner {
     }
 
     /** Inspects the provider. The returned title is empty if the provider cannot be run. */
-    private Provider provider(String driver, Optional<Digest> content) throws IOException {
+    private Cluster.Provider provider(String driver, Optional<Digest> content) throws IOException {
         String title = "";
         Map<String, Digest> images = Map.of();
         try {
@@ -203,7 +202,7 @@ public final class ClusterChangePlanner {
         } catch (RefusedException e) {
             addMissing("", Optional.of(e.reason()));
         }
-        return new Provider(driver, content.orElse(null), title, images);
+        return new Cluster.Provider(driver, content.orElse(null), title, images);
     }
 
     /** Makes the change fail if another leader concurrently removes an archive that contains one of these images. */
@@ -273,7 +272,7 @@ public final class ClusterChangePlanner {
         return upgrade(cluster, provider(driver, Optional.of(change.content())));
     }
 
-    private Draft upgrade(Cluster cluster, Provider target) throws IOException {
+    private Draft upgrade(Cluster cluster, Cluster.Provider target) throws IOException {
         if (target.title().isEmpty()) {
             return refused();
         }
@@ -289,7 +288,7 @@ public final class ClusterChangePlanner {
     }
 
     private Draft rollback(Cluster cluster) throws IOException {
-        Provider previous = cluster.upgrade().previous();
+        Cluster.Provider previous = cluster.upgrade().previous();
         if (previous == null) {
             addMissing("", Refusal.UPGRADE_REFUSED, "The cluster has no previous version to roll back to");
             return refused();

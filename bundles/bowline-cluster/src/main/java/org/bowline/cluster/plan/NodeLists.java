@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
@@ -47,7 +48,8 @@ final class NodeLists {
             String name = nodeName(view.name(host), names);
             names.add(name);
             long link = view.member(host).map(Member::link).orElse(0L);
-            nodes.add(new Node(host, link, roles.get(host), false, Stage.WAITING, "", 0, name, number));
+            nodes.add(new Node(
+                    host, link, Objects.requireNonNull(roles.get(host)), false, Stage.WAITING, "", 0, name, number));
         }
         return nodes;
     }

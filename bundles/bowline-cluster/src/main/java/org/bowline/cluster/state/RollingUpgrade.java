@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
-import org.bowline.api.cluster.Cluster.Provider;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleState;
@@ -26,7 +25,8 @@ public final class RollingUpgrade {
      * switches to the target version immediately, because it may be down until it does. Nodes that have not joined yet
      * also switch immediately.
      */
-    public static Cluster begin(Cluster cluster, Provider target, boolean workersFirst, Predicate<HostId> reachable) {
+    public static Cluster begin(
+            Cluster cluster, Cluster.Provider target, boolean workersFirst, Predicate<HostId> reachable) {
         Optional<HostId> interrupted = cluster.upgrading();
         List<Step> steps = new ArrayList<>();
         interrupted.filter(reachable).ifPresent(host -> steps.add(new Step(host, target)));
@@ -38,7 +38,7 @@ public final class RollingUpgrade {
                 .filter(step -> !step.version().equals(target))
                 .forEach(steps::add);
         // Never roll back to a version whose upgrade did not finish.
-        Provider previous =
+        Cluster.Provider previous =
                 interrupted.map(host -> cluster.upgrade().previous()).orElse(cluster.provider());
         boolean undoing = target.equals(previous);
         UpgradeProgress progress = new UpgradeProgress(undoing ? null : previous, steps, List.of(), undoing);
@@ -61,7 +61,7 @@ public final class RollingUpgrade {
         boolean undoing = cluster.upgrade().undoing();
         cluster.upgrading()
                 .filter(host ->
-                        is.test(host, RoleState.State.RUNNING) || undoing && is.test(host, RoleState.State.FAILED))
+                        is.test(host, RoleState.State.RUNNING) || (undoing && is.test(host, RoleState.State.FAILED)))
                 .ifPresent(host -> {
                     steps.removeIf(step -> step.host().equals(host));
                     done.add(host);

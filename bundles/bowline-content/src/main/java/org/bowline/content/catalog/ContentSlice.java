@@ -334,14 +334,14 @@ public final class ContentSlice {
         for (Entry<CatalogItem> entry : all().values()) {
             Map<Boolean, List<CatalogItem>> inside = entry.value().splitByName().stream()
                     .collect(Collectors.partitioningBy(item -> item.name().startsWith(prefix)));
-            if (!inside.get(true).isEmpty()) {
+            if (!inside.getOrDefault(true, List.of()).isEmpty()) {
                 String key = entry.value().digest().value();
-                Change change = retainNames(key, inside.get(false));
+                Change change = retainNames(key, inside.getOrDefault(false, List.of()));
                 bytes += bytesInLog(change);
                 if (bytes <= MAX_COMMIT || changes.isEmpty()) {
                     changes.add(change);
                     preconditions.add(slice.unchanged(key, entry));
-                    removed.addAll(inside.get(true));
+                    removed.addAll(inside.getOrDefault(true, List.of()));
                 }
             }
         }

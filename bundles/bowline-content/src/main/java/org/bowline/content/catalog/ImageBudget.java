@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
@@ -62,7 +63,8 @@ public final class ImageBudget {
                                     .add(one.name()));
                 });
         requireFits(sizes.entrySet().stream()
-                .mapToLong(size -> size.getValue() * names.get(size.getKey()).size())
+                .mapToLong(size -> size.getValue()
+                        * Objects.requireNonNull(names.get(size.getKey())).size())
                 .sum());
     }
 

@@ -49,7 +49,7 @@ final class Revisions {
         oldestFirst.sort(Comparator.comparing(CatalogItem::revision));
         for (CatalogItem item : oldestFirst) {
             Integer listed = assigned.get(Key.of(item));
-            if (listed == null || promote && !listed.equals(newest.get(item.name()))) {
+            if (listed == null || (promote && !listed.equals(newest.get(item.name())))) {
                 next(item);
             }
         }

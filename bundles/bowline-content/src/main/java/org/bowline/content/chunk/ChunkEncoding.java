@@ -27,6 +27,6 @@ public record ChunkEncoding(boolean compressed, List<Digest> bases) {
 
     /** Returns whether a host that requested this encoding can also decode the given encoding. */
     public boolean allows(ChunkEncoding other) {
-        return other.equals(RAW) || other.equals(this) || compressed && other.equals(COMPRESSED);
+        return other.equals(RAW) || other.equals(this) || (compressed && other.equals(COMPRESSED));
     }
 }

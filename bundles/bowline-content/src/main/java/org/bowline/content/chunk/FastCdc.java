@@ -33,7 +33,7 @@ final class FastCdc {
     }
 
     private static long topBits(int count) {
-        return -1L << Long.SIZE - count;
+        return -1L << (Long.SIZE - count);
     }
 
     /**

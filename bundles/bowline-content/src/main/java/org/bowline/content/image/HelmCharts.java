@@ -115,7 +115,10 @@ public final class HelmCharts {
         } catch (ZipException | EOFException e) {
             throw invalid(chart, "has an invalid gzip header");
         } catch (IllegalArgumentException e) { // a YamlException, or an escape sequence that is out of range
-            throw invalid(chart, "has an invalid Chart.yaml: " + DisplayName.sanitise(e.getMessage(), Image.MAX_NAME));
+            throw invalid(
+                    chart,
+                    "has an invalid Chart.yaml: "
+                            + DisplayName.sanitise(String.valueOf(e.getMessage()), Image.MAX_NAME));
         }
         throw invalid(chart, "has no Chart.yaml");
     }

@@ -45,7 +45,7 @@ public final class ImageDetector {
                 return Optional.of(layout.group(1));
             }
             if (path.equals(ArchiveFiles.ZARF) // a Zarf package can contain charts but no images
-                    || first && FIRST_FILE.matcher(path).matches()) {
+                    || (first && FIRST_FILE.matcher(path).matches())) {
                 return Optional.of("");
             }
             if (isList(path, tar.content())) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Reason;
@@ -83,7 +84,8 @@ public final class StoredImages implements Images {
             for (Image image : archive.images()) {
                 long shared = own.blobsByImage().getOrDefault(image.digest(), List.of()).stream()
                         .filter(blob -> users.getOrDefault(blob, 0) > 1)
-                        .mapToLong(blob -> own.blobs().get(blob).size())
+                        .mapToLong(blob ->
+                                Objects.requireNonNull(own.blobs().get(blob)).size())
                         .sum();
                 all.add(new ImageSharing(image, shared));
             }

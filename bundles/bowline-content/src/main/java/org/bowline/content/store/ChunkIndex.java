@@ -168,7 +168,7 @@ final class ChunkIndex {
     }
 
     private static int bucket(byte[] hash) {
-        return ByteBuffer.wrap(hash).getInt() >>> Integer.SIZE - BUCKET_BITS;
+        return ByteBuffer.wrap(hash).getInt() >>> (Integer.SIZE - BUCKET_BITS);
     }
 
     /** Mixes each word with the finaliser of SplitMix64 (Steele, Lea and Flood, OOPSLA 2014). */
@@ -192,6 +192,6 @@ final class ChunkIndex {
     }
 
     private static int pack(long value) {
-        return (int) ((value & ~MARK) >>> LENGTH_BITS + OFFSET_BITS);
+        return (int) ((value & ~MARK) >>> (LENGTH_BITS + OFFSET_BITS));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ public final class ChunkPacks {
     // Guarded by this.
     private @Nullable PackWriter current;
     private long sinceFlush; // bytes
-    private volatile long lost; // chunks
+    private final AtomicLong lost = new AtomicLong(); // chunks
     private boolean closed;
 
     /**
@@ -191,7 +192,7 @@ public final class ChunkPacks {
 
     /** Makes all chunks durable that have been stored so far. Chunks that cannot be flushed are removed. */
     public void flush() throws IOException {
-        for (PackWriter writer : writers) {
+        for (PackWriter writer : List.copyOf(writers)) {
             if (writer.flush(lostFrom -> discard(writer.pack(), offset -> offset >= lostFrom))) {
                 writers.remove(writer);
             }
@@ -251,7 +252,7 @@ public final class ChunkPacks {
 
     /** Returns the number of chunks that have been found corrupt or missing since the start. */
     long lost() {
-        return lost;
+        return lost.get();
     }
 
     /** Reads a whole chunk. Returns empty if it is missing or corrupt. */
@@ -287,7 +288,7 @@ public final class ChunkPacks {
     private void reportLost(Pack pack, int chunks) {
         if (chunks > 0) {
             LOG.warn("{} has {} corrupt or missing chunks, which will be fetched again", pack.file(), chunks);
-            lost += chunks;
+            lost.addAndGet(chunks);
             pack.markDamaged();
             onDamage.run();
         }

@@ -1,6 +1,7 @@
 package org.bowline.content.store;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -57,28 +58,25 @@ final class Compactor {
     /** Returns the number of bytes freed. */
     long compact() throws IOException {
         postponed = false;
-        Map<Pack, Long> unused = new HashMap<>();
-        chunks.index().packs().forEach(pack -> unused.put(pack, pack.bytes().get()));
-        Map<Pack, Long> live = chunks.index().liveBytes();
-        unused.replaceAll((pack, bytes) -> bytes - live.get(pack));
+        List<Usage> packs = measure();
         boolean lowOnSpace = spaceNeeded.getAndSet(false)
-                || unused.values().stream().mapToLong(Long::longValue).sum()
+                || packs.stream().mapToLong(Usage::unused).sum()
                         > capacity.space().free();
         exhaustedAt = lowOnSpace ? chunks.lost() : -1;
-        List<Pack> candidates = unused.keySet().stream()
-                .filter(pack -> unused.get(pack) * MAX_COPIED >= live.get(pack) || lowOnSpace && unused.get(pack) > 0)
-                .filter(pack -> !pack.isUnreadable())
-                .sorted(Comparator.comparing(live::get))
+        List<Usage> candidates = packs.stream()
+                .filter(usage -> usage.unused() * MAX_COPIED >= usage.live() || (lowOnSpace && usage.unused() > 0))
+                .filter(usage -> !usage.pack().isUnreadable())
+                .sorted(Comparator.comparingLong(Usage::live))
                 .toList();
-        for (Pack pack : candidates) {
-            chunks.finish(pack); // otherwise chunks could be copied into a pack that is compacted next
+        for (Usage usage : candidates) {
+            chunks.finish(usage.pack()); // otherwise chunks could be copied into a pack that is compacted next
         }
         long freed = 0;
-        for (Pack pack : candidates) {
-            if (live.get(pack) > 0 && live.get(pack) + MARGIN > capacity.usable()) {
+        for (Usage usage : candidates) {
+            if (usage.live() > 0 && usage.live() + MARGIN > capacity.usable()) {
                 LOG.warn(
                         "Cannot free more space in the content store until the disk has {} free",
-                        ByteSizes.text(live.get(pack) + MARGIN));
+                        ByteSizes.text(usage.live() + MARGIN));
                 break;
             }
             if (!moving.writeLock().tryLock()) {
@@ -86,13 +84,30 @@ final class Compactor {
                 break;
             }
             try {
-                compact(pack);
-                freed += unused.get(pack);
+                compact(usage.pack());
+                freed += usage.unused();
             } finally {
                 moving.writeLock().unlock();
             }
         }
         return freed;
+    }
+
+    /** The bytes of a pack that are still referenced, and those that are not. */
+    private record Usage(Pack pack, long live, long unused) {}
+
+    /** Reads the sizes first, so that a chunk that is appended concurrently does not count as unused. */
+    private List<Usage> measure() {
+        Map<Pack, Long> sizes = new HashMap<>();
+        chunks.index().packs().forEach(pack -> sizes.put(pack, pack.bytes().get()));
+        List<Usage> packs = new ArrayList<>();
+        chunks.index().liveBytes().forEach((pack, live) -> {
+            Long size = sizes.get(pack);
+            if (size != null) {
+                packs.add(new Usage(pack, live, size - live));
+            }
+        });
+        return packs;
     }
 
     private void compact(Pack pack) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bowline.api.content.Digest;
@@ -80,7 +81,7 @@ public final class ContentReferences<T> {
             }
             force.all(written.values());
             for (Map.Entry<Digest, T> one : values.entrySet()) {
-                move(written.get(one.getKey()), one.getKey(), one.getValue());
+                move(Objects.requireNonNull(written.get(one.getKey())), one.getKey(), one.getValue());
                 written.remove(one.getKey());
             }
             force.all(List.of(directory));

@@ -204,15 +204,16 @@ final class Pack {
      */
     private void read(RandomAccessFile in, int from, ByteBuffer into) throws IOException {
         for (int at = from; into.hasRemaining(); ) {
+            int start = into.arrayOffset() + into.position();
             int count;
             try {
                 in.seek(at);
-                count = in.read(into.array(), into.position(), into.remaining());
+                count = in.read(into.array(), start, into.remaining());
             } catch (IOException e) {
                 LOG.debug("Cannot read {} at byte {}", file, at, e);
                 markUnreadable();
                 count = Math.min(into.remaining(), PAGE - at % PAGE);
-                Arrays.fill(into.array(), into.position(), into.position() + count, (byte) 0);
+                Arrays.fill(into.array(), start, start + count, (byte) 0);
             }
             if (count < 0) {
                 throw new EOFException(file + " was truncated while it was being read");

@@ -5,6 +5,8 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.content.chunk.Chunk;
@@ -20,7 +22,7 @@ final class PackWriter {
     private final Pack pack;
     private final RandomAccessFile file;
     private final List<Pack.Entry> entries = new ArrayList<>();
-    private volatile int size; // bytes
+    private final AtomicInteger size = new AtomicInteger(); // bytes
     private volatile boolean finished;
 
     // Guarded by this.
@@ -30,7 +32,7 @@ final class PackWriter {
     PackWriter(Pack pack) throws IOException {
         this.pack = pack;
         Files.createFile(pack.file());
-        AtomicFiles.force(pack.file().getParent());
+        AtomicFiles.force(Objects.requireNonNull(pack.file().getParent()));
         file = new RandomAccessFile(pack.file().toFile(), "rw");
     }
 
@@ -39,23 +41,24 @@ final class PackWriter {
     }
 
     boolean canAppend() {
-        return !finished && size < Pack.MAX_SIZE && entries.size() < MAX_RECORDS;
+        return !finished && size.get() < Pack.MAX_SIZE && entries.size() < MAX_RECORDS;
     }
 
     /** Appends a record. After a failure, the pack is unchanged. */
     Pack.Entry append(Chunk chunk, byte[] header, byte[] bytes) throws IOException {
         try {
-            file.seek(size);
+            file.seek(size.get());
             file.write(header);
             file.write(bytes, 0, chunk.length());
         } catch (IOException e) {
-            file.setLength(size);
+            file.setLength(size.get());
             throw e;
         }
-        Pack.Entry entry = new Pack.Entry(Digests.bytes(chunk.digest()), new ChunkRecord(pack, size, chunk.length()));
+        Pack.Entry entry =
+                new Pack.Entry(Digests.bytes(chunk.digest()), new ChunkRecord(pack, size.get(), chunk.length()));
         entries.add(entry);
         pack.bytes().addAndGet(chunk.length());
-        size += header.length + chunk.length();
+        size.addAndGet(header.length + chunk.length());
         return entry;
     }
 
@@ -72,7 +75,7 @@ final class PackWriter {
      */
     synchronized boolean flush(IntConsumer onFailure) throws IOException {
         boolean last = finished;
-        int written = size;
+        int written = size.get();
         if (written > flushed) {
             try {
                 file.getFD().sync();

@@ -127,7 +127,7 @@ public final class Quarantine {
 
     /** Allows all content to be parsed again. */
     public synchronized void release() {
-        for (Digest digest : digests) {
+        for (Digest digest : List.copyOf(digests)) {
             try {
                 Files.deleteIfExists(quarantined.resolve(digest.hex()));
                 digests.remove(digest);

@@ -38,12 +38,32 @@ final class BulkScheduler {
     }
 
     /**
-     * One transfer. Among equally urgent transfers, the smallest runs first.
-     *
-     * @param size the size of the whole item in bytes
-     * @param key identifies the item, and is the same on all hosts
+     * One transfer. Among equally urgent transfers, the smallest runs first. Jobs are compared by identity, because the
+     * same item can be fetched twice.
      */
-    record Job(Urgency urgency, long size, String key) {}
+    static final class Job {
+        private final Urgency urgency;
+        private final long size; // of the whole item, in bytes
+        private final String key; // identifies the item, and is the same on all hosts
+
+        Job(Urgency urgency, long size, String key) {
+            this.urgency = urgency;
+            this.size = size;
+            this.key = key;
+        }
+
+        Urgency urgency() {
+            return urgency;
+        }
+
+        long size() {
+            return size;
+        }
+
+        String key() {
+            return key;
+        }
+    }
 
     private static final Comparator<Job> ORDER =
             Comparator.comparing(Job::urgency).thenComparingLong(Job::size).thenComparing(Job::key);
@@ -73,7 +93,7 @@ final class BulkScheduler {
             running = null; // the job has stopped requesting chunks and yields its turn
             notifyAll();
         }
-        return running == job || running == null && isFirst(job);
+        return running == job || (running == null && isFirst(job));
     }
 
     /**

@@ -214,7 +214,7 @@ final class ChunkTransfer {
             }
             boolean mayMove = now - began > MIN_STAY.toNanos();
             if (now - lastFirst > MAX_FINISH.toNanos()
-                    || chain.isPresent() && shouldSwitch(download.host(), detector, chain.get(), mayMove)) {
+                    || (chain.isPresent() && shouldSwitch(download.host(), detector, chain.get(), mayMove))) {
                 return;
             }
             if (!chained
@@ -245,7 +245,7 @@ final class ChunkTransfer {
         Optional<HostId> alternative = chain.alternativeTo(source);
         Optional<HostId> faster = alternative.flatMap(detector::check);
         Duration idleTime = detector.idleTime();
-        if (faster.isPresent() || alternative.isPresent() && isTooLong(idleTime, chain)) {
+        if (faster.isPresent() || (alternative.isPresent() && isTooLong(idleTime, chain))) {
             stalledSources += faster.isEmpty() ? 1 : 0;
             if (idleTime.compareTo(STALL) > 0) {
                 sources.stalled(source, idleTime);

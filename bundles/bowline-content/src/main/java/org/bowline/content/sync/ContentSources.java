@@ -350,9 +350,9 @@ final class ContentSources {
         long now = System.nanoTime();
         for (Deque<Idle> all : idle.values()) {
             int retained = 0;
-            for (Idle one : all) { // newest first
+            for (Idle one : List.copyOf(all)) { // newest first
                 boolean old = now - one.since() > MAX_IDLE.toNanos();
-                if ((old || noFetches && retained > 0) && all.remove(one)) { // remove fails if another thread took it
+                if ((old || (noFetches && retained > 0)) && all.remove(one)) { // remove fails if another thread took it
                     one.client().close();
                 } else {
                     retained++;

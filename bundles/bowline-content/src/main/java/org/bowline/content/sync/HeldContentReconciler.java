@@ -80,7 +80,7 @@ final class HeldContentReconciler {
                     changed.put(digest, now);
                 }
             } else if (!ref.aside().isEmpty() && aside.ids().contains(ref.aside())) {
-                continue; // keep it, but do not add it to the catalog
+                // Keep the content, but do not add it to the catalog.
             } else if (aside.items().containsKey(digest)) {
                 changed.put(digest, ref.setAside(aside.items().get(digest).id()));
             } else if (!ref.aside().isEmpty() || isRetired(ref, desired)) {

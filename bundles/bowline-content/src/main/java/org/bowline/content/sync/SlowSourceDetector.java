@@ -67,7 +67,7 @@ final class SlowSourceDetector {
     Duration idleTime() {
         Sample now = sample();
         boolean moved = now.received() - lastProgress.received() >= TRICKLE || now.worked() > lastProgress.worked();
-        if (moved || queue.waitsForUpload() && !queue.isFetching()) {
+        if (moved || (queue.waitsForUpload() && !queue.isFetching())) {
             lastProgress = now;
         }
         return Duration.ofNanos(now.at() - lastProgress.at());
@@ -92,7 +92,7 @@ final class SlowSourceDetector {
             return running.rate().isDone() ? compare(running, now) : Optional.empty();
         }
         boolean starting = now.received() == 0 && now.at() - began < START.toNanos();
-        if (starting || queue.waitsForUpload() && idleTime().compareTo(INTERVAL) < 0) {
+        if (starting || (queue.waitsForUpload() && idleTime().compareTo(INTERVAL) < 0)) {
             since = now; // the current rate does not reflect the source's speed
         } else if (now.at() - since.at() >= INTERVAL.toNanos()) {
             if (!sources.wasNoFaster(alternative, since.rateUntil(now) * FASTER)) {

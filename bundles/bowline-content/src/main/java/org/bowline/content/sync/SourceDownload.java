@@ -104,7 +104,7 @@ final class SourceDownload {
         return (long) (received() / Math.max(1, (double) (System.nanoTime() - began) / nanos));
     }
 
-    private void open() {
+    private synchronized void open() {
         try {
             threads.execute(this::run);
             threadCount++;
@@ -186,7 +186,7 @@ final class SourceDownload {
     }
 
     private boolean isFinished() {
-        return failed || threadCount == 0 || connected == 0 && (ending || queue.isDrained());
+        return failed || threadCount == 0 || (connected == 0 && (ending || queue.isDrained()));
     }
 
     /** Stops sending requests. Outstanding requests still complete. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -107,8 +108,8 @@ final class Publication {
         List<CatalogItem> drafts;
         try {
             Map<FolderUpload.File, Digest> written = writeAll(files.keySet(), folder, manifests);
-            files.forEach(
-                    (file, inside) -> named.add(item(file.manifest().content(), inside, written.get(file), actor)));
+            files.forEach((file, inside) -> named.add(
+                    item(file.manifest().content(), inside, Objects.requireNonNull(written.get(file)), actor)));
             drafts = joined(named);
             store.manifests().keepAll(manifests, () -> store.refs().putAll(newReferences(drafts)));
         } finally {

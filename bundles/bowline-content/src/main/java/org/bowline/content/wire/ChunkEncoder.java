@@ -53,7 +53,7 @@ final class ChunkEncoder {
         if (other || secondBase.isEmpty()) {
             secondBase = second;
         }
-        return other || second.isPresent() && second.equals(secondBase);
+        return other || (second.isPresent() && second.equals(secondBase));
     }
 
     private static boolean isDue(int failures) {

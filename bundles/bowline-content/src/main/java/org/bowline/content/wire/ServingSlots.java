@@ -3,6 +3,7 @@ package org.bowline.content.wire;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
@@ -40,7 +41,7 @@ final class ServingSlots {
             }
             if (taken.size() >= max) {
                 oldest = taken.keySet().iterator().next();
-                if (now - taken.get(oldest) < MIN_TIME.toNanos()) {
+                if (now - Objects.requireNonNull(taken.get(oldest)) < MIN_TIME.toNanos()) {
                     return false;
                 }
                 taken.remove(oldest);

@@ -165,7 +165,7 @@ public final class FeedServer implements ProtocolHandler {
     /** Whether the host is known to be receiving this host's feed, or was within the given time. */
     public boolean feeds(HostId host, Duration within) {
         Long at = lastContact.get(host);
-        return at != null && System.nanoTime() - at < within.toNanos()
+        return (at != null && System.nanoTime() - at < within.toNanos())
                 || confirmedFollowers().anyMatch(host::equals);
     }
 

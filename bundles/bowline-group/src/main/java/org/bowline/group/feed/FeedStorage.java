@@ -116,7 +116,7 @@ public final class FeedStorage implements Closeable {
         } else if (revision > state.revision()) {
             throw new IOException("entry " + revision + " does not follow revision " + state.revision());
         }
-        return HEADER_SIZE + length;
+        return (long) HEADER_SIZE + length;
     }
 
     /** Appends the entry that produced the next state. Call {@link #sync} to make it durable. */

@@ -149,8 +149,9 @@ public final class CopyCheck implements Peers, Closeable {
     /** Builds the response: the time since the last heartbeat from another instance of the requesting host. */
     static RaftFrame respond(RaftFrame request, @Nullable PresenceReport report) {
         String boot = new String(request.payload(), StandardCharsets.US_ASCII);
-        boolean isOther = report != null && !report.bootId().startsWith(boot);
-        long silence = isOther ? report.age().toMillis() : Long.MAX_VALUE;
+        long silence = report != null && !report.bootId().startsWith(boot)
+                ? report.age().toMillis()
+                : Long.MAX_VALUE;
         byte[] response = ByteBuffer.allocate(Long.BYTES).putLong(silence).array();
         return new RaftFrame(RaftFrame.DONE, response);
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.ratis.io.MD5Hash;
@@ -45,7 +46,7 @@ final class RaftSnapshots {
      * then moves the new one into place, so a crash can occur between the two renames.
      */
     static void undoPartialInstall(Path directory) throws IOException {
-        for (Path old : list(directory.getParent(), directory.getFileName() + ".tmp*")) {
+        for (Path old : list(Objects.requireNonNull(directory.getParent()), directory.getFileName() + ".tmp*")) {
             if (Files.exists(directory)) {
                 AtomicFiles.deleteTree(old);
             } else {
@@ -101,6 +102,6 @@ final class RaftSnapshots {
             write(storage, SEED, state);
         }
         AtomicFiles.force(division);
-        AtomicFiles.force(division.toAbsolutePath().getParent());
+        AtomicFiles.force(Objects.requireNonNull(division.toAbsolutePath().getParent()));
     }
 }

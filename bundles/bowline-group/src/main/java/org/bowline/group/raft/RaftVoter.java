@@ -149,7 +149,7 @@ public final class RaftVoter implements Closeable {
     /** Whether the log has failed or Ratis has shut down. The voter must then be replaced. */
     public boolean broken() {
         RaftServer.Division division = division();
-        return machine.logFailed() || division != null && !division.getInfo().isAlive();
+        return machine.logFailed() || (division != null && !division.getInfo().isAlive());
     }
 
     /**
@@ -179,10 +179,10 @@ public final class RaftVoter implements Closeable {
         RaftServer.Division division = division();
         return division != null
                 && (division.getInfo().isLeaderReady()
-                        || leader().isPresent()
+                        || (leader().isPresent()
                                 && !division.getInfo().isLeader()
                                 && division.getInfo().getLastAppliedIndex()
-                                        >= division.getRaftLog().getLastCommittedIndex());
+                                        >= division.getRaftLog().getLastCommittedIndex()));
     }
 
     /** Returns the voters in the latest configuration; empty if this host has not been added yet. */

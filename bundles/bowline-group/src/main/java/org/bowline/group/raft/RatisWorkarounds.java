@@ -91,7 +91,7 @@ final class RatisWorkarounds {
     static boolean isStalled(RaftServer.@Nullable Division division) throws IOException {
         return division != null
                 && (written(division) < division.getInfo().getCurrentTerm()
-                        || division.getInfo().isCandidate() && !runsElection(division.getThreadGroup()));
+                        || (division.getInfo().isCandidate() && !runsElection(division.getThreadGroup())));
     }
 
     private static boolean runsElection(ThreadGroup group) {

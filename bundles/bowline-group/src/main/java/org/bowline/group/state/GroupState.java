@@ -55,7 +55,7 @@ public record GroupState(
 
     /** Whether this state has a higher revision than the other, or the same revision but a different history. */
     public boolean supersedes(GroupState other) {
-        return revision > other.revision() || revision == other.revision() && !logHash.equals(other.logHash());
+        return revision > other.revision() || (revision == other.revision() && !logHash.equals(other.logHash()));
     }
 
     /**
@@ -118,7 +118,7 @@ public record GroupState(
         }
         Change.Expel expel = (Change.Expel) change;
         Member old = members.get(expel.host().value());
-        return old == null || expel.link() != 0 && expel.link() != old.link()
+        return old == null || (expel.link() != 0 && expel.link() != old.link())
                 ? this
                 : withoutMember(expel.host().value(), revision);
     }

@@ -48,7 +48,7 @@ public final class ReplicatedState {
             } else {
                 tail.put(next.revision(), new Fed(next.revision(), entry, next.logHash()));
                 tailBytes += entry.length;
-                while (tail.size() > TAIL_ENTRIES || tailBytes > TAIL_BYTES && tail.size() > 1) {
+                while (tail.size() > TAIL_ENTRIES || (tailBytes > TAIL_BYTES && tail.size() > 1)) {
                     tailBytes -= tail.pollFirstEntry().getValue().entry().length;
                 }
             }

@@ -66,7 +66,7 @@ public final class Argon2idPasswords implements Passwords {
         ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(password));
         byte[] bytes = new byte[encoded.remaining()];
         encoded.get(bytes);
-        Arrays.fill(encoded.array(), (byte) 0);
+        encoded.clear().put(new byte[encoded.capacity()]); // erases this copy of the password
         return bytes;
     }
 }

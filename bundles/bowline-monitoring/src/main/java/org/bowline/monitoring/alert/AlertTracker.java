@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -60,7 +61,8 @@ final class AlertTracker {
             retries.reset();
         }
         return differences.values().stream()
-                .filter(alert -> retries.isDue() && time - differsSince.get(alert.key()) >= delay.toNanos())
+                .filter(alert -> retries.isDue()
+                        && time - Objects.requireNonNull(differsSince.get(alert.key())) >= delay.toNanos())
                 .limit(MAX_ALERTS)
                 .toList();
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -139,7 +140,7 @@ public final class Diagnostics {
         Map<HostId, PresenceReport> reports = presence.reports();
         return selected.stream()
                 .collect(Collectors.partitioningBy(one -> one.equals(view.self())
-                        || reports.containsKey(one) && reports.get(one).reachable()));
+                        || (reports.containsKey(one) && reports.get(one).reachable())));
     }
 
     /**
@@ -154,8 +155,8 @@ public final class Diagnostics {
 
     private SupportPlan plan(GroupView view, Map<Boolean, List<HostId>> hosts) {
         return new SupportPlan(
-                hosts.get(true).stream().map(view::name).toList(),
-                hosts.get(false).stream()
+                hosts.getOrDefault(true, List.of()).stream().map(view::name).toList(),
+                hosts.getOrDefault(false, List.of()).stream()
                         .map(unreachable -> view.name(unreachable) + " is unreachable")
                         .toList(),
                 Stream.of(SupportFile.values())
@@ -188,7 +189,8 @@ public final class Diagnostics {
         ExecutorService threads = ThreadPools.queued("bowline-support", MAX_CONCURRENT);
         try (SupportArchive archive = new SupportArchive(zip)) {
             List<Future<?>> pending = new ArrayList<>();
-            hosts.get(true).forEach(one -> pending.add(threads.submit(() -> collect(view, one, archive))));
+            hosts.getOrDefault(true, List.of())
+                    .forEach(one -> pending.add(threads.submit(() -> collect(view, one, archive))));
             sources.forEach(new ModuleFiles(archive)::collect);
             for (Future<?> one : pending) {
                 one.get();
@@ -196,7 +198,9 @@ public final class Diagnostics {
             return archive.finish(plan(view, hosts), view.name(view.self()));
         } catch (ExecutionException e) {
             throw new IOException(
-                    "the support bundle cannot be written: " + e.getCause().getMessage(), e.getCause());
+                    "the support bundle cannot be written: "
+                            + Objects.requireNonNull(e.getCause()).getMessage(),
+                    e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while querying the hosts");

@@ -38,7 +38,7 @@ final class ProofRateLimiter {
         expireOldFailures();
         int fromAddress = byAddress.getOrDefault(address, 0);
         boolean throttled = fromAddress >= PER_SOURCE && byKey.containsKey(key);
-        return fromAddress == 0 || !throttled && failures.size() < TOTAL;
+        return fromAddress == 0 || (!throttled && failures.size() < TOTAL);
     }
 
     /** Counts a failed proof. */

@@ -12,6 +12,7 @@ import org.bowline.api.group.FeedState;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.MembershipStatus;
+import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.thread.Backoff;
 import org.bowline.pairing.state.GroupsInPresence;
@@ -52,7 +53,7 @@ public final class MembershipQuery {
     public Duration round() {
         GroupView view = services.group().view();
         boolean connected = view.voter() ? hasContact(view) : view.feed() == FeedState.CONNECTED;
-        if (connected || !disconnected && view.feed() != FeedState.REFUSED) {
+        if (connected || (!disconnected && view.feed() != FeedState.REFUSED)) {
             disconnected = !connected;
             backoff.reset();
             return connected ? CHECK_INTERVAL : backoff.recordFailure();
@@ -113,7 +114,7 @@ public final class MembershipQuery {
     /** Acts on a response. Returns true if no further hosts need to be queried. */
     private boolean handleResponse(GroupView view, HostId by, MembershipStatus status) {
         if (status.successor() != null) {
-            return acceptTakeover(status, by);
+            return acceptTakeover(status.successor(), by);
         }
         if (!view.voters().contains(by) || !wasRemoved(view, status)) {
             return false;
@@ -122,9 +123,9 @@ public final class MembershipQuery {
         return true;
     }
 
-    private boolean acceptTakeover(MembershipStatus status, HostId by) {
+    private boolean acceptTakeover(Takeover successor, HostId by) {
         try {
-            takeovers.consider(status.successor(), by);
+            takeovers.consider(successor, by);
             return true;
         } catch (IOException e) {
             LOG.debug("Did not accept the takeover that {} reported", by, e);

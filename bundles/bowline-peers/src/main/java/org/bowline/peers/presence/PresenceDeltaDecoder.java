@@ -28,7 +28,7 @@ final class PresenceDeltaDecoder {
             // The base for a delta is missing if the peer's earlier reports were ignored. In that case, the channel is
             // about to be reopened.
             if (mayReport.test(entry.id()) && (before != null || !entry.isDelta())) {
-                PresenceMessage.Entry full = entry.isDelta() ? apply(before, entry) : entry;
+                PresenceMessage.Entry full = before != null && entry.isDelta() ? apply(before, entry) : entry;
                 last.put(entry.id(), full);
                 entries.add(full);
             }

@@ -116,7 +116,7 @@ final class ReachabilityPolicy {
         if (next == Mode.ALONE) {
             aloneSince = dialsAll ? aloneSince : now;
             dialsAll = true;
-        } else if (next == Mode.DETECTOR || next == Mode.FOLLOWING && steady) {
+        } else if (next == Mode.DETECTOR || (next == Mode.FOLLOWING && steady)) {
             dialsAll = false;
         }
         if (next != mode && next != Mode.LOST) {
@@ -170,7 +170,7 @@ final class ReachabilityPolicy {
 
     private boolean dials(HostId self, HostId host, Set<HostId> inbound, long waited, Set<HostId> members) {
         long limit = timing.missed() * (members.size() <= SMALL_GROUP ? 1 : 2); // large groups take longer
-        return self.compareTo(host) < 0 || waited > limit && !inbound.contains(host);
+        return self.compareTo(host) < 0 || (waited > limit && !inbound.contains(host));
     }
 
     /** Returns the subset of hosts to connect to immediately, regardless of the concurrency limit. */

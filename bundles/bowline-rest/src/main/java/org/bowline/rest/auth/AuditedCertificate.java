@@ -159,7 +159,8 @@ public final class AuditedCertificate implements SiteCertificate, HealthCheck {
      */
     private boolean inFiles() {
         Path directory = files.get(0).getParent();
-        return Files.isDirectory(directory)
+        return directory != null
+                && Files.isDirectory(directory)
                 && !files.stream().allMatch(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
     }
 

@@ -51,8 +51,8 @@ final class SignInThrottle {
     synchronized void failed(String key) {
         long now = nanos.getAsLong();
         Failures before = byKey.remove(key);
-        boolean fresh = before == null || now - before.last() > RESET_AFTER.toNanos();
-        byKey.put(key, new Failures(fresh ? 1 : before.count() + 1, now));
+        int recent = before == null || now - before.last() > RESET_AFTER.toNanos() ? 0 : before.count();
+        byKey.put(key, new Failures(recent + 1, now));
         if (byKey.size() > MAX_KEYS) {
             byKey.remove(byKey.keySet().iterator().next());
         }

@@ -155,7 +155,7 @@ public final class ApiServlet extends HttpServlet {
             allowed.add(match.route().method());
         }
         // During an update, a module may be uninstalled before its replacement is installed.
-        if (table.isUnavailable(path) || allowed.isEmpty() && StartupProblem.isUpdating(installer)) {
+        if (table.isUnavailable(path) || (allowed.isEmpty() && StartupProblem.isUpdating(installer))) {
             throw StartupProblem.refusal(installer, "The module that serves " + path);
         }
         if (allowed.isEmpty()) {

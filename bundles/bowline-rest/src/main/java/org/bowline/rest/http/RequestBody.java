@@ -131,7 +131,7 @@ public final class RequestBody extends BulkInputStream {
         try {
             return in.read(bytes, offset, length);
         } catch (IOException e) {
-            request.setAttribute(BROKEN, Boolean.TRUE);
+            request.setAttribute(BROKEN, true);
             throw e;
         }
     }

@@ -25,7 +25,7 @@ public final class RequestLimit {
      */
     public synchronized boolean enter(String client, boolean exempt) {
         int count = byClient.getOrDefault(client, 0);
-        if (!exempt && total >= max || count >= maxPerClient) {
+        if ((!exempt && total >= max) || count >= maxPerClient) {
             return false;
         }
         byClient.put(client, count + 1);

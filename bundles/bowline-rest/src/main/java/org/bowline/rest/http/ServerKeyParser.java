@@ -86,7 +86,7 @@ public final class ServerKeyParser {
         }
         List<String> purposes = parsed.certificate().getExtendedKeyUsage();
         boolean[] usage = parsed.certificate().getKeyUsage();
-        if (purposes != null && !purposes.contains(SERVER_AUTH) || usage != null && !usage[0]) {
+        if ((purposes != null && !purposes.contains(SERVER_AUTH)) || (usage != null && !usage[0])) {
             throw badCertificate(
                     "The certificate is not valid for a TLS server. Reissue it with serverAuth and digitalSignature");
         }
@@ -95,7 +95,7 @@ public final class ServerKeyParser {
     private static PrivateKey key(String pem, List<MatchResult> blocks, PublicKey certified) throws RefusedException {
         String signature = SIGNATURES.get(certified.getAlgorithm());
         if (signature == null
-                || certified instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
+                || (certified instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS)) {
             throw badCertificate("The certificate's key must be ECDSA, or RSA with at least " + MIN_RSA_BITS + " bits");
         }
         if (pem.contains("BEGIN ENCRYPTED") || pem.contains("4,ENCRYPTED")) {

@@ -94,14 +94,14 @@ final class FileSelection {
      */
     boolean keeps(WrittenFile file) {
         return byPath.containsKey(file.path())
-                || isSelected(file.path()) && held.contains(file.digest()) && !inCatalog.contains(file.digest());
+                || (isSelected(file.path()) && held.contains(file.digest()) && !inCatalog.contains(file.digest()));
     }
 
     /** Returns whether an empty directory must be kept, because a container may have mounted it. */
     boolean keepsFolder(String path) {
         String inside = path + "/";
         String next = byPath.ceilingKey(inside);
-        return !patterns.isEmpty() && inside.equals(prefix) || next != null && next.startsWith(inside);
+        return (!patterns.isEmpty() && inside.equals(prefix)) || (next != null && next.startsWith(inside));
     }
 
     /** Returns whether a file has the desired content, owner and mode. */

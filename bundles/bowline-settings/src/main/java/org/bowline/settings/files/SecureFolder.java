@@ -64,6 +64,7 @@ public final class SecureFolder implements Closeable {
         }
     }
 
+    @SuppressWarnings("StreamResourceLeak") // the returned folder owns the stream
     private static SecureFolder openRoot(Path root) throws IOException {
         DirectoryStream<Path> opened = Files.newDirectoryStream(root);
         if (opened instanceof SecureDirectoryStream<Path> secure) {

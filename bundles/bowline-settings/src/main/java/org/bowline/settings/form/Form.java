@@ -11,10 +11,10 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Choice;
 import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.Scope;
-import org.bowline.api.settings.Setting.Type;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.SettingsForm.Check;
 
@@ -74,7 +74,8 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
 
     /** Returns the values of a field, masked if the field is a secret. */
     public List<String> masked(String id, List<String> values) {
-        boolean secret = field(id).filter(field -> field.type() == Type.SECRET).isPresent();
+        boolean secret =
+                field(id).filter(field -> field.type() == Setting.Type.SECRET).isPresent();
         return secret ? values.stream().map(value -> Settings.MASK).toList() : values;
     }
 
@@ -94,12 +95,12 @@ public record Form(String pid, Scope scope, String name, String help, List<Field
             Field field = field(entry.getKey()).orElseThrow(() -> invalid("Unknown field " + entry.getKey()));
             List<String> values = entry.getValue().stream().map(String::strip).toList();
             values = values.stream().filter(value -> !value.isEmpty()).toList();
-            boolean masked = field.type() == Type.SECRET && values.contains(Settings.MASK);
+            boolean masked = field.type() == Setting.Type.SECRET && values.contains(Settings.MASK);
             if (masked || values.equals(shown.getOrDefault(field.id(), List.of()))) {
                 continue;
             }
             require(field, values);
-            if (field.type() == Type.SECRET && !values.isEmpty()) {
+            if (field.type() == Setting.Type.SECRET && !values.isEmpty()) {
                 String id = UUID.randomUUID().toString();
                 secrets.put(id, values.get(0));
                 values = List.of(id);

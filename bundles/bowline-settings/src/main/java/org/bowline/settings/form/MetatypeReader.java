@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Choice;
 import org.bowline.api.settings.Setting.Field;
 import org.bowline.api.settings.Setting.Scope;
-import org.bowline.api.settings.Setting.Type;
 import org.bowline.api.settings.SettingsForm;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -43,7 +43,7 @@ final class MetatypeReader {
             List<Field> fields = new ArrayList<>();
             for (Element element : children(form, "AD")) {
                 Field field = field(element, Optional.ofNullable(fixed.get(element.getAttribute("id"))));
-                if (field.type() == Type.SECRET && (field.many() || service.scope() == Scope.HOST)) {
+                if (field.type() == Setting.Type.SECRET && (field.many() || service.scope() == Scope.HOST)) {
                     throw new IOException("the secret " + field.id() + " must be a single value in a shared setting");
                 }
                 fields.add(field);
@@ -91,11 +91,11 @@ final class MetatypeReader {
                 fixed);
     }
 
-    private static Type type(String metatype) throws IOException {
+    private static Setting.Type type(String metatype) throws IOException {
         return switch (metatype) {
-            case "Password" -> Type.SECRET;
-            case "Integer", "Long" -> Type.NUMBER;
-            case "String", "Boolean" -> Type.TEXT;
+            case "Password" -> Setting.Type.SECRET;
+            case "Integer", "Long" -> Setting.Type.NUMBER;
+            case "String", "Boolean" -> Setting.Type.TEXT;
             default -> throw new IOException("fields of type " + metatype + " are not supported");
         };
     }

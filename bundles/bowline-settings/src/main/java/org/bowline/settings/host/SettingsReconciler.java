@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -242,7 +243,7 @@ public final class SettingsReconciler {
             if (inUse) {
                 outcome.written.add(form.pid()); // removed below if the setting is cleared successfully
             }
-            system.drivers().get(form.pid()).apply(form.effective(set), force);
+            Objects.requireNonNull(system.drivers().get(form.pid())).apply(form.effective(set), force);
             if (set.isEmpty()) {
                 outcome.written.remove(form.pid());
             }

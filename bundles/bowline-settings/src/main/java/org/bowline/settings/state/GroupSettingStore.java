@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,8 +19,8 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
+import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Field;
-import org.bowline.api.settings.Setting.Type;
 import org.bowline.api.settings.Settings;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
@@ -107,7 +108,7 @@ public final class GroupSettingStore implements SettingStore {
     public FormValues withSecrets(Form form, FormValues stored) {
         FormValues withSecrets = stored;
         for (Field field : form.fields()) {
-            if (field.type() == Type.SECRET) {
+            if (field.type() == Setting.Type.SECRET) {
                 Optional<Entry<Secret>> secret = secrets.get(stored.one(field.id()));
                 withSecrets = withSecrets.with(
                         field.id(),
@@ -147,7 +148,7 @@ public final class GroupSettingStore implements SettingStore {
     }
 
     /** Returns the keys of the oldest records that must be evicted to make space for the new one. */
-    private static Set<String> dropped(TreeMap<String, Entry<Written>> lines, Written line) {
+    private static Set<String> dropped(NavigableMap<String, Entry<Written>> lines, Written line) {
         Set<String> dropped = new HashSet<>();
         int count = 1;
         long characters = line.length();
@@ -164,7 +165,8 @@ public final class GroupSettingStore implements SettingStore {
      * Returns all strings in the settings and the journal. The result includes the id of every secret that is still in
      * use.
      */
-    private Set<String> referenced(String pid, FormValues next, TreeMap<String, Entry<Written>> lines, Written line) {
+    private Set<String> referenced(
+            String pid, FormValues next, NavigableMap<String, Entry<Written>> lines, Written line) {
         Map<String, FormValues> set = new TreeMap<>();
         values.all().forEach((key, entry) -> set.put(key, entry.value()));
         set.put(pid, next);

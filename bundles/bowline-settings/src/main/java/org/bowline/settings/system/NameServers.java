@@ -27,7 +27,7 @@ record NameServers(SystemRoot root) implements SystemDriver {
         List<String> domains = values.all("searchDomains");
         boolean set = !servers.isEmpty() || !domains.isEmpty();
         boolean resolved = isResolved();
-        if (root.write(RESOLVED, resolved && set ? section(servers, domains) : "") || force && resolved) {
+        if (root.write(RESOLVED, resolved && set ? section(servers, domains) : "") || (force && resolved)) {
             root.run("systemctl try-restart systemd-resolved.service", set && resolved);
         }
         if (set && !resolved) {

@@ -36,7 +36,7 @@ public record SystemDrivers(Reach reach, Map<String, SystemDriver> drivers) {
          * /etc.
          */
         public boolean allows(String pid) {
-            return this == OPEN || this != OFF && pid.equals(ContentFiles.PID);
+            return this == OPEN || (this != OFF && pid.equals(ContentFiles.PID));
         }
     }
 

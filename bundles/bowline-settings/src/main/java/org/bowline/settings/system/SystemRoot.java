@@ -126,7 +126,7 @@ record SystemRoot(Path root) {
         if (root.getNameCount() > 0) {
             return;
         }
-        IntPredicate absent = code -> code == NO_PROGRAM || code == NO_UNIT && command.startsWith("systemctl ");
+        IntPredicate absent = code -> code == NO_PROGRAM || (code == NO_UNIT && command.startsWith("systemctl "));
         SystemProgram.run(
                 command, List.of("sh", "-c", "umask 022 && exec " + command), code -> !set && absent.test(code));
     }

@@ -27,7 +27,7 @@ record TimeServers(SystemRoot root) implements SystemDriver {
         if (chrony && set) {
             requireSourcedir();
         }
-        if (timesyncd || force && !chrony) {
+        if (timesyncd || (force && !chrony)) {
             root.run("systemctl try-restart systemd-timesyncd.service", set && !chrony);
         }
     }

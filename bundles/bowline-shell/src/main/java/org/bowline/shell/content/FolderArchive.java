@@ -104,7 +104,7 @@ record FolderArchive(List<Member> members) {
             }
             int read = in.read(into, offset, length);
             count += Math.max(0, read);
-            if (count > member.size() || read < 0 && count < member.size()) {
+            if (count > member.size() || (read < 0 && count < member.size())) {
                 throw new IOException(member.file() + " changed while it was being read; add the directory again");
             }
             return read;

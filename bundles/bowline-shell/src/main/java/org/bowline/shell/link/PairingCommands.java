@@ -127,7 +127,7 @@ public final class PairingCommands {
             }
             Pairing pairing = service(Pairing.class);
             HostRow row = query == null ? null : hosts().resolve(query);
-            if (row == null || row.self() && !forget) {
+            if (row == null || (row.self() && !forget)) {
                 return carryOut(out, Pairing.Action.UNLINK, Optional.empty(), "Unlink this host?", approval -> {
                     pairing.unlink(approval, out.actor());
                     return "This host is unlinked.";

@@ -47,7 +47,7 @@ public final class SetAsideCommand extends ListingCommand {
         }
 
         boolean isNothing() {
-            return item == NOTHING;
+            return item.equals(NOTHING);
         }
 
         String value() {

@@ -74,7 +74,7 @@ record CommandOutcome(int code, String message) {
         }
         // gogo does not export its exception classes, so compare their names.
         return switch (thrown.getClass().getSimpleName()) {
-            case "CommandNotFoundException" -> notFound(thrown.getMessage());
+            case "CommandNotFoundException" -> notFound(String.valueOf(thrown.getMessage()));
             case "SyntaxError", "EOFError" -> new CommandOutcome(USAGE, "Syntax error: " + thrown.getMessage());
             case "Exception" -> // thrown by gogo's "throw" command
                 new CommandOutcome(1, TerminalSanitizer.text(Objects.toString(thrown.getMessage(), "")));

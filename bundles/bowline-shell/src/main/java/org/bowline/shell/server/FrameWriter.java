@@ -75,7 +75,7 @@ final class FrameWriter implements Runnable {
     @Override
     public void run() {
         try (socket) {
-            for (ShellFrame next = queue.take(); next != HANG_UP; next = queue.take()) {
+            for (ShellFrame next = queue.take(); !next.equals(HANG_UP); next = queue.take()) {
                 space.release();
                 next.write(socket);
                 if (next.type() == ShellFrame.EXIT) {

@@ -39,6 +39,7 @@ final class SessionStreams {
         }
 
         @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // an interrupted command must not wait for the lock
         public int write(ByteBuffer from) throws IOException {
             // Otherwise a command that only prints would never notice that it was interrupted.
             if (Thread.currentThread().isInterrupted()) {

@@ -22,7 +22,7 @@ final class SocketFile {
         int length = path.toString().getBytes(StandardCharsets.UTF_8).length;
         if (length > MAX_LENGTH) {
             throw new IllegalArgumentException(("the shell's socket path %s is %d bytes long, but"
-                            + " at most 107 are allowed; start the agent with a shorter --base")
+                            + " at most %d are allowed; start the agent with a shorter --base")
                     .formatted(path, length, MAX_LENGTH));
         }
         this.path = path;

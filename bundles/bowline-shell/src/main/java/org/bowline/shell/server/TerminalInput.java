@@ -92,6 +92,7 @@ final class TerminalInput implements Runnable {
     }
 
     /** Whether input is still being written. Waits briefly so that the writer can use the freed space. */
+    @SuppressWarnings("WaitNotInLoop") // the loop is in the caller
     private synchronized boolean isFeeding() {
         try {
             if (feeding) {

@@ -67,7 +67,7 @@ final class SettingTexts {
         String values = setting.fields().stream()
                 .filter(field ->
                         !setting.values().getOrDefault(field.id(), List.of()).isEmpty())
-                .map(field -> field.id() + "=" + joined(setting.values().get(field.id())))
+                .map(field -> field.id() + "=" + joined(setting.values().getOrDefault(field.id(), List.of())))
                 .collect(Collectors.joining(" "));
         return values.length() > MAX_SUMMARY_LENGTH ? values.substring(0, MAX_SUMMARY_LENGTH) + "…" : values;
     }

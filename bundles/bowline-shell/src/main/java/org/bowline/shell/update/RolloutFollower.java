@@ -59,17 +59,18 @@ record RolloutFollower(CommandOutput out, ServiceLookup services) {
 
     private int outcome(RolloutView rollout) {
         String reason = rollout.reason().map(text -> " " + text).orElse("");
-        switch (rollout.state()) {
-            case DONE:
-                return done(rollout);
-            case ENDED:
+        return switch (rollout.state()) {
+            case DONE -> done(rollout);
+            case ENDED -> {
                 out.warn("The rollout has ended, and all hosts are running their previous versions." + reason);
-                return BowlineCommand.REFUSED;
-            default:
+                yield BowlineCommand.REFUSED;
+            }
+            default -> {
                 out.warn("The rollout has stopped." + reason
                         + "\nRun update:resume to continue, or update:rollback to undo it.");
-                return BowlineCommand.PARTIAL_FAILURE;
-        }
+                yield BowlineCommand.PARTIAL_FAILURE;
+            }
+        };
     }
 
     private int done(RolloutView rollout) {

@@ -186,8 +186,10 @@ public final class CommandOutput {
             return cell(optional.orElse(null));
         }
         String text = TerminalSanitizer.cell(text(value));
-        boolean useColour = value instanceof ColouredText && !text.isEmpty() && client.colours() && terminal();
-        return useColour ? ((ColouredText) value).colour() + text + PLAIN : text;
+        if (value instanceof ColouredText coloured && !text.isEmpty() && client.colours() && terminal()) {
+            return coloured.colour() + text + PLAIN;
+        }
+        return text;
     }
 
     /** Prints cells that have already been escaped. */

@@ -68,7 +68,9 @@ final class SshListener implements Closeable {
         server.setHost(config.bind());
         server.setPort(config.port());
         try {
-            IpLiteral.parse(config.bind()).orElseThrow(() -> new UnknownHostException("not an IP address"));
+            if (IpLiteral.parse(config.bind()).isEmpty()) {
+                throw new UnknownHostException("not an IP address");
+            }
             threads.serve(server);
             server.start();
         } catch (IOException | OutOfMemoryError e) { // OutOfMemoryError: no thread can be created

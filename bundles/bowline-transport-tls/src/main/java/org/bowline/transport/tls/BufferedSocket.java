@@ -70,7 +70,7 @@ final class BufferedSocket extends Socket {
         public int read(byte[] into, int offset, int length) throws IOException {
             if (start == end) {
                 InputStream tcp = BufferedSocket.super.getInputStream();
-                if (buffer.length == 0 && length < LARGE || length == 0) {
+                if ((buffer.length == 0 && length < LARGE) || length == 0) {
                     return tcp.read(into, offset, length);
                 }
                 buffer = buffer.length == 0 ? new byte[BUFFER] : buffer;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -65,7 +66,7 @@ public record InstallSubmitter(
         Map<String, String> desired = FeatureSets.full(agent, prepared.parts());
         Set<String> changed = new HashSet<>(desired.keySet());
         if (home.isEmpty()) {
-            changed.removeIf(feature -> desired.get(feature).equals(now.get(feature)));
+            changed.removeIf(feature -> Objects.equals(desired.get(feature), now.get(feature)));
         } else {
             changed.addAll(CORE_FEATURES);
         }
@@ -98,7 +99,8 @@ public record InstallSubmitter(
     private Map<String, String> bundlesOfParts(ReleasePreparation.Prepared prepared) throws IOException {
         Map<String, String> bundles = new TreeMap<>();
         for (ExtraFeature part : prepared.parts()) {
-            ReleaseManifest manifest = prepared.byDigest().get(part.release());
+            ReleaseManifest manifest =
+                    Objects.requireNonNull(prepared.byDigest().get(part.release()));
             for (var bundle : manifest.feature(part.feature()).orElseThrow().bundles()) {
                 if (!BundleIdentity.of(releases.file(bundle.path())).fragment()) {
                     bundles.put(bundle.symbolicName(), bundle.version());

@@ -65,7 +65,7 @@ record UpdateAttempt(
     boolean failedFor(HostTarget target, String from, String currentKeys) {
         boolean same = set.equals(target.set())
                 && from.equals(home)
-                && (target.rollout().isEmpty() || rollout.equals(target.rollout()) && attempt == target.attempt());
-        return same && (outcome == Outcome.RETURNED || outcome == Outcome.REFUSED && currentKeys.equals(keys));
+                && (target.rollout().isEmpty() || (rollout.equals(target.rollout()) && attempt == target.attempt()));
+        return same && (outcome == Outcome.RETURNED || (outcome == Outcome.REFUSED && currentKeys.equals(keys)));
     }
 }

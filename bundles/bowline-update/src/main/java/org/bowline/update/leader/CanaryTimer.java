@@ -25,7 +25,7 @@ final class CanaryTimer {
 
     /** Returns whether the canary period had elapsed as of the last update. Once true, the result stays true. */
     boolean hasElapsed(Rollout run) {
-        return run.isRollback() || hasElapsed && name(run).equals(attemptId);
+        return run.isRollback() || (hasElapsed && name(run).equals(attemptId));
     }
 
     /**

@@ -13,7 +13,7 @@ public record HostStatuses(Presence presence, HostId self) {
 
     public boolean reachable(HostId host) {
         PresenceReport status = presence.reports().get(host);
-        return host.equals(self) || status != null && status.reachable();
+        return host.equals(self) || (status != null && status.reachable());
     }
 
     /** Returns whether the host is reachable, can be updated, and does not report itself as unhealthy. */

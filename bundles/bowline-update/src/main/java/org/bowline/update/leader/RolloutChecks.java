@@ -200,11 +200,11 @@ public record RolloutChecks(
     /** Returns whether the release replaces everything that the paused rollout installs. */
     private static boolean replaces(ReleaseManifest manifest, Rollout paused) {
         return manifest.containsAgent()
-                || !paused.replacesAgent()
+                || (!paused.replacesAgent()
                         && paused.set().parts().stream()
                                 .filter(part -> !paused.before().parts().contains(part))
                                 .allMatch(
-                                        part -> manifest.feature(part.feature()).isPresent());
+                                        part -> manifest.feature(part.feature()).isPresent()));
     }
 
     /** Returns the agent version that is currently being rolled out or rolled back. */

@@ -135,7 +135,7 @@ public record RolloutControl(
 
     /** Returns whether it is too late to undo this rollout with a rollback. */
     private static boolean isTooLateToRollBack(Rollout run) {
-        return run.state() == State.ENDED || run.finished() && run.isRollback();
+        return run.state() == State.ENDED || (run.finished() && run.isRollback());
     }
 
     /** Rolls back the given rollout, but only while it is in progress. */

@@ -114,7 +114,7 @@ final class RolloutHosts {
 
     boolean reachable(HostId host) {
         PresenceReport status = reports.get(host);
-        return host.equals(self) || status != null && status.reachable();
+        return host.equals(self) || (status != null && status.reachable());
     }
 
     /**
@@ -140,7 +140,7 @@ final class RolloutHosts {
     boolean reportedRecently(HostId host) {
         PresenceReport status = reports.get(host);
         boolean fresh = status != null && status.age().compareTo(MAX_REPORT_AGE) <= 0;
-        return host.equals(self) || fresh && reachable(host);
+        return host.equals(self) || (fresh && reachable(host));
     }
 
     /** Returns whether the host has been unreachable long enough for the rollout to skip it. */

@@ -51,7 +51,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
             return lane.withState(HostRollout.State.DONE, "", now);
         }
         boolean done = lane.state() == HostRollout.State.DONE && accepted;
-        if (lane.failed() || done && report.isEmpty()) {
+        if (lane.failed() || (done && report.isEmpty())) {
             return lane; // unchanged until the host reports a different state
         }
         return unreachable
@@ -125,7 +125,7 @@ record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming 
      * unproven and may have caused the outage, or if the host is restarting for an agent update.
      */
     private boolean settled(Rollout run, HostRolloutValue lane) {
-        boolean awaited = lane.lost() && (!isProven(run) || run.replacesAgent() && !hosts.lost(lane.host()));
+        boolean awaited = lane.lost() && (!isProven(run) || (run.replacesAgent() && !hosts.lost(lane.host())));
         boolean unreachable = lane.state() == HostRollout.State.AWAY && !awaited;
         boolean idle = isProven(run) && hosts.idle(lane.host());
         return unreachable || idle || lane.state() == HostRollout.State.DONE || lane.failed();

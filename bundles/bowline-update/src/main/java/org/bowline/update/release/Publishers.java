@@ -79,7 +79,8 @@ public record Publishers(List<Publisher> all, List<Publisher> barred, List<Strin
         }
         Map<Boolean, List<Publisher>> partitions = all.stream()
                 .collect(Collectors.partitioningBy(one -> allowed.stream().anyMatch(one.id()::startsWith)));
-        return new Publishers(partitions.get(true), partitions.get(false), problems);
+        return new Publishers(
+                partitions.getOrDefault(true, List.of()), partitions.getOrDefault(false, List.of()), problems);
     }
 
     /**

@@ -89,7 +89,7 @@ public final class ReleaseStore {
             publishers.signers(envelope);
             ReleaseManifest manifest = envelope.manifest();
             Predicate<ReleaseManifest.Entry> kept =
-                    entry -> ReleaseContentsCheck.needsInspection(entry) || withHome && entry.belongsToAgent();
+                    entry -> ReleaseContentsCheck.needsInspection(entry) || (withHome && entry.belongsToAgent());
             staging.requireSpace(manifest.size(kept));
             ReleaseContentsCheck.unpack(reader, manifest, files.path(), kept);
             for (ReleaseManifest.Entry entry : manifest.files()) {

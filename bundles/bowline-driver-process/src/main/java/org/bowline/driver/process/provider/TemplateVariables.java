@@ -3,6 +3,7 @@ package org.bowline.driver.process.provider;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -86,7 +87,7 @@ record TemplateVariables(
         }
         return variable.startsWith("peer.")
                 ? NodeProperty.of(variable, peer.orElseThrow())
-                : lists.get(variable).of(own.nodes());
+                : Objects.requireNonNull(lists.get(variable)).of(own.nodes());
     }
 
     private String addresses(NodeRole role) {
