@@ -44,6 +44,10 @@
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <!-- For tests that hash or encrypt a lot: as in the agent, C2 compiles only that code. -->
     <tests.compilers.crypto>-XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches -XX:-C1ProfileCheckcasts "-XX:CompilerDirectivesFile=${agent.etc}/jvm-compiler.json" "-XX:CompileCommandFile=${agent.etc}/jvm-compiler.txt" -XX:-DisplayVMOutput</tests.compilers.crypto>
+    <!-- The profile coverage sets this to JaCoCo's agent. -->
+    <tests.coverage />
+    <!-- Every module contains a copy of these classes. -->
+    <coverage.excludes>org/bowline/base/**</coverage.excludes>
     <agent.etc>${maven.multiModuleProjectDirectory}/karaf-assembly/src/main/resources/etc</agent.etc>
     <!-- The Bundle-Version. To release a single module, build it with a higher version. -->
     <module.version>${project.version}</module.version>
@@ -102,6 +106,10 @@
     <version.zxing>3.5.3</version.zxing>
     <version.jmh>1.37</version.jmh>
 
+    <!-- The last version that runs on JDK 17. -->
+    <version.errorprone>2.42.0</version.errorprone>
+    <version.nullaway>0.14.4</version.nullaway>
+    <version.jacoco>0.8.16</version.jacoco>
     <version.spotless>3.10.4</version.spotless>
     <version.palantir.java.format>2.103.0</version.palantir.java.format>
   </properties>
@@ -412,7 +420,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${tests.jvm.options} ${tests.compilers}</argLine>
+            <argLine>${tests.jvm.options} ${tests.compilers} @{tests.coverage}</argLine>
             <!-- The default is the file system's order, which differs between machines. -->
             <runOrder>alphabetical</runOrder>
           </configuration>
@@ -532,6 +540,83 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
   </build>
 
   <profiles>
+    <profile>
+      <!-- Error Prone and NullAway check the main code, and every finding is an error. They need the exports in
+        .mvn/jvm.config. These checks are off:
+          ArrayRecordComponent        Frames and stored values are records around a byte[], to avoid copies.
+          JdkObsolete                 OSGi's interfaces take a Dictionary.
+          MissingSummary              A comment may consist of @param tags if the name says the rest.
+          NamedLikeContextualKeyword  "yield" is the name of an action in the API, the shell and the UI.
+          StringSplitter              Recommends Guava, which the agent does not contain.
+          SystemConsoleNull           Recommends a method of Java 22.
+          ThreadPriorityCheck         Priorities are only hints for background work. -->
+      <id>analysis</id>
+      <properties>
+        <analysis.disabled>-Xep:ArrayRecordComponent:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:NamedLikeContextualKeyword:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF -Xep:ThreadPriorityCheck:OFF</analysis.disabled>
+        <!-- Karaf sets fields with these annotations before it runs a command. -->
+        <analysis.injected>org.apache.karaf.shell.api.action.Argument,org.apache.karaf.shell.api.action.lifecycle.Reference</analysis.injected>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne ${analysis.disabled} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=${analysis.injected}</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${version.errorprone}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>${version.nullaway}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Records what the unit and controller tests cover. jacoco:report then writes target/site/jacoco. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${version.jacoco}</version>
+            <configuration>
+              <propertyName>tests.coverage</propertyName>
+              <includes>
+                <include>org/bowline/**</include>
+              </includes>
+              <excludes>
+                <exclude>${coverage.excludes}</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- On demand: JMH, see docs/measurements.md. -->
       <id>benchmarks</id>

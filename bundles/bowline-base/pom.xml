@@ -13,6 +13,10 @@
   <name>Bowline :: base</name>
   <description>Code that several modules need: each module's jar has its own copy of the packages it uses.</description>
 
+  <properties>
+    <coverage.excludes>none</coverage.excludes>
+  </properties>
+
   <dependencies>
     <!-- Optional: a module that uses these packages declares the dependency itself. -->
     <dependency>
