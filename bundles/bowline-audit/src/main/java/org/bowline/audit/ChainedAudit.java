@@ -153,7 +153,6 @@ public final class ChainedAudit implements Audit, HealthCheck, ProtocolHandler {
         timer.close();
         responder.stop();
         groupPages.stop();
-        requester.stop();
         repeats.all().forEach(log::append);
         save();
         log.close();

@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,6 +26,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.TrustedHost;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryPresence;
 import org.junit.jupiter.api.AfterEach;
@@ -320,11 +320,10 @@ class AuditGroupTest {
 
             @Override
             public void handle(Channel channel) throws IOException {
-                DataInputStream in = new DataInputStream(channel.input());
-                in.readNBytes(in.readInt());
-                channel.output().write(frame(17, line));
-                channel.output().write(frame(18, "{\"more\":false}"));
-                in.readAllBytes();
+                Rpc.serveStream(channel, (client, request, items) -> {
+                    items.accept(line.getBytes(StandardCharsets.UTF_8));
+                    return Map.of("more", false);
+                });
             }
         };
     }
@@ -353,14 +352,5 @@ class AuditGroupTest {
                         a.audit().mergedPage(50, Optional.empty()).missing())
                 .extractingByKey(b.id(), STRING)
                 .contains("9014"));
-    }
-
-    private static byte[] frame(int kind, String json) {
-        byte[] payload = json.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(5 + payload.length)
-                .putInt(1 + payload.length)
-                .put((byte) kind)
-                .put(payload)
-                .array();
     }
 }

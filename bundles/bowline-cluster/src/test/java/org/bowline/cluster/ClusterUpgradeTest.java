@@ -247,7 +247,7 @@ class ClusterUpgradeTest extends FiveHosts {
         refused(Refusal.HOST_UNKNOWN, () -> a.clusters().logs(e.id(), "", 1, ""));
         assertThatIOException().as("a worker that bypasses its own check").isThrownBy(() -> {
             try (Channel channel = d.peers().open(a.id(), "node/1")) {
-                channel.output().write(Fuzz.framed("{\"driver\":\"fake\"}".getBytes(StandardCharsets.UTF_8)));
+                channel.output().write(Fuzz.framed("CREDENTIALS \"fake\"".getBytes(StandardCharsets.UTF_8)));
                 new DataInputStream(channel.input()).readInt();
             }
         });

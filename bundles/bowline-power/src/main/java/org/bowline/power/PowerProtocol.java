@@ -2,31 +2,33 @@ package org.bowline.power;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
-import org.bowline.api.UntrustedText;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.group.Group;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
-import org.bowline.api.transport.Frames;
-import org.bowline.base.json.Json;
+import org.bowline.base.rpc.Rpc;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * The {@code power/1} protocol, over which a leader shuts down this host: one request and one response, each a JSON
- * frame. Only voters may send requests.
- */
+/** The {@code power/1} protocol, over which a leader shuts down this host. Only voters may send requests. */
 @Component
 public final class PowerProtocol implements ProtocolHandler {
     static final String NAME = "power/1";
 
-    private static final int MAX_FRAME = 8 << 10; // bytes
+    private static final int MAX_RESPONSE = 8 << 10; // bytes
+    private static final RefusalType ROLE_NOT_STOPPED = RefusalType.of(
+            "role-not-stopped",
+            500,
+            "The cluster role did not stop cleanly",
+            "Check the cluster after the next start.");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The steps of a shutdown, in order. */
@@ -37,26 +39,7 @@ public final class PowerProtocol implements ProtocolHandler {
     }
 
     /** @param actor the user who asked the leader, for this host's audit log */
-    record Request(Step step, Actor actor) {
-        Request {
-            Objects.requireNonNull(step);
-            Objects.requireNonNull(actor);
-        }
-    }
-
-    /** @param problem why the step failed; empty if it succeeded */
-    record Response(String problem, String fix) {
-        static final Response OK = new Response("", "");
-
-        Response {
-            problem = UntrustedText.wellFormed(problem);
-            fix = UntrustedText.wellFormed(fix);
-        }
-
-        boolean succeeded() {
-            return problem.isEmpty();
-        }
-    }
+    record Request(Step step, Actor actor) {}
 
     private final Power power;
     private final Group group;
@@ -74,36 +57,36 @@ public final class PowerProtocol implements ProtocolHandler {
 
     @Override
     public void handle(Channel channel) throws IOException {
-        Request request = Json.read(Frames.receive(channel, MAX_FRAME, TIMEOUT), Request.class);
-        Response response = group.view().voters().contains(channel.peer())
-                ? respond(power, request)
-                : new Response("Only a leader may shut down this host", Refusal.USE_THE_LEADER.fix());
-        Frames.send(channel, Json.bytes(response));
-        new DeadlineInput(channel, TIMEOUT).read(); // wait until the client has read the response
-    }
-
-    /** Sends a request and waits until the peer has carried it out. */
-    static Response send(Channel channel, Request request) throws IOException {
-        Frames.send(channel, Json.bytes(request));
-        Duration timeout = request.step() == Step.STOP_ROLE ? Clusters.STOP_TIMEOUT.plus(TIMEOUT) : TIMEOUT;
-        return Json.read(Frames.receive(channel, MAX_FRAME, timeout), Response.class);
-    }
-
-    /** Carries out a request on this host. */
-    static Response respond(Power power, Request request) throws IOException {
-        try {
-            switch (request.step()) {
-                case CHECK -> RefusedException.throwIf(power.refused());
-                case STOP_ROLE -> {
-                    return power.stopRole()
-                            .map(problem -> new Response(problem, "Check the cluster after the next start."))
-                            .orElse(Response.OK);
-                }
-                case POWEROFF -> power.powerOffWithSite(request.actor());
+        Rpc.serve(channel, (client, request) -> {
+            if (!group.view().voters().contains(client)) {
+                throw new RefusedException(Refusal.USE_THE_LEADER, "Only a leader may shut down this host");
             }
-            return Response.OK;
-        } catch (RefusedException e) {
-            return new Response(e.detail(), e.reason().fix());
+            execute(power, new Request(request.operation(Step.class), request.argument(Actor.class)));
+            return true;
+        });
+    }
+
+    /**
+     * Sends a request and waits until the host has carried it out.
+     *
+     * @throws RefusedException if the step failed on that host
+     */
+    static void send(Peers peers, HostId host, Request request) throws IOException {
+        Duration timeout = request.step() == Step.STOP_ROLE ? Clusters.STOP_TIMEOUT.plus(TIMEOUT) : TIMEOUT;
+        new Rpc(peers, NAME, timeout, MAX_RESPONSE).call(host, request.step(), request.actor(), Boolean.class);
+    }
+
+    /**
+     * Carries out a request on this host.
+     *
+     * @throws RefusedException if the step failed
+     */
+    static void execute(Power power, Request request) throws IOException {
+        switch (request.step()) {
+            case CHECK -> RefusedException.throwIf(power.refused());
+            case STOP_ROLE ->
+                RefusedException.throwIf(power.stopRole().map(problem -> new Reason(ROLE_NOT_STOPPED, problem)));
+            case POWEROFF -> power.powerOffWithSite(request.actor());
         }
     }
 }

@@ -30,11 +30,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
-import org.bowline.api.transport.Channel;
 import org.bowline.base.process.HostManagement;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.power.PowerProtocol.Request;
-import org.bowline.power.PowerProtocol.Response;
 import org.bowline.power.PowerProtocol.Step;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
@@ -90,9 +88,8 @@ public final class SiteShutdown implements Routes {
             return new Plan.Change("", name, what, problem.isEmpty() ? "" : problem + ". " + fix);
         }
 
-        private Target after(Response response, Outcome onFailure) {
-            Outcome next = response.succeeded() ? outcome : onFailure;
-            return new Target(host, name, stopsRole, next, response.problem(), response.fix());
+        private Target with(Outcome next, String newProblem, String newFix) {
+            return new Target(host, name, stopsRole, next, newProblem, newFix);
         }
     }
 
@@ -240,12 +237,20 @@ public final class SiteShutdown implements Routes {
     }
 
     private Target send(Request request, Target host) throws IOException {
-        if (host.host().equals(group.view().self())) {
-            return host.after(PowerProtocol.respond(power, request), Outcome.STAYS_ON);
-        }
-        try (Channel channel = peers.open(host.host(), PowerProtocol.NAME)) {
-            return host.after(PowerProtocol.send(channel, request), Outcome.STAYS_ON);
+        boolean local = host.host().equals(group.view().self());
+        try {
+            if (local) {
+                PowerProtocol.execute(power, request);
+            } else {
+                PowerProtocol.send(peers, host.host(), request);
+            }
+            return host.with(host.outcome(), "", "");
+        } catch (RefusedException e) {
+            return host.with(Outcome.STAYS_ON, e.detail(), e.refusal().fix());
         } catch (IOException e) {
+            if (local) {
+                throw e;
+            }
             String problem = "The host did not respond: " + e.getMessage();
             return new Target(host.host(), host.name(), false, Outcome.UNREACHABLE, problem, UNREACHABLE_FIX);
         }

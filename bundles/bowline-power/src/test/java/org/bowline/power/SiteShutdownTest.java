@@ -18,7 +18,6 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.plan.Approval;
-import org.bowline.api.transport.Channel;
 import org.bowline.power.PowerProtocol.Request;
 import org.bowline.power.PowerProtocol.Step;
 import org.bowline.power.SiteShutdown.Outcome;
@@ -132,10 +131,10 @@ class SiteShutdownTest {
                 .isThrownBy(() -> follower.shutdown.run("all hosts", Approval.ANY, ADMIN))
                 .matches(refused -> refused.refusal() == Refusal.USE_THE_LEADER);
         for (Step step : Step.values()) {
-            try (Channel channel = follower.peers.open(leader.identity.id(), PowerProtocol.NAME)) {
-                assertThat(PowerProtocol.send(channel, new Request(step, ADMIN)).succeeded())
-                        .isFalse();
-            }
+            assertThatExceptionOfType(RefusedException.class)
+                    .isThrownBy(
+                            () -> PowerProtocol.send(follower.peers, leader.identity.id(), new Request(step, ADMIN)))
+                    .matches(refused -> refused.refusal() == Refusal.USE_THE_LEADER);
         }
         assertThat(leader.audit.events()).isEmpty();
         assertThat(leader.clusters.suspended).isFalse();

@@ -116,10 +116,10 @@ final class HostileMember implements AutoCloseable {
         valid.put("feed/1", new byte[][] {framed("\1" + hello + "\"revision\":0}")});
         valid.put("raft/1", new byte[][] {framed("\1" + "x".repeat(40)), framed("\5" + "x".repeat(60))});
         valid.put("content/1", new byte[][] {question(1, hash), question(2, hash)});
-        valid.put("audit/1", new byte[][] {framed("\1{\"most\":100}"), framed("\2{}")});
-        valid.put("cluster/1", new byte[][] {framed("edge")});
-        valid.put("node/1", new byte[][] {framed("{\"driver\":\"process\",\"logs\":{\"lines\":5,\"after\":\"\"}}")});
-        valid.put("update/1", new byte[][] {{1}});
+        valid.put("audit/1", new byte[][] {framed("PAGE {\"most\":100}"), framed("ALL {}")});
+        valid.put("cluster/1", new byte[][] {framed("SECRET \"edge\"")});
+        valid.put("node/1", new byte[][] {framed("LOGS {\"driver\":\"process\",\"lines\":5,\"after\":\"\"}")});
+        valid.put("update/1", new byte[][] {framed("INVENTORY {}")});
         return valid;
     }
 

@@ -2,6 +2,7 @@ package org.bowline.api.cluster;
 
 import java.util.List;
 import org.bowline.api.Reason;
+import org.bowline.api.UntrustedText;
 
 /**
  * The result of a driver's pre-flight checks on one host. It is shown in the plan, before anything is started.
@@ -16,6 +17,7 @@ public record Preflight(String runs, List<Reason> missing, List<String> warnings
 
     public Preflight {
         missing = List.copyOf(missing);
-        warnings = List.copyOf(warnings);
+        runs = UntrustedText.wellFormed(runs);
+        warnings = warnings.stream().map(UntrustedText::wellFormed).toList();
     }
 }

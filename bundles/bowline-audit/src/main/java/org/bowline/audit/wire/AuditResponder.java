@@ -1,11 +1,7 @@
 package org.bowline.audit.wire;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +13,7 @@ import org.bowline.audit.log.AuditLogReader;
 import org.bowline.audit.log.StoredLine;
 import org.bowline.base.connection.ConnectionDeadlines;
 import org.bowline.base.connection.ConnectionDeadlines.Deadline;
+import org.bowline.base.rpc.Rpc;
 
 /**
  * The server side of {@code audit/1}. Buffers one page or one file block per channel. Each peer may run up to one full
@@ -27,10 +24,8 @@ public final class AuditResponder {
     /** The protocol name. */
     public static final String PROTOCOL = "audit/1";
 
-    private static final Duration IDLE = Duration.ofSeconds(30);
     private static final int MAX_LINES = 1000;
     private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(2);
-    private static final int BUFFER = 16 << 10; // bytes
 
     private final AuditLogReader log;
     private final Semaphore pages = new Semaphore(8); // each request holds a page in memory
@@ -45,7 +40,7 @@ public final class AuditResponder {
     private record Permits(Semaphore pages, Semaphore checks) {}
 
     private interface Response {
-        void send() throws IOException;
+        AuditQuery.End send() throws IOException;
     }
 
     public AuditResponder(AuditLogReader log) {
@@ -63,80 +58,60 @@ public final class AuditResponder {
         timeouts.close();
     }
 
-    /** Serves requests until the peer closes the channel. */
+    /** Serves one request. The deadlines prevent a peer that stops reading from holding a permit forever. */
     public void handle(Channel channel) throws IOException {
-        channel.readTimeout(IDLE);
-        InputStream in = new BufferedInputStream(channel.input(), BUFFER);
-        OutputStream out = new BufferedOutputStream(channel.output(), BUFFER);
-        Permits own = peers.computeIfAbsent(channel.peer(), peer -> new Permits(new Semaphore(2), new Semaphore(1)));
-        for (AuditFrame request = AuditFrame.read(channel, in);
-                request != null;
-                request = AuditFrame.read(channel, in)) {
-            switch (request.kind()) {
-                case AuditFrame.PAGE -> {
-                    AuditFrame.Page page = request.as(AuditFrame.Page.class);
-                    Response response = () -> within(pageTimeout, channel, () -> page(page, out), out);
-                    withPermit(own.pages(), () -> withPermit(pages, response, out), out);
-                }
-                case AuditFrame.ALL -> {
-                    Response response = () -> within(checkTimeout, channel, () -> all(out), out);
-                    withPermit(own.checks(), () -> withPermit(checks, response, out), out);
-                }
-                default -> fail("the host does not support requests of kind " + request.kind(), out);
-            }
+        try (Deadline deadline = timeouts.closeAfter(checkTimeout, channel::close)) {
+            Rpc.serveStream(channel, (client, request, lines) -> respond(channel, request, lines));
         }
     }
 
-    private static void withPermit(Semaphore permits, Response response, OutputStream out) throws IOException {
+    private AuditQuery.End respond(Channel channel, Rpc.Request request, Rpc.ItemSink lines) throws IOException {
+        Permits own = peers.computeIfAbsent(channel.peer(), peer -> new Permits(new Semaphore(2), new Semaphore(1)));
+        return switch (request.operation(AuditQuery.class)) {
+            case PAGE -> withPermit(own.pages(), () -> withPermit(pages, () -> sendPage(channel, request, lines)));
+            case ALL -> withPermit(own.checks(), () -> withPermit(checks, () -> sendAll(lines)));
+        };
+    }
+
+    private static AuditQuery.End withPermit(Semaphore permits, Response response) throws IOException {
         try {
             if (!permits.tryAcquire(PERMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                fail("the host is handling too many requests; try again", out);
-                return;
+                throw new IOException("the host is handling too many requests; try again");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the audit module is stopping");
         }
         try {
-            response.send();
+            return response.send();
         } finally {
             permits.release();
         }
     }
 
-    /** Sends a response with a timeout, so that a peer that stops reading cannot hold a permit forever. */
-    private void within(Duration timeout, Channel channel, Response response, OutputStream out) throws IOException {
-        try (Deadline deadline = timeouts.closeAfter(timeout, channel::close)) {
-            response.send();
-            out.flush();
+    private AuditQuery.End sendPage(Channel channel, Rpc.Request request, Rpc.ItemSink lines) throws IOException {
+        try (Deadline deadline = timeouts.closeAfter(pageTimeout, channel::close)) {
+            AuditLogReader.Page page = readPage(request.argument(AuditQuery.Page.class));
+            for (StoredLine found : page.lines()) {
+                lines.accept(found.raw());
+            }
+            return new AuditQuery.End(page.more(), page.cut());
         }
     }
 
-    private void page(AuditFrame.Page request, OutputStream out) throws IOException {
-        AuditLogReader.Page page;
+    private AuditLogReader.Page readPage(AuditQuery.Page request) throws IOException {
         try {
-            page = log.page(
+            return log.page(
                     Math.max(1, Math.min(MAX_LINES, request.most())),
                     request.before() == null ? Long.MAX_VALUE : request.before(),
                     request.after() == null ? Long.MIN_VALUE : request.after());
         } catch (IOException e) {
-            fail("the host's audit log cannot be read: " + e.getMessage(), out);
-            return;
+            throw new IOException("the host's audit log cannot be read: " + e.getMessage(), e);
         }
-        for (StoredLine found : page.lines()) {
-            new AuditFrame(AuditFrame.LINE, found.raw()).write(out);
-        }
-        AuditFrame.of(AuditFrame.END, new AuditFrame.End(page.more(), page.cut()))
-                .write(out);
     }
 
-    private void all(OutputStream out) throws IOException {
-        log.all(line -> new AuditFrame(AuditFrame.LINE, line).write(out));
-        AuditFrame.of(AuditFrame.END, new AuditFrame.End(false, false)).write(out);
-    }
-
-    private static void fail(String cause, OutputStream out) throws IOException {
-        AuditFrame.of(AuditFrame.FAILED, new AuditFrame.Failed(cause)).write(out);
-        out.flush();
+    private AuditQuery.End sendAll(Rpc.ItemSink lines) throws IOException {
+        log.all(lines::accept);
+        return new AuditQuery.End(false, false);
     }
 }

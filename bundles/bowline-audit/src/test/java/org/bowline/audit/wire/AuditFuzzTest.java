@@ -3,6 +3,7 @@ package org.bowline.audit.wire;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Fuzzes the requests and responses of {@code audit/1}. */
 class AuditFuzzTest {
     private static final HostId HOST = new HostId("a".repeat(HostId.LENGTH));
-    private static final byte[] PAGE = "{\"most\":10,\"before\":1800000000000}".getBytes();
+    private static final String PAGE = "PAGE {\"most\":10,\"before\":1800000000000}";
 
     @TempDir
     Path data;
@@ -45,10 +46,8 @@ class AuditFuzzTest {
         log.close();
     }
 
-    private static byte[] request(byte kind, byte[] payload) throws IOException {
-        ByteArrayOutputStream request = new ByteArrayOutputStream();
-        new AuditFrame(kind, payload).write(request);
-        return request.toByteArray();
+    private static byte[] request(String text) {
+        return Fuzz.framed(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private byte[] response(byte[] request) throws IOException {
@@ -59,10 +58,7 @@ class AuditFuzzTest {
 
     @Test
     void survivesFuzzedRequests() throws IOException {
-        Fuzz.feed(
-                request -> response(request).length,
-                request(AuditFrame.PAGE, PAGE),
-                request(AuditFrame.ALL, "{}".getBytes()));
+        Fuzz.feed(request -> response(request).length, request(PAGE), request("ALL {}"));
     }
 
     @Test
@@ -78,10 +74,8 @@ class AuditFuzzTest {
                         return List.of(check.verdict(), merge.page());
                     } catch (IOException e) {
                         return e.getMessage(); // shown to users
-                    } finally {
-                        requester.stop();
                     }
                 },
-                response(request(AuditFrame.PAGE, PAGE)));
+                response(request(PAGE)));
     }
 }

@@ -15,11 +15,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import org.bowline.api.Actor;
+import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.transport.Channel;
 import org.bowline.audit.log.AuditLogReader;
 import org.bowline.audit.log.ChainLog;
+import org.bowline.testkit.Fuzz;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,9 @@ class AuditResponderTest {
     void log() {
         log = new ChainLog(new HostId("a".repeat(26)), data, new ChainLog.Limits(1 << 20, 2), Instant::now);
         log.repair();
+        for (int i = 0; i < 60; i++) { // more than the server buffers
+            log.append(AuditEvent.done(Actor.SYSTEM, "host.unlink", "beta", "x".repeat(300)));
+        }
     }
 
     @AfterEach
@@ -59,9 +65,7 @@ class AuditResponderTest {
         Client(HostId peer, boolean reads) throws IOException {
             this.peer = peer;
             this.reads = reads;
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            AuditFrame.of(AuditFrame.ALL, new AuditFrame.End(false, false)).write(out);
-            request = new ByteArrayInputStream(out.toByteArray());
+            request = new ByteArrayInputStream(Fuzz.framed("ALL {}".getBytes(StandardCharsets.UTF_8)));
         }
 
         private void written(byte[] bytes, int from, int length) throws IOException {

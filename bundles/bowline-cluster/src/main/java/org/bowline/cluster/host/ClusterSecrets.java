@@ -14,17 +14,14 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
-import org.bowline.api.transport.Frames;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.cluster.state.ClusterSlices;
 
 /**
  * Manages the cluster secret. It is generated on the host that creates the cluster and shared only between nodes, over
- * {@code cluster/1}. The replicated log contains only its hash. The client sends the cluster id, and the server
- * responds with the secret or closes the channel. Both messages are sent as {@link Frames}. Requests from hosts outside
- * the cluster are rejected.
+ * {@code cluster/1}. The replicated log contains only its hash. Requests from hosts outside the cluster are rejected.
  *
  * @param folder this module's data directory, which must exist
  */
@@ -34,8 +31,13 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
 
     private static final String SUFFIX = ".secret";
     private static final int BYTES = 32;
-    private static final int MAX_LENGTH = 2 * BYTES; // characters in a secret; a cluster id is shorter
+    private static final int MAX_RESPONSE = 4 << 10; // bytes
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private enum Operation {
+        /** Takes the cluster id, and returns the secret. */
+        SECRET
+    }
 
     /** Generates the secret for a new cluster, writes it to disk and returns its hash. */
     public String create(String cluster) throws IOException {
@@ -73,9 +75,9 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
 
     /** Requests the secret from a host. Returns empty if the request fails or the response does not match the hash. */
     Optional<String> fetch(HostId host, Cluster cluster) {
-        try (Channel channel = peers.open(host, PROTOCOL)) {
-            Frames.send(channel, cluster.id().getBytes(StandardCharsets.US_ASCII));
-            String secret = read(channel);
+        Rpc rpc = new Rpc(peers, PROTOCOL, TIMEOUT, MAX_RESPONSE);
+        try {
+            String secret = rpc.call(host, Operation.SECRET, cluster.id(), String.class);
             return Optional.of(secret).filter(received -> hash(received).equals(cluster.secretHash()));
         } catch (IOException e) {
             return Optional.empty(); // the caller tries the next node
@@ -88,16 +90,14 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
                 .cluster()
                 .filter(now -> now.node(channel.peer()).isPresent())
                 .orElseThrow(() -> new IOException(channel.peer() + " is not a cluster node"));
-        Optional<String> secret = read(channel).equals(cluster.id()) ? load(cluster.id()) : Optional.empty();
-        if (secret.isEmpty()) {
-            return;
-        }
-        Frames.send(channel, secret.get().getBytes(StandardCharsets.US_ASCII));
-        new DeadlineInput(channel, TIMEOUT).read(); // wait until the client has read the response
+        Rpc.serve(channel, (client, request) -> switch (request.operation(Operation.class)) {
+            case SECRET -> storedSecret(cluster, request.argument(String.class));
+        });
     }
 
-    private static String read(Channel channel) throws IOException {
-        return new String(Frames.receive(channel, MAX_LENGTH, TIMEOUT), StandardCharsets.US_ASCII);
+    private String storedSecret(Cluster cluster, String requestedId) throws IOException {
+        Optional<String> secret = requestedId.equals(cluster.id()) ? load(cluster.id()) : Optional.empty();
+        return secret.orElseThrow(() -> new IOException("the host does not have the secret of that cluster"));
     }
 
     private Optional<String> load(String cluster) throws IOException {

@@ -18,15 +18,11 @@ import org.bowline.api.cluster.Preflight;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
-import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.Frames;
-import org.bowline.base.json.Json;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.cluster.host.RoleDrivers;
-import org.bowline.cluster.query.NodeProtocol.Request;
-import org.bowline.cluster.query.NodeProtocol.Response;
+import org.bowline.cluster.query.NodeProtocol.Query;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the drivers on this host and on other hosts. Calls block until the hosts respond. Thread-safe. Preflight
@@ -39,17 +35,13 @@ public record NodeQueries(Peers peers, RoleDrivers drivers) {
     public Map<HostId, Preflight> check(GroupView view, String driver, List<Placement> planned) throws IOException {
         ExecutorService threads = ThreadPools.queued("bowline-cluster-check", MAX_PARALLEL_CHECKS);
         try {
-            Map<HostId, Future<Response>> pending = new LinkedHashMap<>();
+            Map<HostId, Future<Preflight>> pending = new LinkedHashMap<>();
             for (Placement one : planned) {
-                Request request = new Request(driver, NodeProtocol.Check.of(one), null);
-                pending.put(
-                        one.self().host(),
-                        threads.submit(() -> query(view, one.self().host(), request)));
+                pending.put(one.self().host(), threads.submit(() -> checkHost(view, driver, one)));
             }
             Map<HostId, Preflight> found = new LinkedHashMap<>();
-            for (Map.Entry<HostId, Future<Response>> one : pending.entrySet()) {
-                Response response = one.getValue().get();
-                found.put(one.getKey(), new Preflight(response.runs(), response.reasons(), response.warnings()));
+            for (Map.Entry<HostId, Future<Preflight>> one : pending.entrySet()) {
+                found.put(one.getKey(), one.getValue().get());
             }
             return found;
         } catch (ExecutionException e) {
@@ -65,17 +57,19 @@ public record NodeQueries(Peers peers, RoleDrivers drivers) {
     /** See {@link org.bowline.api.cluster.Clusters#logs}. */
     public LogPage logs(Snapshot snapshot, HostId node, String component, int lines, String after)
             throws RefusedException {
-        return queryNode(snapshot, node, new NodeProtocol.Logs(component, lines, after))
-                .log();
+        var logs = new NodeProtocol.Logs(driverToInspect(snapshot, node), component, lines, after);
+        return query(snapshot.view(), node, Query.LOGS, logs, LogPage.class);
     }
 
     /** See {@link org.bowline.api.cluster.Clusters#credentials}. */
     public Map<String, String> credentials(Snapshot snapshot, HostId node) throws RefusedException {
-        return queryNode(snapshot, node, null).credentials();
+        String driver = driverToInspect(snapshot, node);
+        return query(snapshot.view(), node, Query.CREDENTIALS, driver, NodeProtocol.Credentials.class)
+                .values();
     }
 
-    private Response queryNode(Snapshot snapshot, HostId node, NodeProtocol.@Nullable Logs logs)
-            throws RefusedException {
+    /** Returns the name of the node's driver, if this host may inspect the node. */
+    private static String driverToInspect(Snapshot snapshot, HostId node) throws RefusedException {
         GroupView view = snapshot.view();
         Cluster cluster = snapshot.cluster()
                 .orElseThrow(() -> new RefusedException(Refusal.NO_CLUSTER, "No host is running a cluster workload"));
@@ -85,21 +79,32 @@ public record NodeQueries(Peers peers, RoleDrivers drivers) {
         if (!view.voter() && !node.equals(view.self())) {
             throw new RefusedException(Refusal.USE_THE_LEADER, "Only control-plane nodes can inspect other nodes");
         }
-        Response response = query(view, node, new Request(cluster.provider().driver(), null, logs));
-        RefusedException.throwIf(response.reasons().stream().findFirst());
-        return response;
+        return cluster.provider().driver();
     }
 
-    private Response query(GroupView view, HostId host, Request request) {
-        if (host.equals(view.self())) {
-            return NodeQueryHandler.respond(drivers, request);
+    private Preflight checkHost(GroupView view, String driver, Placement planned) {
+        try {
+            return query(
+                    view, planned.self().host(), Query.CHECK, NodeProtocol.Check.of(driver, planned), Preflight.class);
+        } catch (RefusedException e) {
+            return new Preflight("", List.of(e.reason()), List.of());
         }
-        try (Channel channel = peers.open(host, NodeProtocol.NAME)) {
-            Frames.send(channel, Json.bytes(request));
-            Duration timeout = request.check() == null ? NodeProtocol.TIMEOUT : NodeProtocol.CHECK_TIMEOUT;
-            return NodeProtocol.receive(channel, Response.class, NodeProtocol.MAX_RESPONSE, timeout);
+    }
+
+    private <T> T query(GroupView view, HostId host, Query query, Object argument, Class<T> type)
+            throws RefusedException {
+        if (host.equals(view.self())) {
+            return type.cast(NodeQueryHandler.respond(drivers, Rpc.Request.of(query, argument)));
+        }
+        Duration timeout = query == Query.CHECK ? NodeProtocol.CHECK_TIMEOUT : NodeProtocol.TIMEOUT;
+        try {
+            return new Rpc(peers, NodeProtocol.NAME, timeout, NodeProtocol.MAX_RESPONSE)
+                    .call(host, query, argument, type);
+        } catch (RefusedException e) {
+            throw e;
         } catch (IOException e) {
-            return Response.refused(Refusal.PEER_UNREACHABLE, view.name(host) + " did not respond: " + e.getMessage());
+            throw new RefusedException(
+                    Refusal.PEER_UNREACHABLE, view.name(host) + " did not respond: " + e.getMessage(), e);
         }
     }
 }

@@ -2,7 +2,6 @@ package org.bowline.cluster.query;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
@@ -10,12 +9,8 @@ import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.group.Group;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
-import org.bowline.api.transport.Frames;
-import org.bowline.base.json.Json;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.cluster.host.RoleDrivers;
-import org.bowline.cluster.query.NodeProtocol.Request;
-import org.bowline.cluster.query.NodeProtocol.Response;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -55,31 +50,30 @@ public final class NodeQueryHandler implements ProtocolHandler {
         if (!group.view().voters().contains(channel.peer())) {
             throw new IOException(channel.peer() + " is not a leader");
         }
-        Request request = NodeProtocol.receive(channel, Request.class, NodeProtocol.MAX_REQUEST, NodeProtocol.TIMEOUT);
-        Frames.send(channel, Json.bytes(respond(new RoleDrivers(() -> drivers), request)));
-        new DeadlineInput(channel, NodeProtocol.TIMEOUT).read(); // wait until the client has read the response
+        Rpc.serve(channel, (client, request) -> respond(new RoleDrivers(() -> drivers), request));
     }
 
-    static Response respond(RoleDrivers drivers, Request request) {
+    static Object respond(RoleDrivers drivers, Rpc.Request request) throws RefusedException {
         try {
-            RoleDriver driver = drivers.get(request.driver());
-            if (request.check() != null) {
-                return Response.of(driver.check(request.check().placement()));
-            }
-            NodeProtocol.Logs logs = request.logs();
-            return logs == null
-                    ? Response.of(LogPage.EMPTY, driver.credentials())
-                    : Response.of(
-                            driver.logs(
-                                    logs.component(),
-                                    Math.max(0, Math.min(logs.lines(), LogPage.MAX_LINES)),
-                                    logs.after()),
-                            Map.of());
+            return switch (request.operation(NodeProtocol.Query.class)) {
+                case CHECK -> {
+                    NodeProtocol.Check check = request.argument(NodeProtocol.Check.class);
+                    yield drivers.get(check.driver()).check(check.placement());
+                }
+                case LOGS -> {
+                    NodeProtocol.Logs logs = request.argument(NodeProtocol.Logs.class);
+                    int lines = Math.max(0, Math.min(logs.lines(), LogPage.MAX_LINES));
+                    yield drivers.get(logs.driver()).logs(logs.component(), lines, logs.after());
+                }
+                case CREDENTIALS ->
+                    new NodeProtocol.Credentials(
+                            drivers.get(request.argument(String.class)).credentials());
+            };
         } catch (RefusedException e) {
-            return Response.refused(e.refusal(), e.detail());
+            throw e;
         } catch (IOException | RuntimeException e) {
-            LOG.warn("The {} driver failed to handle a query", request.driver(), e);
-            return Response.refused(Refusal.INTERNAL, "The node's driver failed: " + e.getMessage());
+            LOG.warn("A cluster driver failed to handle a query", e); // the client does not receive the stack trace
+            throw new RefusedException(Refusal.INTERNAL, "The node's driver failed: " + e.getMessage(), e);
         }
     }
 }

@@ -95,12 +95,14 @@ class ClusterSecretsTest {
                     secrets.serve(new ScriptedChannel(node, new ByteArrayInputStream(request)));
                     return null;
                 },
-                frame(ID));
+                frame("SECRET \"" + ID + "\""));
     }
 
     @Test
     void neverAcceptsAWrongSecretFromAFuzzedResponse() throws IOException {
         String right = secrets(new byte[0]).get(cluster);
+        byte[] valid = frame("R\"" + right + "\"");
+        assertThat(secrets(valid).fetch(node, cluster)).contains(right);
 
         Fuzz.feed(
                 response -> {
@@ -108,7 +110,7 @@ class ClusterSecretsTest {
                     assertThat(received.orElse(right)).isEqualTo(right);
                     return null;
                 },
-                frame(right));
+                valid);
     }
 
     @Test

@@ -67,7 +67,7 @@ public final class ControlPlaneServer implements ProtocolHandler {
     }
 
     private static Etcd etcd(ActiveNode self, Rpc.Request request) throws IOException {
-        if (!self.node().hasRecovered(request.argument().asLong())) {
+        if (!self.node().hasRecovered(request.argument(Long.class))) {
             throw new IOException("etcd is being recovered");
         }
         // A request to an etcd that is still starting would hang, and the client would not try the next node.

@@ -27,7 +27,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
-import org.bowline.api.transport.Channel;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.spi.monitoring.SupportSource;
 import org.osgi.service.component.annotations.Activate;
@@ -57,14 +57,10 @@ public final class Diagnostics {
     volatile List<SupportSource> sources = List.of();
 
     private final Group group;
-    private final Peers peers;
+    private final Rpc rpc;
     private final Presence presence;
     private final Audit audit;
     private final LocalDiagnostics local;
-
-    private interface Source {
-        DiagProtocol.Response query(DiagProtocol.Request request) throws IOException;
-    }
 
     @Activate
     public Diagnostics(
@@ -74,7 +70,7 @@ public final class Diagnostics {
             @Reference Audit audit,
             @Reference LocalDiagnostics local) {
         this.group = group;
-        this.peers = peers;
+        this.rpc = DiagProtocol.client(peers);
         this.presence = presence;
         this.audit = audit;
         this.local = local;
@@ -90,22 +86,21 @@ public final class Diagnostics {
     public LogPage logs(HostId host, int lines, String after) throws IOException {
         GroupView view = group.view();
         requireReadable(view, host);
-        DiagProtocol.Request request = new DiagProtocol.Request("", lines, after.length() > MAX_CURSOR ? "" : after);
-        DiagProtocol.Response response = host.equals(view.self()) ? local.respond(request) : query(view, host, request);
-        if (!response.problem().isEmpty()) {
+        var range = new DiagProtocol.LogRange(lines, after.length() > MAX_CURSOR ? "" : after);
+        try {
+            return query(host, DiagProtocol.Query.LOG, range, LogPage.class);
+        } catch (RefusedException e) {
             throw new RefusedException(
-                    Refusal.INTERNAL, "The log of " + view.name(host) + " cannot be read: " + response.problem());
-        }
-        return response.log();
-    }
-
-    private DiagProtocol.Response query(GroupView view, HostId host, DiagProtocol.Request request)
-            throws RefusedException {
-        try (Channel channel = peers.open(host, DiagProtocol.NAME)) {
-            return DiagProtocol.query(channel, request);
+                    Refusal.INTERNAL, "The log of " + view.name(host) + " cannot be read: " + e.detail(), e);
         } catch (IOException e) {
             throw new RefusedException(Refusal.PEER_UNREACHABLE, describeFailure(view, host, e), e);
         }
+    }
+
+    private <T> T query(HostId host, DiagProtocol.Query query, Object argument, Class<T> type) throws IOException {
+        return host.equals(group.view().self())
+                ? type.cast(local.respond(Rpc.Request.of(query, argument)))
+                : rpc.call(host, query, argument, type);
     }
 
     private static String describeFailure(GroupView view, HostId host, IOException cause) {
@@ -215,28 +210,20 @@ public final class Diagnostics {
      * @throws UncheckedIOException if the archive cannot be written
      */
     private void collect(GroupView view, HostId host, SupportArchive archive) {
-        try {
-            if (host.equals(view.self())) {
-                copy(local::respond, view.name(host), host, archive);
+        String name = view.name(host);
+        for (SupportFile file : SupportFile.values()) {
+            String text;
+            try {
+                text = query(host, DiagProtocol.Query.FILE, file, String.class);
+            } catch (RefusedException e) {
+                archive.recordMissing(name + " could not provide " + file.file + ": " + e.detail());
+                continue;
+            } catch (IOException e) {
+                archive.recordMissing(describeFailure(view, host, e));
                 return;
             }
-            try (Channel channel = peers.open(host, DiagProtocol.NAME)) {
-                copy(request -> DiagProtocol.query(channel, request), view.name(host), host, archive);
-            }
-        } catch (IOException e) {
-            archive.recordMissing(describeFailure(view, host, e));
-        }
-    }
-
-    private static void copy(Source source, String name, HostId host, SupportArchive archive) throws IOException {
-        for (SupportFile file : SupportFile.values()) {
-            DiagProtocol.Response response = source.query(new DiagProtocol.Request(file.name(), 0, ""));
-            if (!response.problem().isEmpty()) {
-                archive.recordMissing(name + " could not provide " + file.file + ": " + response.problem());
-                continue;
-            }
             try {
-                archive.add(name, host, file, response.text());
+                archive.add(name, host, file, DiagProtocol.plain(text));
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Clusters;
-import org.bowline.api.cluster.LogPage;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.pairing.Pairing;
@@ -23,10 +24,9 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.DeadlineInput;
-import org.bowline.api.transport.Frames;
 import org.bowline.api.update.Updates;
 import org.bowline.base.json.Json;
+import org.bowline.base.rpc.Rpc;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -34,8 +34,6 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves requests for this host's log and state, with secrets masked. This component stays available even if the
@@ -43,12 +41,8 @@ import org.slf4j.LoggerFactory;
  */
 @Component(service = {LocalDiagnostics.class, ProtocolHandler.class})
 public final class LocalDiagnostics implements ProtocolHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalDiagnostics.class);
     private static final int MAX_FILE_LENGTH = 1 << 20; // characters per file, so that the JSON fits in a response
     private static final int AUDIT_LINES = 500;
-
-    /** The idle timeout. It is long because a slow download may hold up the client between requests. */
-    private static final Duration IDLE = Duration.ofMinutes(1);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     @Nullable
@@ -103,19 +97,26 @@ public final class LocalDiagnostics implements ProtocolHandler {
         this.audit = audit;
     }
 
-    DiagProtocol.Response respond(DiagProtocol.Request request) {
+    /** Executes a query. Every failure becomes a refusal, in which secrets are masked too. */
+    Object respond(Rpc.Request request) throws RefusedException {
         try {
-            if (request.file().isEmpty()) {
-                return new DiagProtocol.Response(log.page(request.lines(), request.after()), "", "");
-            }
-            String text = Redaction.apply(text(SupportFile.valueOf(request.file())));
-            String cut = text.length() > MAX_FILE_LENGTH ? text.substring(0, MAX_FILE_LENGTH) + "\n(cut)\n" : text;
-            return new DiagProtocol.Response(LogPage.EMPTY, cut, "");
+            return switch (request.operation(DiagProtocol.Query.class)) {
+                case LOG -> {
+                    DiagProtocol.LogRange range = request.argument(DiagProtocol.LogRange.class);
+                    yield log.page(range.lines(), range.after());
+                }
+                case FILE -> maskedText(request.argument(SupportFile.class));
+            };
         } catch (IOException | RuntimeException e) {
-            LOG.debug("Cannot serve {}; returning the error to the client", request, e);
             String problem = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
-            return new DiagProtocol.Response(LogPage.EMPTY, "", Redaction.apply(problem));
+            throw new RefusedException(Refusal.INTERNAL, DiagProtocol.plain(Redaction.apply(problem)), e);
         }
+    }
+
+    private String maskedText(SupportFile file) throws IOException {
+        String text = Redaction.apply(text(file));
+        String cut = text.length() > MAX_FILE_LENGTH ? text.substring(0, MAX_FILE_LENGTH) + "\n(cut)\n" : text;
+        return DiagProtocol.plain(cut);
     }
 
     private String text(SupportFile file) throws IOException {
@@ -181,13 +182,9 @@ public final class LocalDiagnostics implements ProtocolHandler {
     /** Serves requests only from the group's leaders. */
     @Override
     public void handle(Channel channel) throws IOException {
-        while (group.view().voters().contains(channel.peer())) {
-            Optional<byte[]> request = Frames.read(channel, new DeadlineInput(channel, IDLE), DiagProtocol.MAX_REQUEST);
-            if (request.isEmpty()) {
-                return;
-            }
-            Frames.send(channel, Json.bytes(respond(Json.read(request.get(), DiagProtocol.Request.class))));
+        if (!group.view().voters().contains(channel.peer())) {
+            throw new IOException(channel.peer() + " is not a leader");
         }
-        throw new IOException(channel.peer() + " is not a leader");
+        Rpc.serve(channel, (client, request) -> respond(request));
     }
 }

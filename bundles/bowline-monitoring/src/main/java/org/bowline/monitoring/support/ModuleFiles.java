@@ -57,6 +57,6 @@ final class ModuleFiles implements SupportSource.Sink {
     }
 
     private static String mask(String text) {
-        return Redaction.apply(DiagProtocol.Response.plain(text));
+        return Redaction.apply(DiagProtocol.plain(text));
     }
 }

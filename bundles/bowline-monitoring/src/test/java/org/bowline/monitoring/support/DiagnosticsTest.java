@@ -26,11 +26,10 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.Frames;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.monitoring.shell.AgentLogsCommand;
 import org.bowline.monitoring.shell.SupportCommand;
 import org.bowline.testkit.CommandRunner;
-import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryAudit;
@@ -117,7 +116,7 @@ class DiagnosticsTest {
         return files;
     }
 
-    private static ProtocolHandler answering(String json) {
+    private static ProtocolHandler answering(Object result) {
         return new ProtocolHandler() {
             @Override
             public String protocol() {
@@ -126,11 +125,7 @@ class DiagnosticsTest {
 
             @Override
             public void handle(Channel channel) throws IOException {
-                while (Frames.read(channel, channel.input(), DiagProtocol.MAX_REQUEST)
-                        .isPresent()) {
-                    channel.output().write(Fuzz.framed(json.getBytes(StandardCharsets.UTF_8)));
-                    channel.output().flush();
-                }
+                Rpc.serve(channel, (client, request) -> result);
             }
         };
     }
@@ -148,10 +143,9 @@ class DiagnosticsTest {
         Machine gamma = new Machine("gamma");
 
         for (Machine asked : List.of(leader, gamma)) {
-            try (Channel channel = beta.peers.open(asked.id, DiagProtocol.NAME)) {
-                assertThatThrownBy(() -> DiagProtocol.query(channel, new DiagProtocol.Request("", 9, "")))
-                        .isInstanceOf(IOException.class);
-            }
+            Rpc rpc = DiagProtocol.client(beta.peers);
+            assertThatThrownBy(() -> rpc.call(asked.id, DiagProtocol.Query.FILE, SupportFile.LOG, String.class))
+                    .isInstanceOf(IOException.class);
         }
     }
 
@@ -175,9 +169,8 @@ class DiagnosticsTest {
 
     @Test
     void aCompromisedFollowerCannotInjectPathsOrControlCharacters() throws IOException {
-        new Machine("../../etc")
-                .peers.host(answering("{\"log\":{\"lines\":[],\"cursor\":\"\"},\"text\":\"a\\u001b[2Jb\"}"));
-        beta.peers.host(answering("{\"text\":\"no log\"}"));
+        new Machine("../../etc").peers.host(answering("a\u001b[2Jb"));
+        beta.peers.host(answering(List.of("not a text")));
 
         Map<String, String> files = bundleOfAll();
 
@@ -292,7 +285,7 @@ class DiagnosticsTest {
 
     @Test
     void standardOutputContainsOnlyTheArchive() throws Exception {
-        beta.peers.host(answering("{\"log\":{\"lines\":[],\"cursor\":\"\"},\"text\":\"all there\"}"));
+        beta.peers.host(answering("all there"));
 
         CommandRunner.Result result = shell().run("diag:support", "beta", "-y");
 

@@ -11,9 +11,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.Frames;
 import org.bowline.api.update.Inventory;
-import org.bowline.base.json.Json;
+import org.bowline.base.rpc.Rpc;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -21,25 +21,26 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
 /**
- * Serves this agent's inventory and queries the inventories of other agents over {@code update/1}. The request is a
- * single byte; the response is a four-byte length followed by JSON. Responses are cached and shared for one second, so
- * a peer that sends many requests and reads slowly cannot exhaust memory.
+ * Serves this agent's inventory and queries the inventories of other agents over {@code update/1}. The inventory is
+ * cached for one second, so that a peer cannot keep the framework busy.
  */
 @Component(service = {Inventories.class, ProtocolHandler.class})
 public final class Inventories implements ProtocolHandler {
     /** The protocol name. */
     static final String PROTOCOL = "update/1";
 
-    private static final int INVENTORY = 1; // the request type
-    private static final int MAX_RESPONSE_SIZE = 1 << 20; // bytes
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration CACHE_TTL = Duration.ofSeconds(1);
 
+    private enum Operation {
+        INVENTORY
+    }
+
     private final Supplier<Inventory> own;
     private final Group group;
-    private final Peers peers;
-    private byte[] response = new byte[0]; // guarded by this
+    private final Rpc rpc;
+    private @Nullable Inventory cached; // guarded by this
     private long cachedAt; // nanoTime; guarded by this
 
     @Activate
@@ -54,7 +55,7 @@ public final class Inventories implements ProtocolHandler {
     public Inventories(Supplier<Inventory> own, Group group, Peers peers) {
         this.own = own;
         this.group = group;
-        this.peers = peers;
+        this.rpc = new Rpc(peers, PROTOCOL).withTimeout(TIMEOUT);
     }
 
     /**
@@ -70,10 +71,8 @@ public final class Inventories implements ProtocolHandler {
         if (view.member(host).isEmpty()) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, "Host " + host + " is not a member of this group");
         }
-        try (Channel channel = peers.open(host, PROTOCOL)) {
-            channel.output().write(INVENTORY);
-            channel.output().flush();
-            return Json.read(Frames.receive(channel, MAX_RESPONSE_SIZE, TIMEOUT), Inventory.class);
+        try {
+            return rpc.call(host, Operation.INVENTORY, "", Inventory.class);
         } catch (IOException e) {
             String name = view.name(host);
             throw new RefusedException(Refusal.PEER_UNREACHABLE, name + " is not responding: " + e.getMessage(), e);
@@ -87,25 +86,17 @@ public final class Inventories implements ProtocolHandler {
 
     @Override
     public void handle(Channel channel) throws IOException {
-        channel.readTimeout(TIMEOUT);
-        if (channel.input().read() != INVENTORY) {
-            throw new IOException("Unknown request type; expected an inventory request");
-        }
-        channel.output().write(response());
-        channel.output().flush();
-        channel.input().read(); // wait for the peer to close, so that the response is not truncated
+        Rpc.serve(channel, (client, request) -> switch (request.operation(Operation.class)) {
+            case INVENTORY -> recentInventory();
+        });
     }
 
-    private synchronized byte[] response() throws IOException {
+    private synchronized Inventory recentInventory() {
         long now = System.nanoTime();
-        if (response.length == 0 || now - cachedAt > CACHE_TTL.toNanos()) {
-            byte[] json = Json.MAPPER.writeValueAsBytes(own.get());
-            if (json.length > MAX_RESPONSE_SIZE) {
-                throw new IOException("The inventory is too large to send: " + json.length + " bytes");
-            }
-            response = Frames.of(json);
+        if (cached == null || now - cachedAt > CACHE_TTL.toNanos()) {
+            cached = own.get();
             cachedAt = now;
         }
-        return response;
+        return cached;
     }
 }

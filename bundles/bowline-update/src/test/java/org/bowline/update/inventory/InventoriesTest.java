@@ -1,8 +1,11 @@
 package org.bowline.update.inventory;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
@@ -34,7 +37,8 @@ class InventoriesTest {
 
     private byte[] response() throws IOException {
         ByteArrayOutputStream response = new ByteArrayOutputStream();
-        Channel client = new ScriptedChannel(new ByteArrayInputStream(new byte[] {1}), response);
+        Channel client = new ScriptedChannel(
+                new ByteArrayInputStream(Fuzz.framed("INVENTORY \"\"".getBytes(StandardCharsets.UTF_8))), response);
         new Inventories(() -> OWN, group, ScriptedChannel.peers(new byte[0])).handle(client);
         return response.toByteArray();
     }
@@ -42,6 +46,8 @@ class InventoriesTest {
     @Test
     void survivesFuzzedResponses() throws IOException {
         group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(member(other))));
+        assertThat(new Inventories(() -> OWN, group, ScriptedChannel.peers(response())).of(other.id()))
+                .isEqualTo(OWN);
 
         Fuzz.feed(
                 response -> {

@@ -140,7 +140,7 @@ public final class Volumes implements ProtocolHandler {
 
     private <T> T call(HostId host, Operation operation, Object argument, Class<T> type) throws IOException {
         return host.equals(group.view().self())
-                ? type.cast(execute(host, new Rpc.Request(operation.name(), Json.MAPPER.valueToTree(argument))))
+                ? type.cast(execute(host, Rpc.Request.of(operation, argument)))
                 : rpc.call(host, operation, argument, type);
     }
 
