@@ -6,7 +6,6 @@ export type {
   SettingChangeFieldChange as FieldChange,
   SettingField,
   SettingHostStatus as OnHost,
-  SettingPlan,
   StaleSetting,
 } from 'rest';
 

@@ -39,7 +39,7 @@ export function PlanView({ planned }: { planned: Planned }) {
 function Changes({ changes }: { changes: PlanChange[] }) {
   const text = ({ what, note }: PlanChange) => (
     <>
-      {what.replace(' -> ', ' → ')}
+      <Expandable text={what.replace(' -> ', ' → ')} />
       {note && <span class="hint"> ({note})</span>}
     </>
   );
@@ -61,6 +61,20 @@ function Changes({ changes }: { changes: PlanChange[] }) {
         </li>
       ))}
     </ul>
+  );
+}
+
+const LONG_TEXT = 600; // characters
+const SUMMARY = 80; // characters
+
+/** Collapses a long text, such as a certificate. */
+function Expandable({ text }: { text: string }) {
+  if (text.length <= LONG_TEXT) return <>{text}</>;
+  return (
+    <details>
+      <summary>{text.slice(0, SUMMARY)}…</summary>
+      {text}
+    </details>
   );
 }
 

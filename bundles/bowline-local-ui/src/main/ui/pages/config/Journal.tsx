@@ -1,19 +1,17 @@
 import { useEffect, useState } from 'preact/hooks';
 import { pollWhile } from '../../polling';
 import type { Items, Problem } from '../../api';
-import type { Setting, SettingChange, SettingPlan } from '../../config';
+import type { Setting, SettingChange } from '../../config';
 import { dateTime } from '../../format';
 import { call } from '../../http';
 import { Button } from '../../parts/Button';
-import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { ProblemNotice } from '../../parts/Notice';
-import { useDryRun, whyNot } from '../../parts/Planned';
+import { PlanConfirm } from '../../parts/PlanConfirm';
 import { Table } from '../../parts/Table';
 import { actorName, useStore } from '../../store';
-import { missingRole, planRevert, revert } from './actions';
+import { after, missingRole } from './actions';
 import { HostStates } from './HostStates';
-import { NotApplied } from './NotApplied';
 import { Differences, ScopeChip } from './Texts';
 
 const COLUMNS = ['Time', 'Setting', 'Change', 'Changed by', 'Hosts'];
@@ -103,25 +101,15 @@ function useJournal(config: Setting[]): [SettingChange[], Problem | null] {
 }
 
 function RevertDialog({ line, onClose }: { line: SettingChange; onClose: () => void }) {
-  const planned = useDryRun<SettingPlan>(line.id, (more) => planRevert(line.id, more));
-  const plan = planned && 'fields' in planned ? planned : null;
-  const failed = planned && 'failed' in planned ? planned.failed : null;
   return (
-    <Confirm
+    <PlanConfirm
       title={`Revert the change to ${line.name}?`}
-      reason={whyNot(planned)}
-      action={() => revert(line.id)}
+      method="POST"
+      path={`/config/journal/${line.id}/revert`}
+      after={after}
       onClose={onClose}
-      wide
     >
-      <ProblemNotice problem={failed ?? plan?.refused ?? null} />
-      {plan && (
-        <>
-          <Differences fields={plan.fields} />
-          <NotApplied plan={plan} />
-          <p class="hint">Applies to {plan.hosts.join(', ')}. The revert is recorded in the journal.</p>
-        </>
-      )}
-    </Confirm>
+      <p class="hint">The revert is recorded in the journal.</p>
+    </PlanConfirm>
   );
 }

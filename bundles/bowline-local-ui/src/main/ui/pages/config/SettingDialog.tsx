@@ -1,14 +1,15 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Problem } from '../../api';
-import type { Setting, SettingPlan, StaleSetting, Values } from '../../config';
+import type { Setting, StaleSetting, Values } from '../../config';
 import { problem } from '../../http';
 import { ActionDialog } from '../../parts/Dialog';
 import { Fact } from '../../parts/Fact';
 import { Notice, ProblemNotice } from '../../parts/Notice';
-import { change, plan } from './actions';
-import { NotApplied } from './NotApplied';
+import { loaded, usePlan, whyNot } from '../../parts/Planned';
+import { PlanView } from '../../parts/PlanView';
+import { after } from './actions';
 import { SettingInput } from './SettingInput';
-import { Differences, ScopeChip, Texts } from './Texts';
+import { ScopeChip, Texts } from './Texts';
 
 interface Props {
   /** The setting as it was when the dialog opened. Incoming events do not change it while the user is editing. */
@@ -20,41 +21,49 @@ interface Props {
 export function SettingDialog({ setting, onClose }: Props) {
   const [read, reread] = useState(setting);
   const [draft, setDraft] = useState<Values>({});
-  const [planned, show] = useState<SettingPlan | null>(null);
+  const [reviewing, setReviewing] = useState(false);
+  const { planned, execute } = usePlan({
+    method: 'PUT',
+    path: `/config/${read.pid}`,
+    body: { values: withoutBlanks(draft) },
+    headers: { 'If-Match': `"${read.revision}"` }, // detects changes that were made while the form was open
+    open: reviewing ? null : 'Review the change first.',
+  });
   const [busy, setBusy] = useState(false);
   const [failed, fail] = useState<Problem | null>(null);
-  const attempt = async (action: () => Promise<unknown>) => {
-    setBusy(true);
+  const plan = loaded(planned);
+  const backToForm = (refusal: Problem) => {
+    if (isStale(refusal)) reread(refusal.current);
+    setReviewing(false);
+    fail(refusal);
+  };
+  useEffect(() => {
+    if (planned && 'failed' in planned) backToForm(planned.failed);
+  }, [planned]);
+  const review = () => {
     fail(null);
+    setReviewing(true);
+  };
+  const apply = async () => {
+    setBusy(true);
     try {
-      await action();
+      await execute();
+      await after();
+      onClose();
     } catch (error) {
-      const refusal = problem(error);
-      if (isStale(refusal)) reread(refusal.current);
-      show(null);
-      fail(refusal);
+      backToForm(problem(error));
     }
     setBusy(false);
   };
-  const review = () =>
-    attempt(async () => {
-      const found = await plan(read.pid, withoutBlanks(draft));
-      show(found);
-    });
-  const apply = () =>
-    attempt(async () => {
-      await change(read.pid, withoutBlanks(draft), read.revision);
-      onClose();
-    });
   return (
     <ActionDialog
       wide
       title={read.name}
-      verb={planned ? 'Apply' : 'Review'}
-      reason={planned && (planned.refused ?? (planned.fields.length ? null : 'No changes.'))}
-      busy={busy}
-      onAction={planned ? apply : review}
-      onBack={planned ? () => show(null) : undefined}
+      verb={plan ? 'Apply' : 'Review'}
+      reason={plan && (whyNot(plan) ?? (plan.changes.length ? null : 'No changes.'))}
+      busy={busy || (reviewing && !plan)}
+      onAction={plan ? apply : review}
+      onBack={plan ? () => setReviewing(false) : undefined}
       onClose={onClose}
     >
       <div class="setting-intro">
@@ -62,8 +71,8 @@ export function SettingDialog({ setting, onClose }: Props) {
         <p class="hint">{read.help}</p>
       </div>
       {failed && isStale(failed) ? <Stale stale={failed} /> : <ProblemNotice problem={failed} />}
-      {planned ? (
-        <Review planned={planned} />
+      {plan ? (
+        <PlanView planned={plan} />
       ) : (
         read.fields.map((field) => (
           <SettingInput
@@ -88,18 +97,6 @@ const withoutBlanks = (draft: Values): Values =>
   );
 
 const isStale = (refusal: Problem): refusal is StaleSetting => 'current' in refusal;
-
-function Review({ planned }: { planned: SettingPlan }) {
-  return (
-    <div class="plan">
-      <h3>Planned changes</h3>
-      {planned.fields.length > 0 ? <Differences fields={planned.fields} /> : <p>No changes.</p>}
-      <h3>Affected hosts</h3>
-      <p>{planned.hosts.join(', ')}</p>
-      <NotApplied plan={planned} />
-    </div>
-  );
-}
 
 /** Shows a conflict by placing the values that someone else has saved next to the user's own. */
 function Stale({ stale }: { stale: StaleSetting }) {

@@ -99,8 +99,7 @@ class SettingsSlowIT {
         Site.await("the plan warns that alpha will not apply the setting", TIMEOUT, () -> {
             JsonNode plan = set(a, NTP + "?dryRun=true", "*", "servers", List.of("192.0.2.1"))
                     .body();
-            return plan.path("notApplied").findValuesAsText("name").equals(List.of("alpha"))
-                    && plan.at("/notApplied/0/fix").asText().contains("bowline manage-host");
+            return plan.at("/warnings/0").asText().matches(".* applied on alpha\\. .*bowline manage-host.*");
         });
 
         Rest.Response changed = set(a, NTP, "\"0\"", "servers", List.of("192.0.2.1", "192.0.2.2"));

@@ -13,6 +13,8 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Choice;
 import org.bowline.api.settings.Setting.Field;
@@ -21,7 +23,6 @@ import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.Setting.State;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.SettingChange.FieldChange;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 
@@ -108,8 +109,22 @@ public final class MemorySettings implements Settings {
     }
 
     @Override
-    public synchronized SettingPlan plan(String pid, Map<String, List<String>> desired) throws RefusedException {
+    public synchronized Plan plan(String pid, Map<String, List<String>> desired) throws RefusedException {
         Setting now = known(pid);
+        Plan.Builder plan = Plan.titled("Change " + now.name()).basedOn(String.valueOf(now.revision()));
+        differences(now, desired).forEach(field -> plan.change(field.name(), String.join(",", field.to())));
+        notApplied.forEach(host -> plan.warning("Not applied on " + host.name()));
+        now.cannotChange().ifPresent(plan::refuse);
+        return plan.build();
+    }
+
+    @Override
+    public synchronized boolean isAppliedNowhere(String pid) {
+        return notApplied.size() == setting(pid).hosts().size();
+    }
+
+    private static List<FieldChange> differences(Setting now, Map<String, List<String>> desired)
+            throws RefusedException {
         List<FieldChange> changes = new ArrayList<>();
         for (Map.Entry<String, List<String>> one : desired.entrySet()) {
             List<String> before = now.values().get(one.getKey());
@@ -120,8 +135,7 @@ public final class MemorySettings implements Settings {
                 changes.add(new FieldChange(one.getKey(), one.getKey(), before, one.getValue()));
             }
         }
-        List<String> hosts = now.hosts().stream().map(HostStatus::name).toList();
-        return new SettingPlan(pid, now.name(), now.revision(), changes, hosts, now.cannotChange(), notApplied);
+        return changes;
     }
 
     private Setting known(String pid) throws RefusedException {
@@ -132,16 +146,16 @@ public final class MemorySettings implements Settings {
     }
 
     @Override
-    public synchronized Setting change(String pid, Map<String, List<String>> desired, long revision, Actor actor)
+    public synchronized Setting change(
+            String pid, Map<String, List<String>> desired, long revision, Approval approval, Actor actor)
             throws RefusedException {
-        SettingPlan plan = plan(pid, desired);
-        if (plan.refused().isPresent()) {
-            Reason reason = plan.refused().get();
-            throw new RefusedException(reason.refusal(), reason.detail());
-        }
-        if (revision != ANY_REVISION && revision != plan.revision()) {
+        Plan plan = plan(pid, desired);
+        RefusedException.throwIf(plan.refused());
+        Setting now = known(pid);
+        if (revision != ANY_REVISION && revision != now.revision()) {
             throw new StaleSettingException("The setting was changed concurrently", setting(pid), desired);
         }
+        approval.check(plan);
         Map<String, List<String>> next = new LinkedHashMap<>(setting(pid).values());
         next.putAll(desired);
         values.put(pid, next);
@@ -150,9 +164,9 @@ public final class MemorySettings implements Settings {
                 new SettingChange(
                         String.valueOf(journal.size() + 1),
                         pid,
-                        plan.name(),
+                        now.name(),
                         setting(pid).scope(),
-                        plan.fields(),
+                        differences(now, desired),
                         actor,
                         SELF,
                         "edge-1",
@@ -168,15 +182,15 @@ public final class MemorySettings implements Settings {
     }
 
     @Override
-    public synchronized SettingPlan planRevert(String id) throws RefusedException {
+    public synchronized Plan planRevert(String id) throws RefusedException {
         SettingChange line = line(id);
         return plan(line.pid(), before(line));
     }
 
     @Override
-    public synchronized Setting revert(String id, Actor actor) throws RefusedException {
+    public synchronized Setting revert(String id, Approval approval, Actor actor) throws RefusedException {
         SettingChange line = line(id);
-        return change(line.pid(), before(line), ANY_REVISION, actor);
+        return change(line.pid(), before(line), ANY_REVISION, approval, actor);
     }
 
     private static Map<String, List<String>> before(SettingChange line) {

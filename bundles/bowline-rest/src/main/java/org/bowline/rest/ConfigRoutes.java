@@ -14,7 +14,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 import org.bowline.rest.http.Problem;
@@ -76,7 +75,7 @@ public final class ConfigRoutes implements Routes, EventSource {
                 Route.of("POST", "/config/journal/{id}/revert", Role.ADMIN, this::revert)
                         .describedAs("Reverts a change, unless the setting has since been changed again.")
                         .returns(Setting.class)
-                        .withDryRun(SettingPlan.class),
+                        .withPlan(),
                 Route.of("GET", "/config/{pid}", Role.VIEWER, this::show)
                         .describedAs("Shows a setting. The ETag header contains its revision.")
                         .returns(Setting.class),
@@ -88,8 +87,9 @@ public final class ConfigRoutes implements Routes, EventSource {
                                 "The setting's ETag, or * to skip the revision check. Not needed for a dry run.")
                         .withBody(ChangeRequest.class)
                         .returns(Setting.class)
-                        .withDryRun(SettingPlan.class)
-                        .returns(412, StaleSetting.class));
+                        .withPlan()
+                        .returns(412, StaleSetting.class)
+                        .returns(412, Problem.class));
     }
 
     @Override
@@ -140,7 +140,7 @@ public final class ConfigRoutes implements Routes, EventSource {
         }
         long revision = revision(exchange.header("If-Match").orElse(""));
         try {
-            respond(exchange, settings.change(pid, values, revision, exchange.actor()));
+            respond(exchange, settings.change(pid, values, revision, exchange.approval(), exchange.actor()));
         } catch (StaleSettingException e) {
             exchange.respond(412, new StaleSetting(Problem.of(e), e.current(), e.requested()));
         }
@@ -185,7 +185,7 @@ public final class ConfigRoutes implements Routes, EventSource {
         if (exchange.dryRun()) {
             exchange.respond(settings.planRevert(id));
         } else {
-            respond(exchange, settings.revert(id, exchange.actor()));
+            respond(exchange, settings.revert(id, exchange.approval(), exchange.actor()));
         }
     }
 }

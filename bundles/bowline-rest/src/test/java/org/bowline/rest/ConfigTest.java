@@ -96,8 +96,7 @@ class ConfigTest {
         HttpResponse<String> plan =
                 api.send("admin", "PUT", NTP + "?dryRun=true", "{\"values\":{\"servers\":[\"192.0.2.1\"]}}");
 
-        assertThat(TestApi.json(plan).at("/fields/0/to/0").asText()).isEqualTo("192.0.2.1");
-        assertThat(TestApi.json(plan).at("/hosts/1").asText()).isEqualTo("edge-2");
+        assertThat(TestApi.json(plan).at("/changes/0/what").asText()).isEqualTo("192.0.2.1");
         assertThat(api.config.journal()).isEmpty();
     }
 
@@ -110,7 +109,7 @@ class ConfigTest {
         HttpResponse<String> plan = api.send("admin", "POST", newest + "?dryRun=true", "");
         HttpResponse<String> reverted = api.send("admin", "POST", newest, "");
 
-        assertThat(TestApi.json(plan).at("/fields/0/to/0").asText()).isEqualTo("a");
+        assertThat(TestApi.json(plan).at("/changes/0/what").asText()).isEqualTo("a");
         assertThat(TestApi.json(reverted).at("/values/servers/0").asText()).isEqualTo("a");
         var lines = TestApi.json(api.get("viewer", "/config/journal")).path("items");
         assertThat(lines).hasSize(3);

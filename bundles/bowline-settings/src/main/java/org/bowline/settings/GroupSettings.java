@@ -19,11 +19,12 @@ import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.peers.HealthCheck;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.SettingChange.FieldChange;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 import org.bowline.base.thread.ReconcileLoop;
@@ -170,16 +171,28 @@ public final class GroupSettings implements Settings, HealthCheck {
     }
 
     @Override
-    public SettingPlan plan(String pid, Map<String, List<String>> values) throws IOException {
+    public Plan plan(String pid, Map<String, List<String>> values) throws IOException {
         Form form = forms.get(pid);
         Stored stored = views.store(form.scope()).get(pid);
         FormValues next = draft(form, stored, values).values();
-        return views.plan(form, StoredFieldChange.between(stored.values(), next), next, Optional.empty());
+        return views.plan(form, stored, next).build();
     }
 
     @Override
-    public Setting change(String pid, Map<String, List<String>> values, long revision, Actor actor) throws IOException {
-        return write("settings.change", pid, actor, (form, stored) -> {
+    public boolean isAppliedNowhere(String pid) {
+        return forms.find(pid).filter(this::isAppliedNowhere).isPresent();
+    }
+
+    private boolean isAppliedNowhere(Form form) {
+        FormValues values = views.store(form.scope()).get(form.pid()).values();
+        return views.unableToApply(form, values).size()
+                == views.setting(form).hosts().size();
+    }
+
+    @Override
+    public Setting change(String pid, Map<String, List<String>> values, long revision, Approval approval, Actor actor)
+            throws IOException {
+        return write("settings.change", pid, approval, actor, (form, stored) -> {
             if (revision != ANY_REVISION && revision != stored.revision()) {
                 throw stale(form, values, revision);
             }
@@ -206,21 +219,19 @@ public final class GroupSettings implements Settings, HealthCheck {
     }
 
     @Override
-    public SettingPlan planRevert(String id) throws IOException {
+    public Plan planRevert(String id) throws IOException {
         JournalEntry entry = entry(id);
         Form form = forms.get(entry.pid());
-        List<StoredFieldChange> reverse = entry.differences().stream()
-                .map(change -> new StoredFieldChange(change.field(), change.to(), change.from()))
-                .toList();
-        FormValues next =
-                entry.without(views.store(form.scope()).get(form.pid()).values());
-        return views.plan(form, reverse, next, views.cannotRevert(form, entry));
+        Stored stored = views.store(form.scope()).get(form.pid());
+        Plan.Builder plan = views.plan(form, stored, entry.without(stored.values()));
+        views.cannotRevert(form, entry).ifPresent(plan::refuse);
+        return plan.build();
     }
 
     @Override
-    public Setting revert(String id, Actor actor) throws IOException {
+    public Setting revert(String id, Approval approval, Actor actor) throws IOException {
         JournalEntry entry = entry(id);
-        return write("settings.revert", entry.pid(), actor, (form, stored) -> {
+        return write("settings.revert", entry.pid(), approval, actor, (form, stored) -> {
             RefusedException.throwIf(views.cannotRevert(form, entry));
             return new Form.Draft(entry.without(stored.values()), Map.of());
         });
@@ -244,9 +255,9 @@ public final class GroupSettings implements Settings, HealthCheck {
 
     private record Written(Form form, List<FieldChange> fields) {}
 
-    private Setting write(String action, String pid, Actor actor, Edit edit) throws IOException {
-        Written written =
-                audit.call(actor, action, pid, () -> write(forms.get(pid), actor, edit), done -> text(done.fields()));
+    private Setting write(String action, String pid, Approval approval, Actor actor, Edit edit) throws IOException {
+        Written written = audit.call(
+                actor, action, pid, () -> write(forms.get(pid), approval, actor, edit), done -> text(done.fields()));
         changed(); // the group's listeners are not called for host-local settings
         return views.setting(written.form());
     }
@@ -255,13 +266,14 @@ public final class GroupSettings implements Settings, HealthCheck {
      * Writes the change and returns the changed fields. The list is empty if the setting already had the requested
      * values.
      */
-    private Written write(Form form, Actor actor, Edit edit) throws IOException {
+    private Written write(Form form, Approval approval, Actor actor, Edit edit) throws IOException {
         SettingStore store = views.store(form.scope());
         return Attempt.retryOnConflict(
                 () -> { // retry if another setting is changed concurrently
                     RefusedException.throwIf(store.cannotChange());
                     Stored stored = store.get(form.pid());
                     Form.Draft next = edit.of(form, stored);
+                    approval.check(views.plan(form, stored, next.values()).build());
                     List<StoredFieldChange> differences = StoredFieldChange.between(stored.values(), next.values());
                     if (!differences.isEmpty()) {
                         store.write(form.pid(), stored, next, actor);
@@ -275,12 +287,8 @@ public final class GroupSettings implements Settings, HealthCheck {
             return "No values changed";
         }
         return fields.stream()
-                .map(change -> change.name() + ": " + shown(change.from()) + " -> " + shown(change.to()))
+                .map(change -> change.name() + ": " + SettingViews.describe(change))
                 .collect(Collectors.joining("; "));
-    }
-
-    private static String shown(List<String> values) {
-        return values.isEmpty() ? "default" : String.join(", ", values);
     }
 
     @Override

@@ -2,11 +2,13 @@ package org.bowline.settings;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -15,12 +17,12 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.peers.Presence;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Setting.HostStatus;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.SettingChange;
 import org.bowline.api.settings.SettingChange.FieldChange;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.settings.form.BuiltInForms.ThisHost;
 import org.bowline.settings.form.Form;
 import org.bowline.settings.form.FormValues;
@@ -101,17 +103,44 @@ record SettingViews(
                 "identity", List.of(group.view().self().value()));
     }
 
-    SettingPlan plan(Form form, List<StoredFieldChange> differences, FormValues next, Optional<Reason> refused) {
+    /** Secrets are masked before they reach the plan, so the revision represents them in its fingerprint. */
+    Plan.Builder plan(Form form, Stored stored, FormValues next) {
         Setting setting = setting(form);
-        boolean changesSystem = systemPids.contains(form.pid()) && !next.isEmpty();
-        return new SettingPlan(
-                form.pid(),
-                form.name(),
-                setting.revision(),
-                fields(form, differences),
-                setting.hosts().stream().map(HostStatus::name).toList(),
-                refused.or(setting::cannotChange),
-                changesSystem ? hosts().unableToApply(form.pid()) : List.of());
+        Plan.Builder plan = Plan.titled("Change " + form.name()).basedOn(form.pid(), String.valueOf(stored.revision()));
+        List<FieldChange> fields = fields(form, StoredFieldChange.between(stored.values(), next));
+        if (fields.isEmpty()) {
+            plan.stays("The setting already has these values.");
+        } else {
+            fields.forEach(field -> plan.change(field.name(), describe(field)));
+            plan.section("Affected hosts").change("", names(setting.hosts()));
+        }
+        Map<String, List<HostStatus>> hostsByProblem = unableToApply(form, next).stream()
+                .collect(Collectors.groupingBy(
+                        host -> host.reason() + " " + host.fix(), LinkedHashMap::new, Collectors.toList()));
+        hostsByProblem.forEach((problem, hosts) -> {
+            String where = hosts.size() == setting.hosts().size() ? "any host" : names(hosts);
+            plan.warning("This setting will not be applied on " + where + ". " + problem);
+        });
+        setting.cannotChange().ifPresent(plan::refuse);
+        return plan;
+    }
+
+    /** Returns the hosts that would store these values but not apply them. */
+    List<HostStatus> unableToApply(Form form, FormValues values) {
+        boolean changesSystem = systemPids.contains(form.pid()) && !values.isEmpty();
+        return changesSystem ? hosts().unableToApply(form.pid()) : List.of();
+    }
+
+    private static String names(List<HostStatus> hosts) {
+        return hosts.stream().map(HostStatus::name).collect(Collectors.joining(", "));
+    }
+
+    static String describe(FieldChange change) {
+        return orDefault(change.from()) + " -> " + orDefault(change.to());
+    }
+
+    private static String orDefault(List<String> values) {
+        return values.isEmpty() ? "default" : String.join(", ", values);
     }
 
     static List<FieldChange> fields(Form form, List<StoredFieldChange> differences) {

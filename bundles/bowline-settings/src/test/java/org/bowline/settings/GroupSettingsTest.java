@@ -19,9 +19,10 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.StaleSettingException;
 import org.junit.jupiter.api.AfterEach;
@@ -157,7 +158,7 @@ class GroupSettingsTest {
         Path profile = leader.system().resolve("etc/profile.d/bowline-proxy.sh");
         await().untilAsserted(() -> assertThat(profile).content().contains("site:second@"));
 
-        leader.settings.revert(leader.settings.journal().get(0).id(), SettingsTestHost.ANN);
+        leader.settings.revert(leader.settings.journal().get(0).id(), Approval.ANY, SettingsTestHost.ANN);
 
         await().untilAsserted(() -> assertThat(profile).content().contains("site:first@"));
         assertThat(leader.settings.journal())
@@ -177,7 +178,7 @@ class GroupSettingsTest {
         String first = leader.settings.journal().get(0).id();
         leader.change(PROXY, "password", "hunter2");
 
-        assertThat(refused(() -> leader.settings.revert(first, SettingsTestHost.ANN))
+        assertThat(refused(() -> leader.settings.revert(first, Approval.ANY, SettingsTestHost.ANN))
                         .refusal())
                 .isEqualTo(Refusal.SETTING_INVALID);
         assertThat(leader.settings.planRevert(first).refused()).isPresent();
@@ -190,7 +191,7 @@ class GroupSettingsTest {
         String first = leader.settings.journal().get(0).id();
         leader.change(NTP, "servers", "192.0.2.2");
 
-        assertThat(refused(() -> leader.settings.revert(first, SettingsTestHost.ANN))
+        assertThat(refused(() -> leader.settings.revert(first, Approval.ANY, SettingsTestHost.ANN))
                         .refusal())
                 .isEqualTo(Refusal.STALE_REVISION);
         assertThat(leader.settings.planRevert(first).refused()).isPresent();
@@ -202,15 +203,41 @@ class GroupSettingsTest {
 
     @Test
     void aPlanListsChangesAndHostsWithoutChangingAnything() throws IOException {
-        SettingPlan plan = leader.settings.plan(NTP, Map.of("servers", List.of("192.0.2.1", "ntp.example")));
+        Plan plan = leader.settings.plan(NTP, Map.of("servers", List.of("192.0.2.1", "ntp.example")));
 
-        assertThat(plan.hosts()).containsExactlyInAnyOrder("edge-1", "edge-2");
-        assertThat(plan.fields()).singleElement().satisfies(field -> {
-            assertThat(field.from()).isEmpty();
-            assertThat(field.to()).containsExactly("192.0.2.1", "ntp.example");
-        });
+        assertThat(plan.changes())
+                .map(Plan.Change::what)
+                .containsExactly("default -> 192.0.2.1, ntp.example", "edge-1, edge-2");
         assertThat(follower.settings.plan(NTP, Map.of()).refused()).isPresent();
         assertThat(leader.setting(NTP).revision()).isZero();
+    }
+
+    @Test
+    void aFingerprintRevealsNoSecretButDetectsThatItWasChanged() throws IOException {
+        Map<String, List<String>> first =
+                Map.of("http", List.of("http://proxy.example"), "user", List.of("site"), "password", List.of("one"));
+        leader.settings.change(PROXY, first, Settings.ANY_REVISION, SettingsTestHost.ANN);
+        Map<String, List<String>> mine = Map.of("password", List.of("two"));
+        Plan shown = leader.settings.plan(PROXY, mine);
+        assertThat(leader.settings.plan(PROXY, Map.of("password", List.of("guess"))))
+                .isEqualTo(shown);
+
+        leader.change(PROXY, "password", "three");
+
+        RefusedException refused = refused(() ->
+                leader.settings.change(PROXY, mine, Settings.ANY_REVISION, Approval.of(shown), SettingsTestHost.ANN));
+        assertThat(refused.refusal()).isEqualTo(Refusal.PLAN_CHANGED);
+        assertThat(leader.settings.effective(PROXY)).containsEntry("password", List.of("three"));
+    }
+
+    @Test
+    void aSystemSettingIsAppliedNowhereUntilAHostMayApplyIt() throws IOException {
+        leader.change(NTP, "servers", "192.0.2.1");
+        await().until(() -> leader.settings.isAppliedNowhere(NTP));
+
+        leader.restart(true);
+
+        await().until(() -> !leader.settings.isAppliedNowhere(NTP));
     }
 
     @Test
@@ -218,18 +245,16 @@ class GroupSettingsTest {
         Map<String, List<String>> servers = Map.of("servers", List.of("192.0.2.1"));
         leader.restart(true);
 
-        await().untilAsserted(() -> assertThat(
-                        leader.settings.plan(NTP, servers).notApplied())
-                .singleElement()
-                .satisfies(host -> {
-                    assertThat(host.name()).isEqualTo("edge-2");
-                    assertThat(host.fix()).contains("bowline manage-host");
-                }));
+        await().untilAsserted(
+                        () -> assertThat(leader.settings.plan(NTP, servers).warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("applied on edge-2.", "bowline manage-host"));
         assertThat(leader.settings
                         .plan("bowline.tags", Map.of("tags", List.of("a")))
-                        .notApplied())
+                        .warnings())
                 .isEmpty();
-        assertThat(leader.settings.plan(NTP, Map.of("servers", List.of())).notApplied())
+        assertThat(leader.settings.plan(NTP, Map.of("servers", List.of())).warnings())
                 .isEmpty();
     }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +73,7 @@ class HostSettingsTest {
         other.restart(false);
         assertThat(other.setting(HOST).revision()).isEqualTo(1);
 
-        other.settings.revert(other.settings.journal().get(0).id(), SettingsTestHost.ANN);
+        other.settings.revert(other.settings.journal().get(0).id(), Approval.ANY, SettingsTestHost.ANN);
 
         await().until(() -> other.host.facts().name().equals("edge-2"));
         assertThat(other.settings.journal()).hasSize(2);

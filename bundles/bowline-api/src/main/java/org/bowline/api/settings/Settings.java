@@ -6,6 +6,8 @@ import java.util.Map;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -49,7 +51,7 @@ public interface Settings {
      * @param values see {@link #change}
      * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN} or {@code SETTING_INVALID}
      */
-    SettingPlan plan(String pid, Map<String, List<String>> values) throws IOException;
+    Plan plan(String pid, Map<String, List<String>> values) throws IOException;
 
     /**
      * Changes a setting. Has no effect if the values are unchanged.
@@ -61,10 +63,23 @@ public interface Settings {
      * @throws StaleSettingException if the setting has changed since that revision; the exception contains both
      *     versions
      * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN}, {@code SETTING_INVALID},
-     *     {@code SETTING_IN_FILE}, {@code USE_THE_LEADER} for a shared setting on a follower, or if the group refuses
-     *     the commit
+     *     {@code SETTING_IN_FILE}, {@code PLAN_CHANGED}, {@code USE_THE_LEADER} for a shared setting on a follower, or
+     *     if the group refuses the commit
      */
-    Setting change(String pid, Map<String, List<String>> values, long revision, Actor actor) throws IOException;
+    Setting change(String pid, Map<String, List<String>> values, long revision, Approval approval, Actor actor)
+            throws IOException;
+
+    /** Changes a setting without a confirmed plan. */
+    default Setting change(String pid, Map<String, List<String>> values, long revision, Actor actor)
+            throws IOException {
+        return change(pid, values, revision, Approval.ANY, actor);
+    }
+
+    /**
+     * Returns whether every affected host reports that it cannot apply the setting's current values. Returns false for
+     * an unknown setting.
+     */
+    boolean isAppliedNowhere(String pid);
 
     /** Returns recent changes, newest first: up to 500 for shared settings and 500 for host-local settings. */
     List<SettingChange> journal();
@@ -75,7 +90,7 @@ public interface Settings {
      * @param id the id of the {@link SettingChange}
      * @throws org.bowline.api.RefusedException {@code SETTING_UNKNOWN} if the change is not in the journal
      */
-    SettingPlan planRevert(String id) throws IOException;
+    Plan planRevert(String id) throws IOException;
 
     /**
      * Reverts a change. The revert is recorded as a new change.
@@ -83,7 +98,7 @@ public interface Settings {
      * @throws org.bowline.api.RefusedException {@code STALE_REVISION} if the same fields have since been changed again,
      *     or for the same reasons as {@link #change}
      */
-    Setting revert(String id, Actor actor) throws IOException;
+    Setting revert(String id, Approval approval, Actor actor) throws IOException;
 
     /** Registers a listener for changes to a setting, its state on a host, or the list of forms. It must not block. */
     Subscription watch(Runnable changed);

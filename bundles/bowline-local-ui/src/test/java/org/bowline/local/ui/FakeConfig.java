@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /** Serves {@code /api/v1/config}, and applies changes to the fake state. */
@@ -60,17 +61,23 @@ record FakeConfig(FakeState state) {
     }
 
     private static ObjectNode plan(ObjectNode setting, JsonNode values) {
-        ObjectNode plan = setting.deepCopy();
-        plan.set("refused", setting.path("cannotChange"));
-        ArrayNode hosts = plan.putArray("hosts");
-        setting.path("hosts").forEach(host -> hosts.add(host.path("name")));
-        ArrayNode notApplied = plan.putArray("notApplied");
-        for (JsonNode host : setting.path("hosts")) {
-            if (host.path("state").asText().equals("kept")) {
-                notApplied.add(host);
-            }
+        ObjectNode plan = setting.objectNode().set("refused", setting.path("cannotChange"));
+        List.of("stays", "warnings", "missing").forEach(plan::putArray);
+        ArrayNode changes = plan.putArray("changes");
+        for (JsonNode field : journalEntry(setting, values).path("fields")) {
+            changes.addObject()
+                    .put("subject", field.path("name").asText())
+                    .put("what", field.path("from") + " -> " + field.path("to"));
         }
-        ArrayNode fields = plan.putArray("fields");
+        changes.addObject()
+                .put("section", "Affected hosts")
+                .put("what", String.join(", ", setting.path("hosts").findValuesAsText("name")));
+        return plan;
+    }
+
+    private static ObjectNode journalEntry(ObjectNode setting, JsonNode values) {
+        ObjectNode entry = setting.deepCopy();
+        ArrayNode fields = entry.putArray("fields");
         for (Map.Entry<String, JsonNode> value : values.properties()) {
             JsonNode before = setting.path("values").path(value.getKey());
             if (!before.equals(value.getValue())) {
@@ -83,7 +90,7 @@ record FakeConfig(FakeState state) {
                         .set("to", value.getValue());
             }
         }
-        return plan;
+        return entry;
     }
 
     private static ObjectNode items(ObjectNode setting) {
@@ -105,7 +112,7 @@ record FakeConfig(FakeState state) {
 
     /** Applies the values and adds a journal entry. */
     private void put(ObjectNode setting, JsonNode values) {
-        ObjectNode line = plan(setting, values);
+        ObjectNode line = journalEntry(setting, values);
         ObjectNode journal = state.get(JOURNAL).deepCopy();
         ArrayNode lines = (ArrayNode) journal.path("items");
         line.put("id", String.valueOf(100 + lines.size()))

@@ -1,7 +1,6 @@
 package org.bowline.shell.command;
 
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.apache.karaf.shell.api.action.Option;
 import org.bowline.api.plan.Plan;
 import org.bowline.spi.shell.CommandOutput;
@@ -17,15 +16,6 @@ public abstract class WaitingCommand extends ConfirmedCommand {
     /** Waits for the result, and returns the exit code. */
     protected interface Follower {
         int follow(Duration limit) throws Exception;
-    }
-
-    /** Shows the plan, asks for confirmation, starts the change, and waits up to {@code --wait} seconds. */
-    protected final int carryOut(
-            CommandOutput out, Preview plan, String question, Callable<String> action, Follower follower)
-            throws Exception {
-        Duration limit = waitTime(wait);
-        int code = confirmAndRun(out, plan, question, action);
-        return code != OK || isDryRun() || limit.isZero() ? code : follower.follow(limit);
     }
 
     /** Shows the plan, asks for confirmation, starts the change, and waits up to {@code --wait} seconds. */

@@ -13,8 +13,8 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Setting;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.Completers;
 import org.bowline.spi.rest.Role;
@@ -57,9 +57,9 @@ public final class ConfigSetCommand extends SettingChangeCommand {
             String field = word.substring(0, equals);
             values.put(field, values(out, setting, field, word.substring(equals + 1)));
         }
-        SettingPlan plan = settings.plan(setting.pid(), values);
-        return change(out, plan, "Change " + setting.name() + "?", () -> {
-            settings.change(setting.pid(), values, plan.revision(), out.actor());
+        Plan plan = settings.plan(setting.pid(), values);
+        return change(out, setting.pid(), plan, plan.title() + "?", approval -> {
+            settings.change(setting.pid(), values, Settings.ANY_REVISION, approval, out.actor());
             return "Setting changed. To see whether each host has applied it, run site:config-get " + setting.pid();
         });
     }

@@ -3,10 +3,9 @@ package org.bowline.shell.site;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Setting;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.WaitingCommand;
 import org.bowline.spi.shell.CommandOutput;
@@ -15,15 +14,17 @@ import org.bowline.spi.shell.ServiceWait;
 /** The base class of the commands that change settings. They can wait until the hosts have applied the change. */
 abstract class SettingChangeCommand extends WaitingCommand {
     /** Shows the plan, asks for confirmation, makes the change, and waits up to {@code --wait} seconds. */
-    final int change(CommandOutput out, SettingPlan plan, String question, Callable<String> action) throws Exception {
-        Preview shown = new Preview(plan, SettingTexts.lines(plan), plan.refused());
-        boolean appliedNowhere = plan.notApplied().size() == plan.hosts().size();
-        Callable<String> change = () -> {
-            String result = action.call();
-            return appliedNowhere ? "The setting was saved, but it is not applied on any host." : result;
+    final int change(CommandOutput out, String pid, Plan plan, String question, ConfirmedAction action)
+            throws Exception {
+        Settings settings = service(Settings.class);
+        ConfirmedAction change = approval -> {
+            String result = action.run(approval);
+            return settings.isAppliedNowhere(pid)
+                    ? "The setting was saved, but it is not applied on any host."
+                    : result;
         };
-        int code = carryOut(out, shown, question, change, limit -> follow(out, plan.pid(), limit));
-        return code == OK && appliedNowhere && !isDryRun() ? PARTIAL_FAILURE : code;
+        int code = carryOut(out, plan, question, change, limit -> follow(out, pid, limit));
+        return code == OK && !isDryRun() && settings.isAppliedNowhere(pid) ? PARTIAL_FAILURE : code;
     }
 
     private int follow(CommandOutput out, String pid, Duration limit) throws Exception {

@@ -12,9 +12,11 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange;
-import org.bowline.api.settings.SettingPlan;
 import org.bowline.api.settings.Settings;
 import org.bowline.shell.command.Completers;
 import org.bowline.spi.rest.Role;
@@ -94,10 +96,15 @@ public final class SettingHistoryCommands {
         protected int run(CommandOutput out) throws Exception {
             String id = required(words, "change");
             Settings settings = service(Settings.class);
-            SettingPlan plan = settings.planRevert(id);
-            return change(out, plan, "Revert change " + id + "?", () -> {
-                settings.revert(id, out.actor());
-                return "Reverted change " + id + " to " + plan.name() + ".";
+            Plan plan = settings.planRevert(id);
+            SettingChange reverted = settings.journal().stream()
+                    .filter(entry -> entry.id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new RefusedException(Refusal.SETTING_UNKNOWN, "Change " + id + " is not in the journal"));
+            return change(out, reverted.pid(), plan, "Revert change " + id + "?", approval -> {
+                settings.revert(id, approval, out.actor());
+                return "Reverted change " + id + " to " + reverted.name() + ".";
             });
         }
     }

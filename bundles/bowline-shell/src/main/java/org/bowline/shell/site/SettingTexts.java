@@ -1,9 +1,6 @@
 package org.bowline.shell.site;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,7 +8,6 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.SettingChange.FieldChange;
-import org.bowline.api.settings.SettingPlan;
 
 /** Formats settings for the shell. */
 final class SettingTexts {
@@ -78,26 +74,5 @@ final class SettingTexts {
 
     private static String side(List<String> values) {
         return values.isEmpty() ? "default" : joined(values);
-    }
-
-    /** Describes the plan in human-readable lines. */
-    static List<String> lines(SettingPlan plan) {
-        List<String> lines = new ArrayList<>();
-        lines.add(plan.name() + " on " + String.join(", ", plan.hosts()) + ":");
-        plan.fields().forEach(field -> lines.add("  " + change(field)));
-        if (plan.fields().isEmpty()) {
-            lines.add("  No change: the setting already has these values.");
-        }
-        Map<String, List<String>> hostsByProblem = new LinkedHashMap<>();
-        for (Setting.HostStatus host : plan.notApplied()) {
-            hostsByProblem
-                    .computeIfAbsent(host.reason() + " " + host.fix(), problem -> new ArrayList<>())
-                    .add(host.name());
-        }
-        hostsByProblem.forEach((problem, hosts) -> {
-            lines.add("Warning: this setting will not be applied on " + String.join(", ", hosts) + ".");
-            lines.add("  " + problem);
-        });
-        return lines;
     }
 }

@@ -144,6 +144,7 @@ class ClusterCommandsTest {
 
         assertThat(good.code()).as(good.error()).isZero();
         assertThat(good.out()).isEqualTo("""
+                        Change the cluster
                         alpha: Becomes control-plane
                         beta: Becomes worker
                         gamma: Becomes worker
@@ -169,7 +170,7 @@ class ClusterCommandsTest {
         Ran result = run(line + "roles-only -y");
 
         assertThat(result.code()).as(result.error()).isZero();
-        assertThat(result.out()).startsWith("alpha: Becomes control-plane\n").endsWith("cluster:status.\n");
+        assertThat(result.out()).contains("alpha: Becomes control-plane\n").endsWith("cluster:status.\n");
         assertThat(clusters.requests).containsExactly(new Request(PAIR, LOCAL));
     }
 

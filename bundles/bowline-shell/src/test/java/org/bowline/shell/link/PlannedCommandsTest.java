@@ -40,7 +40,7 @@ class PlannedCommandsTest {
         Ran result = shell.run("", "link:takeover");
 
         assertThat(result.code()).isEqualTo(2);
-        assertThat(result.out()).isEqualTo("alpha: Is notified of TAKE_OVER.\nUnchanged: All content.\n");
+        assertThat(result.out()).isEqualTo("TAKE_OVER\nalpha: Is notified of TAKE_OVER.\nUnchanged: All content.\n");
         assertThat(result.error()).contains(" -y ");
         assertThat(shell.run("", "link:takeover", "--dry-run").code()).isZero();
         assertThat(pairing.acts).isEmpty();
@@ -77,7 +77,7 @@ class PlannedCommandsTest {
         assertThat(plan.get("refused").isNull()).isTrue();
         assertThat(pairing.acts).hasSize(1);
         assertThat(shell.run("", "link:takeover", "--dry-run", "-o", "yaml").out())
-                .startsWith("action: \"take-over\"\nchanges:\n  - host: \"alpha\"\n");
+                .startsWith("title: \"TAKE_OVER\"\nchanges:\n");
     }
 
     @Test

@@ -76,8 +76,8 @@ class SiteCommandsTest {
 
         Ran dry = shell.run("", line[0], line[1], line[2], "--dry-run");
         assertThat(dry.out()).isEqualTo("""
-                        Time servers on edge-1, edge-2:
-                          servers: default -> 192.0.2.1,192.0.2.2
+                        Change Time servers
+                        servers: 192.0.2.1,192.0.2.2
                         """);
         assertThat(shell.run("", line).code())
                 .as("exit code without confirmation")
@@ -180,7 +180,7 @@ class SiteCommandsTest {
 
         Ran plan = shell.run("", "site:config-set", "bowline.ntp", "servers=a", "--dry-run");
         assertThat(plan.code()).isZero();
-        assertThat(plan.out()).contains("not be applied on edge-1, edge-2").containsOnlyOnce("Allow it.");
+        assertThat(plan.out()).contains("Warning: Not applied on edge-1");
         assertThat(shell.run("", "site:config-set", "bowline.ntp", "servers=a", "-y")
                         .code())
                 .isEqualTo(9);
