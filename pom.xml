@@ -71,6 +71,8 @@
     <version.sshd>2.20.1</version.sshd>
     <!-- For compiling and testing: the parent pom of the agent's SSHD is not on Maven Central. -->
     <version.sshd.build>2.20.0</version.sshd.build>
+    <!-- Version 8 needs Jackson 3. -->
+    <version.fabric8>7.9.0</version.fabric8>
     <version.jagged>1.0.0</version.jagged>
     <version.jna>5.19.1</version.jna>
     <version.zstd>1.5.7-28</version.zstd>
@@ -124,6 +126,11 @@
       <dependency>
         <groupId>org.bowline</groupId>
         <artifactId>bowline-spi</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bowline</groupId>
+        <artifactId>bowline-kubernetes-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -232,6 +239,54 @@
         <groupId>com.fasterxml.jackson.datatype</groupId>
         <artifactId>jackson-datatype-jsr310</artifactId>
         <version>${version.jackson}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-yaml</artifactId>
+        <version>${version.jackson}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client</artifactId>
+        <version>${version.fabric8}</version>
+        <!-- Bowline uses the JDK's HTTP client, and none of these API groups, whose models have 7 MB. -->
+        <exclusions>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-admissionregistration</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-flowcontrol</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-gatewayapi</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-resource</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-scheduling</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-httpclient-jdk</artifactId>
+        <version>${version.fabric8}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-client-api</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>
@@ -540,6 +595,32 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
   </build>
 
   <profiles>
+    <profile>
+      <!-- Adds the tests that need a Kubernetes API server; see docs/testing.md. -->
+      <id>controllers</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>controllers</id>
+                  <goals>
+                    <goal>test</goal>
+                  </goals>
+                  <configuration>
+                    <includes>
+                      <include>**/*ApiIT.java</include>
+                    </includes>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <!-- Error Prone and NullAway check the main code, and every finding is an error. They need the exports in
         .mvn/jvm.config. These checks are off:

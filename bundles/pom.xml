@@ -19,6 +19,7 @@
     <module>bowline-api</module>
     <module>bowline-base</module>
     <module>bowline-spi</module>
+    <module>bowline-kubernetes-client</module>
     <module>bowline-group</module>
     <module>bowline-local-ui</module>
     <module>bowline-cluster</module>

@@ -57,6 +57,12 @@
       <artifactId>osgi.core</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Provided by the modules that use TestApiServer. -->
+    <dependency>
+      <groupId>org.bowline</groupId>
+      <artifactId>bowline-kubernetes-client</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Provided by every module with tests. -->
     <dependency>
       <groupId>org.awaitility</groupId>

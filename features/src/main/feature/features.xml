@@ -19,6 +19,7 @@
     <feature version="${project.version}">bowline-settings</feature>
     <feature version="${project.version}">bowline-cluster</feature>
     <feature version="${project.version}">bowline-driver-process</feature>
+    <feature version="${project.version}">bowline-kubernetes-client</feature>
     <feature version="${project.version}">bowline-driver-kubernetes</feature>
     <feature version="${project.version}">bowline-monitoring</feature>
     <feature version="${project.version}">bowline-backup</feature>
@@ -140,9 +141,15 @@
     <bundle>mvn:org.bowline/bowline-driver-process/${project.version}</bundle>
   </feature>
 
+  <feature name="bowline-kubernetes-client" version="${project.version}" description="The fabric8 client and the cache of Kubernetes objects">
+    <feature version="${version.jackson}" dependency="true">bowline-json</feature>
+    <bundle>mvn:org.bowline/bowline-kubernetes-client/${project.version}</bundle>
+  </feature>
+
   <feature name="bowline-driver-kubernetes" version="${project.version}" description="Runs upstream Kubernetes">
     <feature version="${project.version}" dependency="true">bowline-api</feature>
     <feature version="${project.version}" dependency="true">bowline-registry</feature>
+    <feature version="${project.version}" dependency="true">bowline-kubernetes-client</feature>
     <bundle dependency="true">mvn:org.bouncycastle/bcprov-jdk18on/${version.bouncycastle}</bundle>
     <bundle dependency="true">mvn:org.bouncycastle/bcutil-jdk18on/${version.bouncycastle}</bundle>
     <bundle dependency="true">mvn:org.bouncycastle/bcpkix-jdk18on/${version.bouncycastle}</bundle>

@@ -38,6 +38,8 @@ class ArchitectureTest {
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
             Map.entry("spi", 7),
             Map.entry("operation", 0),
+            Map.entry("kubernetes", 0),
+            Map.entry("kubernetes-client", 0),
             Map.entry("identity", 1),
             Map.entry("transport", 2),
             Map.entry("peers", 3),
@@ -75,6 +77,8 @@ class ArchitectureTest {
     private static final Map<String, String> LIBRARY_USERS = Map.of(
             "org.bouncycastle",
             "identity|driver-kubernetes",
+            "io.fabric8",
+            "kubernetes-client|driver-kubernetes|applications|snapshots",
             "org.apache.sshd",
             "transport-ssh",
             "org.apache.ratis",
@@ -133,6 +137,9 @@ class ArchitectureTest {
         for (Path bundle : bundles()) {
             String exports = manifest(bundle, "Export-Package");
             for (String exported : packages(exports)) {
+                if (module(bundle).equals("kubernetes-client") && exported.startsWith("io.fabric8.")) {
+                    continue; // its API consists of these types
+                }
                 assertThat(exported)
                         .as(bundle.getFileName() + " exports")
                         .matches("org\\.bowline\\.(%s\\.api|api|spi)(\\..*)?"

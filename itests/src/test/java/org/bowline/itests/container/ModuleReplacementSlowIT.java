@@ -85,7 +85,8 @@ public class ModuleReplacementSlowIT {
     @Test
     public void eachFeatureIsRemovedAndRestoredAlone() throws Exception {
         for (String feature : modules()) {
-            if (feature.equals("bowline-registry") || feature.equals("bowline-driver-kubernetes")) {
+            if (List.of("bowline-registry", "bowline-kubernetes-client", "bowline-driver-kubernetes")
+                    .contains(feature)) {
                 continue; // another module imports its API, so it can be replaced but not uninstalled
             }
             Map<String, String> others = othersThan(feature);

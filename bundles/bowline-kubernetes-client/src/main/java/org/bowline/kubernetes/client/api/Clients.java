@@ -1,0 +1,156 @@
+package org.bowline.kubernetes.client.api;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.Cluster;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.bowline.base.thread.ThreadPools;
+
+/** Creates fabric8 clients that use neither {@code ServiceLoader} nor the environment's kubeconfig and proxy. */
+public final class Clients {
+    private static final int REQUEST_TIMEOUT_MILLIS = 15_000;
+    private static final int CONNECT_TIMEOUT_SECONDS = 4;
+    private static final int RECONNECT_MILLIS = 100; // fabric8 doubles it up to five times
+
+    private Clients() {}
+
+    /**
+     * Creates a client without contacting the server. The caller closes it. Requests block for up to 15 s and are not
+     * retried. Secrets that are listed across all namespaces have only their metadata.
+     *
+     * @param kubeconfig a file with one cluster and one user, embedded certificates, and an EC key in PKCS #8
+     * @throws IOException if the file is missing or its credentials are invalid
+     */
+    public static KubernetesClient open(Path kubeconfig) throws IOException {
+        ObjectMapper mapper = new ObjectMapper();
+        // Go writes some empty lists as null.
+        mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+        KubernetesSerialization serialization = new KubernetesSerialization(mapper, false);
+        serialization.registerKubernetesResource(Status.class);
+        ClusterState.KINDS.forEach(kind -> serialization.registerKubernetesResource(kind.type()));
+
+        var file = serialization.unmarshal(Files.readString(kubeconfig), io.fabric8.kubernetes.api.model.Config.class);
+        Cluster cluster = file.getClusters().get(0).getCluster();
+        AuthInfo user = file.getUsers().get(0).getUser();
+
+        Config config = Config.empty();
+        config.setMasterUrl(cluster.getServer() + "/");
+        config.setRequestTimeout(REQUEST_TIMEOUT_MILLIS);
+        config.setRequestRetryBackoffLimit(0);
+        config.setWatchReconnectInterval(RECONNECT_MILLIS);
+        try {
+            return new KubernetesClientBuilder()
+                    .withConfig(config)
+                    .withKubernetesSerialization(serialization)
+                    .withHttpClientFactory(new HttpFactory(keyManagers(user), trustManagers(cluster)))
+                    .withTaskExecutor(ThreadPools.queued("bowline-kubernetes-informer", 2))
+                    .build();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot load the credentials in " + kubeconfig, e);
+        }
+    }
+
+    /** fabric8 would register Bouncy Castle for the whole JVM to read an EC key. */
+    private static KeyManager[] keyManagers(AuthInfo user) throws GeneralSecurityException, IOException {
+        String pem = new String(Base64.getDecoder().decode(user.getClientKeyData()), StandardCharsets.US_ASCII);
+        byte[] der = Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""));
+        PrivateKey key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
+        KeyStore store = emptyStore();
+        store.setKeyEntry("client", key, new char[0], new Certificate[] {certificate(user.getClientCertificateData())});
+        KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
+        factory.init(store, new char[0]);
+        return factory.getKeyManagers();
+    }
+
+    private static TrustManager[] trustManagers(Cluster cluster) throws GeneralSecurityException, IOException {
+        KeyStore store = emptyStore();
+        store.setCertificateEntry("ca", certificate(cluster.getCertificateAuthorityData()));
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return factory.getTrustManagers();
+    }
+
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend a second on deriving keys
+        store.load(null, null);
+        return store;
+    }
+
+    private static Certificate certificate(String base64) throws GeneralSecurityException {
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificate(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(base64)));
+    }
+
+    private static final class HttpFactory extends JdkHttpClientFactory {
+        private final KeyManager[] keys;
+        private final TrustManager[] trust;
+
+        HttpFactory(KeyManager[] keys, TrustManager[] trust) {
+            this.keys = keys;
+            this.trust = trust;
+        }
+
+        @Override
+        public HttpClient.Builder newBuilder(Config config) {
+            HttpClient.Builder builder = newBuilder();
+            builder.tag(config.getRequestConfig());
+            return builder.sslContext(keys, trust)
+                    .proxyType(HttpClient.ProxyType.DIRECT)
+                    .preferHttp11()
+                    .connectTimeout(CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .addOrReplaceInterceptor("bowline", new Headers());
+        }
+
+        /**
+         * The pool is never shut down; its threads exit when they are idle. In Java 17, an HTTP client's selector
+         * thread exits only after all its WebSockets have finished closing, which needs the pool.
+         */
+        @Override
+        protected java.net.http.HttpClient.Builder createNewHttpClientBuilder() {
+            return java.net.http.HttpClient.newBuilder().executor(ThreadPools.queued("bowline-kubernetes-client", 2));
+        }
+    }
+
+    private static final class Headers implements Interceptor {
+        @Override
+        public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            builder.setHeader("User-Agent", "bowline");
+            if (request.uri().getPath().equals("/api/v1/secrets")) { // each of Helm's Secrets can have 1 MiB
+                boolean watch = String.valueOf(request.uri().getQuery()).contains("watch=true");
+                String kind = watch ? "PartialObjectMetadata" : "PartialObjectMetadataList";
+                builder.setHeader("Accept", "application/json;as=" + kind + ";g=meta.k8s.io;v=v1");
+            }
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package org.bowline.testkit.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.KubernetesConnection;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests {@code bowline-kubernetes-client}, which cannot depend on the testkit because the testkit depends on it. */
+class KubernetesConnectionApiIT {
+    @RegisterExtension
+    static final TestApiServer SERVER = new TestApiServer();
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final KubernetesClient api = SERVER.client();
+
+    @RepeatedTest(2)
+    void eachTestStartsWithAnEmptyCluster() {
+        assertThat(SERVER.state().pods().all()).isEmpty();
+        api.resource(pod("default", "web")).create();
+    }
+
+    @Test
+    void loadsAllPagesAndFollowsChanges() {
+        String namespace = SERVER.newNamespace();
+        for (int i = 0; i < 60; i++) {
+            api.resource(pod(namespace, "web-" + i)).create();
+        }
+        ClusterState before = SERVER.state();
+        AtomicReference<ClusterState> notified = new AtomicReference<>(before);
+        SERVER.watch(() -> notified.set(SERVER.state()));
+
+        api.pods().inNamespace(namespace).withName("web-7").delete();
+
+        await().atMost(TIMEOUT)
+                .until(() -> notified.get().pods().get(namespace, "web-7").isEmpty());
+        assertThat(before.pods().in(namespace)).hasSize(60);
+        assertThat(notified.get().pods().in(namespace)).hasSize(59);
+        assertThat(notified.get().nodes()).isSameAs(before.nodes());
+    }
+
+    @Test
+    void cachesNeitherSecretsNorTheEnvironment() {
+        api.resource(secret("listed", "helm")).create();
+        api.resource(secret("other", "ann")).create();
+        api.resource(pod("default", "web")).create();
+        SERVER.state();
+        api.resource(secret("watched", "helm")).create();
+
+        ClusterState state = SERVER.awaitState(
+                now -> now.helmReleases().get("default", "watched").isPresent());
+
+        assertThat(state.helmReleases().all())
+                .hasSize(2)
+                .allMatch(secret -> secret.getData().isEmpty());
+        Pod pod = state.pods().get("default", "web").orElseThrow();
+        assertThat(pod.getMetadata().getManagedFields()).isEmpty();
+        assertThat(pod.getSpec().getContainers().get(0).getEnv()).isEmpty();
+        assertThat(api.secrets().inNamespace("default").withName("listed").get().getData())
+                .containsKey("release");
+    }
+
+    @Test
+    void becomesStaleWhileEtcdHangsAlthoughTheWatchesStayOpen() throws IOException {
+        AtomicBoolean stale = new AtomicBoolean();
+        SERVER.watch(() -> stale.set(SERVER.state().isStale()));
+
+        try (Closeable suspended = SERVER.suspendEtcd()) {
+            await().atMost(TIMEOUT).untilTrue(stale);
+        }
+
+        await().atMost(TIMEOUT).untilFalse(stale);
+    }
+
+    @Test
+    void waitsForAServerThatIsDownAndResumesAfterItsRestart() throws IOException {
+        SERVER.state();
+        SERVER.stop();
+        try (KubernetesConnection late = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
+            try {
+                assertThatThrownBy(() -> ApiCalls.get(api.nodes()::list))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageContaining("does not respond");
+                assertThat(late.state()).isEmpty();
+            } finally {
+                SERVER.start();
+            }
+            api.resource(pod("default", "web")).create();
+
+            SERVER.awaitState(now -> !now.isStale() && now.pods().all().size() == 1);
+            await().atMost(TIMEOUT)
+                    .until(() -> late.state()
+                            .filter(now -> now.pods().all().size() == 1)
+                            .isPresent());
+        }
+    }
+
+    @Test
+    void reportsTheServersMessageAndStatus() {
+        assertThatThrownBy(() -> ApiCalls.run(api.resource(pod("missing", "web"))::create))
+                .hasMessage("namespaces \"missing\" not found")
+                .isInstanceOfSatisfying(
+                        IOException.class, e -> assertThat(ApiCalls.status(e)).isEqualTo(404));
+    }
+
+    @Test
+    void aCallThatRacesWithClosingThrowsNoUncheckedException() throws IOException {
+        KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {});
+        connection.close();
+
+        assertThat(ApiCalls.get(connection.client().nodes()::list).getItems()).isEmpty();
+    }
+
+    @Test
+    void aClosedConnectionLeavesNoThread() throws IOException {
+        List<Thread> started = openAndClose();
+
+        assertThat(started).hasSize(2);
+        await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            System.gc(); // Java 17 stops an HTTP client only when it is collected
+            assertThat(started).noneMatch(Thread::isAlive);
+        });
+    }
+
+    /** Returns the connection's threads, except those of its pools, which exit when idle. */
+    private static List<Thread> openAndClose() throws IOException {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
+            await().dontCatchUncaughtExceptions().atMost(TIMEOUT).until(connection::state, Optional::isPresent);
+            return Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> !before.contains(thread))
+                    .filter(thread -> thread.getName().matches("bowline-kubernetes-cache|.*SelectorManager"))
+                    .toList();
+        }
+    }
+
+    private static Pod pod(String namespace, String name) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .endMetadata()
+                .withNewSpec()
+                .addNewContainer()
+                .withName("main")
+                .withImage("web")
+                .addNewEnv()
+                .withName("PASSWORD")
+                .withValue("secret")
+                .endEnv()
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+
+    private static Secret secret(String name, String owner) {
+        return new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .addToLabels("owner", owner)
+                .endMetadata()
+                .addToStringData("release", "data")
+                .build();
+    }
+}
