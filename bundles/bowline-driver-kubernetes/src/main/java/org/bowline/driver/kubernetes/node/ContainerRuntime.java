@@ -1,6 +1,6 @@
 package org.bowline.driver.kubernetes.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -20,6 +20,7 @@ import org.bowline.base.process.FileTree;
 import org.bowline.base.process.ProcessTable;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
+import org.jspecify.annotations.Nullable;
 
 /** Stops this node's containers and removes their traces, without touching those of another containerd. */
 record ContainerRuntime(NodePaths paths) {
@@ -27,6 +28,13 @@ record ContainerRuntime(NodePaths paths) {
     private static final long POLL_INTERVAL = 100; // ms
 
     static final Path SOCKET = NodePaths.RUNTIME.resolve("containerd.sock");
+
+    private record Shim(@Nullable String address) {}
+
+    /** The part of runc's state that identifies a container's first process. */
+    private record InitProcess(
+            @JsonProperty("init_process_pid") long pid,
+            @JsonProperty("init_process_start") long started) {}
 
     static boolean hasSystemd() {
         return Files.isDirectory(Path.of("/run/systemd/system"));
@@ -57,10 +65,10 @@ record ContainerRuntime(NodePaths paths) {
         List<Long> pids = new ArrayList<>();
         for (Path container : FileTree.children(NodePaths.RUNC)) {
             try {
-                JsonNode state = Json.MAPPER.readTree(Files.readAllBytes(container.resolve("state.json")));
-                ProcessTable.row(state.path("init_process_pid").asLong())
-                        .filter(row -> row.started()
-                                == state.path("init_process_start").asLong())
+                InitProcess init =
+                        Json.MAPPER.readValue(Files.readAllBytes(container.resolve("state.json")), InitProcess.class);
+                ProcessTable.row(init.pid())
+                        .filter(row -> row.started() == init.started())
                         .ifPresent(row -> pids.add(row.pid()));
             } catch (NoSuchFileException e) {
                 continue; // the container has just exited
@@ -92,9 +100,9 @@ record ContainerRuntime(NodePaths paths) {
                         .isPresent())
                 .forEach(ProcessHandle::destroyForcibly);
         for (Path task : FileTree.children(NodePaths.RUNTIME.resolve("state/io.containerd.runtime.v2.task/k8s.io"))) {
-            if (Files.exists(task.resolve("address"))) { // shim sockets are always in /run/containerd/s
-                Files.deleteIfExists(
-                        Path.of(Files.readString(task.resolve("address")).replace("unix://", "")));
+            Optional<Path> socket = shimSocket(task);
+            if (socket.isPresent()) {
+                Files.deleteIfExists(socket.get());
             }
         }
         for (Path result : FileTree.children(Path.of("/var/lib/cni/results"))) {
@@ -107,6 +115,21 @@ record ContainerRuntime(NodePaths paths) {
         unmount(paths.node());
         unmount(NodePaths.RUNTIME);
         FileTree.delete(NodePaths.RUNTIME);
+    }
+
+    /**
+     * Returns the socket of a task's shim, which is always in {@code /run/containerd/s}. containerd 1 and 2 record it
+     * in different files, and an upgraded node has shims of both versions.
+     */
+    static Optional<Path> shimSocket(Path task) throws IOException {
+        Optional<String> address = Optional.empty();
+        if (Files.exists(task.resolve("address"))) {
+            address = Optional.of(Files.readString(task.resolve("address")));
+        } else if (Files.exists(task.resolve("bootstrap.json"))) {
+            address = Json.parse(Files.readString(task.resolve("bootstrap.json")), Shim.class)
+                    .map(Shim::address);
+        }
+        return address.map(url -> Path.of(url.replace("unix://", "")));
     }
 
     /** Removes the kubelet's files and cgroups. Volumes are unmounted first, so their data is never deleted. */
