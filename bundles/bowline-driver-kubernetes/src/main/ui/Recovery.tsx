@@ -1,42 +1,33 @@
 import {
   Button,
   bytes,
-  call,
   Card,
-  Confirm,
   dateTime,
   DialogButton,
-  Field,
-  Loading,
+  PlanConfirm,
   post,
   ProblemNotice,
-  sentence,
   Table,
   useAction,
-  useDryRun,
   usePolled,
   useRole,
-  useState,
-  whyNot,
   type Items,
 } from 'bowline';
-import type { EtcdSnapshotsEtcdSnapshot as Snapshot, KubernetesRecoveryPlan as Plan } from 'rest';
+import type { EtcdSnapshotsEtcdSnapshot as Snapshot } from 'rest';
 
 const RECOVER = '/kubernetes/recover';
 const SNAPSHOTS = '/kubernetes/snapshots';
 
 /** Rebuilds etcd from a snapshot or, if `snapshot` is empty, from this node's current data. */
 export function RecoverDialog({ snapshot, onClose }: { snapshot: string; onClose: () => void }) {
-  const [typed, setTyped] = useState('');
-  const planned = useDryRun(snapshot, (more) => call<Plan>('POST', `${RECOVER}?dryRun=true`, { snapshot }, more));
-  const plan = planned && 'steps' in planned && !planned.refused ? planned : null;
-  const confirm = typed.trim();
   return (
-    <Confirm
+    <PlanConfirm
       title={snapshot ? `Restore the snapshot ${snapshot}?` : 'Recover the cluster from this node?'}
       danger
-      reason={whyNot(planned) ?? (confirm === plan?.cluster ? null : 'Type the name of the cluster.')}
-      action={() => post(RECOVER, { snapshot, confirm })}
+      method="POST"
+      path={RECOVER}
+      body={{ snapshot }}
+      phraseField="confirm"
       onClose={onClose}
     >
       {!snapshot && (
@@ -45,19 +36,7 @@ export function RecoverDialog({ snapshot, onClose }: { snapshot: string; onClose
           continues without losing data.
         </p>
       )}
-      {!planned && <Loading text="Checking the cluster" />}
-      {planned && <ProblemNotice problem={'failed' in planned ? planned.failed : planned.refused} />}
-      {plan && (
-        <>
-          <ul class="lines">
-            {plan.steps.map((step) => (
-              <li>{sentence(step)}</li>
-            ))}
-          </ul>
-          <Field label={`Type “${plan.cluster}” to confirm`} value={typed} onInput={setTyped} autofocus />
-        </>
-      )}
-    </Confirm>
+    </PlanConfirm>
   );
 }
 

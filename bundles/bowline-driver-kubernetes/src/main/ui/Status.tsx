@@ -118,13 +118,15 @@ function Problems({ status }: { status: Status }) {
   );
 }
 
-function Addresses({ status: { api, virtualIp, virtualIpHolder } }: { status: Status }) {
+function Addresses({ status: { api, virtualIp, virtualIpHolder, health, ageSeconds } }: { status: Status }) {
   return (
     <dl class="facts">
       <dt>API</dt>
       <dd>{api ? <code>{api}</code> : 'Unknown'}</dd>
       <dt>Virtual IP</dt>
       <dd>{virtualIp ? `${virtualIp}, held by ${virtualIpHolder || 'no reachable host'}` : 'None'}</dd>
+      <dt>Last update</dt>
+      <dd>{health === 'down' && ageSeconds === 0 ? 'Unknown' : `${many(ageSeconds, 'second')} ago`}</dd>
     </dl>
   );
 }

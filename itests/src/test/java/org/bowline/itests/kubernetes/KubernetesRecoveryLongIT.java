@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
 import org.bowline.itests.FakeSystemd;
-import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.Releases;
@@ -186,20 +185,14 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     @Test
     @Order(8)
     void oneControlPlaneNodeRecoversTheClusterAndTheOthersRejoin() throws IOException {
-        Map<String, String> confirmed = Map.of("confirm", "edge");
-        assertThat(rest().send("POST", RECOVER, Rest.json(confirmed)).refusal()).isEqualTo("recovery-refused");
         site.powerOff(edge(2));
         site.powerOff(edge(3));
         eventually(() -> {
             assertThat(rest().get("/kubernetes").path("health").asText()).isEqualTo("down");
-            JsonNode plan = rest().post(RECOVER + "?dryRun=true", Map.of());
-            assertThat(plan.hasNonNull("refused")).as("%s", plan).isFalse();
+            assertThat(dryRun("POST", RECOVER, Map.of())).isEmpty();
         });
-        assertThat(rest().send("POST", RECOVER, Rest.json(Map.of("confirm", "yes")))
-                        .refusal())
-                .isEqualTo("not-confirmed");
 
-        rest().post(RECOVER, confirmed);
+        recover(Map.of("confirm", "edge"));
 
         eventually(() ->
                 assertThat(kubectl("get --raw /readyz --request-timeout=10s")).isEqualTo("ok"));
@@ -214,6 +207,15 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         }
     }
 
+    private void recover(Map<String, String> request) throws IOException {
+        String path =
+                "/operations/" + rest().post(RECOVER, request).required("id").asText();
+        eventually(() -> {
+            JsonNode operation = rest().get(path);
+            assertThat(operation.path("status").asText()).as("%s", operation).isEqualTo("completed");
+        });
+    }
+
     @Test
     @Order(9)
     void aSnapshotIsRestored() throws IOException {
@@ -221,8 +223,10 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
                 rest().post("/kubernetes/snapshots", Map.of()).path("name").asText();
         kubectl("delete configmap original");
         kubectl("create configmap after-snapshot");
+        // Its pod never starts, so the cluster becomes healthy only if the agent's cache forgets it.
+        kubectl("create deployment after-snapshot --image=missing");
 
-        rest().post(RECOVER, Map.of("snapshot", snapshot, "confirm", "edge"));
+        recover(Map.of("snapshot", snapshot, "confirm", "edge"));
 
         for (Agent server : controlPlane()) {
             eventually(() -> assertThat(configMaps(server)).contains("original").doesNotContain("after-snapshot"));

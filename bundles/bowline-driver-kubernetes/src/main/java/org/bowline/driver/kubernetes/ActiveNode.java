@@ -1,24 +1,30 @@
 package org.bowline.driver.kubernetes;
 
-import java.io.IOException;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import org.bowline.api.ChangeListeners;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
-import org.bowline.driver.kubernetes.client.JsonClient;
+import org.bowline.driver.kubernetes.controller.Attempts;
 import org.bowline.driver.kubernetes.controller.ClusterController;
-import org.bowline.driver.kubernetes.controller.ImagesInUse;
 import org.bowline.driver.kubernetes.controller.LostHosts;
+import org.bowline.driver.kubernetes.model.ClusterHosts;
+import org.bowline.driver.kubernetes.model.KubernetesRefusals;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,43 +32,60 @@ import org.slf4j.LoggerFactory;
 final class ActiveNode {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveNode.class);
     private static final Duration NETWORK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration CONTROL_INTERVAL = Duration.ofSeconds(15); // watches report most changes sooner
+    private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(30); // leaves the CPU to starting daemons
+    private static final Duration SNAPSHOT_CHECK = Duration.ofMinutes(10); // the schedule uses a clock that can jump
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(15);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
+    /** What other modules can see of the nodes. */
+    private record Topology(List<KubernetesAccess.Node> nodes, boolean servesApi) {}
+
+    /** What the controllers depend on, in addition to the topology and the cached objects. */
+    private record Intent(NodeSpec spec, long groupRevision) {}
 
     private final LocalNode node;
     private final NodeNetwork network;
     private final ControlPlaneClient controlPlane;
     private final ClusterController controller;
-    private final ImagesInUse imagesInUse;
+    private final Group group;
+    private final ChangeListeners changes;
     private final LostHosts lostHosts = new LostHosts();
-    private final Backoff housekeeping = new Backoff(System::nanoTime, CONTROL_INTERVAL, CONTROL_INTERVAL);
+    private final Attempts attempts = new Attempts();
     private final ReconcileLoop networkLoop = new ReconcileLoop("bowline-kubernetes-network", this::networkRound);
     private final ReconcileLoop controlLoop = new ReconcileLoop("bowline-kubernetes-control", this::controlRound);
-    private final Map<String, String> lastErrors = new ConcurrentHashMap<>();
-    private final Subscription watch;
+    private final List<Subscription> watches;
     private volatile NodeSpec spec;
-    private Object controlInputs = ""; // confined to the network thread
 
-    private interface Step {
-        void run() throws IOException;
-    }
+    // Confined to the network thread.
+    private @Nullable Topology lastTopology;
+    private @Nullable Intent lastIntent;
 
+    // Confined to the control thread.
+    private final Backoff retries = new Backoff(System::nanoTime, RETRY_DELAY, MAX_RETRY_DELAY);
+    private final Backoff snapshotCheck = new Backoff(System::nanoTime, MAX_RETRY_DELAY, MAX_RETRY_DELAY);
+
+    /** @param changes notified when the cached objects change; this class adds the changes of the topology */
     ActiveNode(
             NodeSpec spec,
             LocalNode node,
             NodeNetwork network,
             ControlPlaneClient controlPlane,
-            Function<Runnable, ClusterController> controllers,
-            ImagesInUse imagesInUse) {
+            ClusterController controller,
+            Group group,
+            ChangeListeners changes) {
         this.spec = spec;
         this.node = node;
         this.network = network;
         this.controlPlane = controlPlane;
-        this.imagesInUse = imagesInUse;
-        controller = controllers.apply(controlLoop::wake);
-        housekeeping.pauseFor(CONTROL_INTERVAL.multipliedBy(2)); // leaves the CPU to the daemons while they start
-        watch = controlPlane.reports().presence().watch(networkLoop::wake);
+        this.controller = controller;
+        this.group = group;
+        this.changes = changes;
+        snapshotCheck.pauseFor(FIRST_SNAPSHOT_DELAY);
+        watches = List.of(controlPlane.reports().presence().watch(networkLoop::wake), changes.watch(controlLoop::wake));
+    }
+
+    void start() {
         networkLoop.start();
         controlLoop.start();
     }
@@ -73,75 +96,123 @@ final class ActiveNode {
 
     /** Stops the threads, and waits for them so that they cannot restore what is removed next. */
     void close() {
-        watch.close();
+        watches.forEach(Subscription::close);
         networkLoop.close(STOP_TIMEOUT);
         controlLoop.close(STOP_TIMEOUT);
-        controller.pause();
     }
 
     /** Returns whether this is the preferred node among those whose API server is ready. */
     private boolean isActing(NodeSpec now) {
-        return controlPlane.reports().snapshot().running(now, "kube-apiserver").indexOf(now.self()) == 0;
+        return reports().running(now, "kube-apiserver").indexOf(now.self()) == 0;
     }
 
     private Duration networkRound() {
         NodeSpec now = spec;
-        attempt("probe the other hosts", () -> network.detectLostHosts(now));
-        boolean acting = isActing(now);
-        if (acting) {
-            attempt("report a lost host", () -> lostHosts.report(node.api(), network.lost()));
+        attempts.run("probe the other hosts", () -> network.detectLostHosts(now));
+        lostHosts.forgetReturned(network.lost());
+        if (!network.lost().isEmpty() && isActing(now)) {
+            attempts.run(
+                    "report a lost host",
+                    () -> lostHosts.report(node.connection().client(), network.lost()));
         }
-        attempt("update the network", () -> network.update(now));
-        Object inputs = List.of(now, acting, network.lost());
-        if (!inputs.equals(controlInputs)) {
-            controlInputs = inputs;
-            controlLoop.wake();
+        attempts.run("update the network", () -> network.update(now));
+        if (now.isControlPlane()) {
+            announceChanges(now);
         }
         return NETWORK_INTERVAL;
     }
 
-    private Duration controlRound() {
-        NodeSpec now = spec;
-        boolean acting = isActing(now);
-        boolean done =
-                !acting || attempt("update Kubernetes", () -> controller.reconcile(now, node.api(), network.lost()));
-        if (!acting) {
-            controller.pause();
+    private void announceChanges(NodeSpec now) {
+        Topology topology = new Topology(nodes(), servesApi());
+        if (!topology.equals(lastTopology)) {
+            lastTopology = topology;
+            changes.notifyListeners();
         }
-        if (housekeeping.isDue()
-                && controlPlane.reports().snapshot().of(now.self()).runs("kube-apiserver")) {
-            housekeeping.pauseFor(CONTROL_INTERVAL);
-            attempt("take an etcd snapshot", node.snapshots()::takeIfDue);
-            if (acting) {
-                attempt(
-                        "record the images in use",
-                        () -> imagesInUse.update(now.assignment().cluster(), node.api()));
-            }
+        Intent intent = new Intent(now, group.view().revision());
+        if (!intent.equals(lastIntent)) {
+            lastIntent = intent;
+            controlLoop.wake();
         }
-        return done ? CONTROL_INTERVAL : RETRY_DELAY;
     }
 
-    /** Runs a step that is retried in the next round, and logs each different error once. */
-    private boolean attempt(String action, Step step) {
+    private Duration controlRound() {
+        NodeSpec now = spec;
+        if (!now.isControlPlane()) {
+            return ReconcileLoop.IDLE;
+        }
+        boolean done = !isActing(now) || runControllers(now);
+        if (snapshotCheck.isDue()) {
+            boolean checked = servesApi() && attempts.run("take an etcd snapshot", node.snapshots()::takeIfDue);
+            snapshotCheck.pauseFor(checked ? SNAPSHOT_CHECK : MAX_RETRY_DELAY);
+        }
+        if (!done) {
+            return retries.recordFailure();
+        }
+        retries.reset();
+        return snapshotCheck.remaining();
+    }
+
+    private boolean runControllers(NodeSpec now) {
         try {
-            step.run();
-            lastErrors.remove(action);
-            return true;
-        } catch (IOException e) {
-            if (!e.toString().equals(lastErrors.put(action, e.toString()))) {
-                LOG.warn("Cannot {}; will retry: {}", action, e.toString());
-            }
+            // The client is taken first, so that objects from before a recovery never meet the client from after it.
+            KubernetesClient api = api();
+            return controller.reconcile(now, network.lost(), state(), api);
+        } catch (RefusedException e) {
+            LOG.debug("The controllers are waiting for the API server", e);
             return false;
         }
     }
 
-    /** Returns an administrator's client. Fails at once, instead of after a timeout, if the API server is down. */
-    JsonClient api() throws IOException {
-        NodeReports.Report report = controlPlane.reports().snapshot().of(spec.self());
-        if (!report.runs("kube-apiserver") || !report.etcd().hasQuorum()) {
-            throw new RefusedException(Kubernetes.UNAVAILABLE, spec.self().name() + " has no working API server");
+    private boolean servesApi() {
+        return reports().of(spec.self()).servesApi();
+    }
+
+    /** Refuses with {@code kubernetes-unavailable} if this node's API server or etcd is down. */
+    void requireApi() throws RefusedException {
+        if (!servesApi()) {
+            throw new RefusedException(
+                    KubernetesRefusals.UNAVAILABLE, spec.self().name() + " has no working API server");
         }
-        return node.api();
+    }
+
+    /** Returns an administrator's client. Fails at once, instead of after a timeout, if the API server is down. */
+    KubernetesClient api() throws RefusedException {
+        requireApi();
+        return node.connection().client();
+    }
+
+    /** Returns the cached objects, which may be stale. */
+    ClusterState state() throws RefusedException {
+        return node.connection()
+                .state()
+                .orElseThrow(() -> new RefusedException(
+                        KubernetesRefusals.UNAVAILABLE,
+                        spec.self().name() + " has not read the cluster's objects yet"));
+    }
+
+    List<KubernetesAccess.Node> nodes() {
+        NodeSpec now = spec;
+        GroupView view = group.view();
+        List<Peer> servers = reports().running(now, "kube-apiserver");
+        return now.nodes().stream()
+                .sorted(Comparator.comparing(Peer::number))
+                .map(peer -> new KubernetesAccess.Node(
+                        peer.name(),
+                        peer.host(),
+                        view.name(peer.host()),
+                        peer.address(),
+                        network.lost().contains(peer),
+                        servers.contains(peer),
+                        now.runsWorkloads(peer)))
+                .toList();
+    }
+
+    NodeReports.Snapshot reports() {
+        return controlPlane.reports().snapshot();
+    }
+
+    ClusterHosts hosts() {
+        return new ClusterHosts(spec, reports(), group.view(), network.lost());
     }
 
     NodeSpec spec() {

@@ -71,12 +71,7 @@ public final class ControlPlaneServer implements ProtocolHandler {
             throw new IOException("etcd is being recovered");
         }
         // A request to an etcd that is still starting would hang, and the client would not try the next node.
-        if (!self.controlPlane()
-                .reports()
-                .snapshot()
-                .of(self.spec().self())
-                .etcd()
-                .hasQuorum()) {
+        if (!self.reports().of(self.spec().self()).etcd().hasQuorum()) {
             throw new IOException("etcd has no quorum");
         }
         return self.node().etcd();

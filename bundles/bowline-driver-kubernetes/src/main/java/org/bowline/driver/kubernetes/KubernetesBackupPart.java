@@ -17,8 +17,8 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots;
-import org.bowline.driver.kubernetes.node.Recovery;
 import org.bowline.driver.kubernetes.pki.ClusterKeys;
+import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -65,7 +65,7 @@ public final class KubernetesBackupPart implements BackupPart {
     @Override
     public void prepareBackup() throws IOException {
         if (driver.cluster().isPresent()) {
-            driver.controlPlane().api();
+            driver.controlPlane().requireApi();
         }
     }
 
@@ -111,7 +111,7 @@ public final class KubernetesBackupPart implements BackupPart {
         Path snapshot = new EtcdSnapshots(paths).file(RESTORED_SNAPSHOT);
         Files.createDirectories(snapshot.getParent());
         AtomicFiles.replace(snapshot, out -> Files.copy(directory.resolve(ETCD), out));
-        Recovery.start(group, spec, RESTORED_SNAPSHOT, Actor.SYSTEM);
+        new RecoveryRequests(group).commit(spec.assignment().cluster(), RESTORED_SNAPSHOT, Actor.SYSTEM);
         Files.delete(directory.resolve(KEYS));
         Files.delete(directory.resolve(ETCD));
         AtomicFiles.force(directory);

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import org.bowline.api.ChangeListeners;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -17,7 +17,6 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.LogPage;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
@@ -27,6 +26,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.Slice;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ClockDifference;
@@ -35,12 +35,13 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.file.StateFile;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
-import org.bowline.driver.kubernetes.client.HostPrograms;
-import org.bowline.driver.kubernetes.client.JsonClient;
-import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.client.Kubectl;
+import org.bowline.driver.kubernetes.controller.Addons;
 import org.bowline.driver.kubernetes.controller.ClusterController;
 import org.bowline.driver.kubernetes.controller.ImagesInUse;
+import org.bowline.driver.kubernetes.controller.NodeRemoval;
 import org.bowline.driver.kubernetes.model.ClusterConfig;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
@@ -53,7 +54,9 @@ import org.bowline.driver.kubernetes.node.HostChecks;
 import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.node.NodeHealth;
 import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
 import org.bowline.spi.shell.CommandOutput;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +88,10 @@ public final class KubernetesDriver implements RoleDriver {
     private final NodeNetwork network;
     private final ControlPlaneClient controlPlane;
     private final StateFile identityFile;
-    private final List<KubernetesAccess.RemovalGuard> guards = new CopyOnWriteArrayList<>();
+    private final Slice<Cluster> clusters;
+    private final RecoveryRequests recoveries;
+    private final NodeRemoval removal;
+    private final ChangeListeners changes = new ChangeListeners();
 
     // Written while holding the lock.
     private volatile @Nullable LocalNode node;
@@ -111,6 +117,9 @@ public final class KubernetesDriver implements RoleDriver {
         bundles = new Bundles(store, new NodePaths(host.data().toAbsolutePath().resolve(NAME)));
         controlPlane = new ControlPlaneClient(peers, new NodeReports(presence));
         network = new NodeNetwork(controlPlane.reports());
+        clusters = group.slice(Cluster.SLICE, Cluster.class);
+        recoveries = new RecoveryRequests(group);
+        removal = new NodeRemoval(Kubectl.of(bundles.paths()));
         identityFile = new StateFile(bundles.paths().node().resolve("identity"));
     }
 
@@ -175,7 +184,7 @@ public final class KubernetesDriver implements RoleDriver {
 
     @Override
     public String describeDataRemoval(boolean reachable) {
-        if (guards.isEmpty()) {
+        if (!removal.isGuarded()) {
             return RoleDriver.super.describeDataRemoval(reachable);
         }
         return reachable
@@ -193,13 +202,11 @@ public final class KubernetesDriver implements RoleDriver {
         LocalNode local = open(assignment.cluster() + " " + spec.self().role() + " "
                 + spec.self().number());
         if (active == null) {
-            active = new ActiveNode(
-                    spec,
-                    local,
-                    network,
-                    controlPlane,
-                    wake -> new ClusterController(bundles, volumes, host, wake),
-                    imagesInUse);
+            Addons addons = new Addons(
+                    Kubectl.of(paths()), bundle -> bundles.read(bundle).dnsImage());
+            ClusterController controller = new ClusterController(addons, volumes, imagesInUse, host);
+            active = new ActiveNode(spec, local, network, controlPlane, controller, group, changes);
+            active.start();
         }
         active.update(spec);
         Optional<String> problem;
@@ -232,7 +239,11 @@ public final class KubernetesDriver implements RoleDriver {
 
     private LocalNode adopt() throws IOException {
         if (node == null) {
-            node = new LocalNode(bundles, network, controlPlane);
+            node = new LocalNode(
+                    bundles,
+                    network,
+                    controlPlane,
+                    new ApiConnection(NodePaths.ADMIN_KUBECONFIG, changes::notifyListeners));
         }
         return node;
     }
@@ -260,6 +271,7 @@ public final class KubernetesDriver implements RoleDriver {
         if (active != null) {
             active.close();
             active = null;
+            changes.notifyListeners();
         }
     }
 
@@ -283,55 +295,32 @@ public final class KubernetesDriver implements RoleDriver {
             throw new IOException("Waiting for another control-plane node to be running");
         }
         NodeSpec spec = self.spec();
-        NodeReports.Snapshot reports = controlPlane.reports().snapshot();
-        JsonClient api = self.node().api();
-        String path = KubernetesObjects.NODES + "/" + leaving.name();
+        ApiConnection connection = self.node().connection();
         if (!self.network().lost().contains(leaving)) {
-            boolean joining = cluster().stream()
-                    .flatMap(now -> now.nodes().stream())
-                    .filter(other ->
-                            other.role() == leaving.role() && other.stage().compareTo(Cluster.Stage.JOINED) < 0)
-                    .anyMatch(other ->
-                            spec.node(other.host()).filter(reports::isReachable).isPresent());
-            // etcd admits no member while another one is broken, so a broken node must not wait for its replacement.
-            boolean working = leaving.role() == NodeRole.WORKER
-                    || reports.of(leaving).etcd().hasQuorum();
-            if (joining && working && reports.of(leaving).runs("kubelet")) {
+            List<Cluster.Node> nodes = cluster().map(Cluster::nodes).orElse(List.of());
+            if (NodeRemoval.waitsForReplacement(leaving, nodes, spec, self.reports())) {
                 throw new IOException("Waiting for the nodes that are joining");
             }
-            if (!api.get(path).isMissingNode()) {
-                for (KubernetesAccess.RemovalGuard guard : guards) {
-                    guard.check(leaving.host());
-                }
-                drain(leaving);
-            }
+            removal.drain(leaving, connection.client());
         }
         self.node().etcd().remove(spec.etcdPeerUrl(leaving));
-        api.delete(path);
-    }
-
-    private void drain(Peer leaving) throws IOException {
-        try {
-            HostPrograms.kubectl(
-                    bundles.paths(),
-                    "drain",
-                    leaving.name(),
-                    "--ignore-daemonsets",
-                    "--delete-emptydir-data",
-                    "--force",
-                    "--timeout=20s",
-                    "--skip-wait-for-delete-timeout=120");
-        } catch (IOException e) {
-            LOG.info("Node {} is not drained yet: {}", leaving.name(), e.getMessage());
-            throw new IOException(
-                    "Waiting for the node's pods to stop. If this does not finish, check for a PodDisruptionBudget that allows no eviction",
-                    e);
-        }
+        removal.unregister(leaving, connection.client());
     }
 
     Subscription guardRemoval(KubernetesAccess.RemovalGuard guard) {
-        guards.add(guard);
-        return () -> guards.remove(guard);
+        return removal.addGuard(guard);
+    }
+
+    /** Registers a listener for changes of the cached objects and of the nodes. It must not block. */
+    Subscription watch(Runnable changed) {
+        return changes.watch(changed);
+    }
+
+    /** Returns the cached objects, or empty if this host has none or they are stale. */
+    Optional<ClusterState> currentState() {
+        return Optional.ofNullable(node)
+                .flatMap(local -> local.connection().state())
+                .filter(state -> !state.isStale());
     }
 
     NodePaths paths() {
@@ -340,14 +329,13 @@ public final class KubernetesDriver implements RoleDriver {
 
     /** Returns the group's cluster if it runs Kubernetes. */
     Optional<Cluster> cluster() {
-        return group.slice(Cluster.SLICE, Cluster.class)
-                .get(Cluster.KEY)
+        return clusters.get(Cluster.KEY)
                 .map(Entry::value)
                 .filter(now -> now.provider().driver().equals(NAME));
     }
 
-    Optional<Recovery> recovery(NodeSpec spec) {
-        return Recovery.latest(group, spec);
+    private Optional<Recovery> recovery(NodeSpec spec) {
+        return recoveries.latest(spec.assignment().cluster());
     }
 
     /** Like {@link #active}, but throws {@code USE_THE_LEADER} on a worker. */

@@ -3,7 +3,9 @@ package org.bowline.driver.kubernetes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.operation.Operation;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
+import org.bowline.driver.kubernetes.recovery.Recoveries;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.ItemList;
@@ -25,9 +27,12 @@ public final class KubernetesRoutes implements Routes {
 
     private final Kubernetes kubernetes;
     private final KubernetesVolumes volumes;
+    private final Recoveries recoveries;
 
     @Activate
-    public KubernetesRoutes(@Reference Kubernetes kubernetes, @Reference KubernetesVolumes volumes) {
+    public KubernetesRoutes(
+            @Reference Kubernetes kubernetes, @Reference KubernetesVolumes volumes, @Reference Recoveries recoveries) {
+        this.recoveries = recoveries;
         this.volumes = volumes;
         this.kubernetes = kubernetes;
     }
@@ -99,17 +104,19 @@ public final class KubernetesRoutes implements Routes {
                         .describedAs(
                                 "Rebuilds etcd from this node's data or from one of its snapshots. The request must confirm the cluster's name.")
                         .withBody(RecoveryRequest.class)
-                        .withDryRun(Kubernetes.RecoveryPlan.class)
-                        .returns(202, Kubernetes.RecoveryPlan.class));
+                        .withPlan()
+                        .returns(202, Operation.class));
     }
 
     private void recover(Exchange exchange) throws IOException {
         RecoveryRequest request = exchange.body(RecoveryRequest.class);
         String snapshot = request.snapshot().orElse("");
         if (exchange.dryRun()) {
-            exchange.respond(kubernetes.planRecovery(snapshot));
+            exchange.respond(recoveries.plan(snapshot));
         } else {
-            exchange.respond(202, kubernetes.recover(snapshot, request.confirm().orElse(""), exchange.actor()));
+            exchange.respond(
+                    202,
+                    recoveries.recover(snapshot, request.confirm().orElse(""), exchange.approval(), exchange.actor()));
         }
     }
 }

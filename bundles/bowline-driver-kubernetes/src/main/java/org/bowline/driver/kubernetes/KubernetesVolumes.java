@@ -1,34 +1,32 @@
 package org.bowline.driver.kubernetes;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.volume.VolumeRules;
 import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Lists and erases volumes for users. The caller checks the user's role. Thread-safe; calls block on the API server or
- * on other hosts.
+ * Lists and erases volumes for users. The caller checks the user's role. Thread-safe; erasing blocks on the API server
+ * and on the volume's host.
  */
 @Component(service = KubernetesVolumes.class)
 public final class KubernetesVolumes {
-    private static final RefusalType VOLUME_IN_USE = RefusalType.of(
-            "volume-in-use",
-            409,
-            "The volume is in use",
-            "Uninstall the application and delete its PersistentVolumeClaim first.");
     private static final RefusalType NOT_ERASED = RefusalType.of(
             "volume-not-erased",
             409,
@@ -65,38 +63,36 @@ public final class KubernetesVolumes {
 
     /** Returns the volumes of all linked hosts. Works on any host, with or without a cluster. */
     public List<VolumeRow> volumes() {
-        List<Volumes.HostVolume> all = volumes.all();
-        Map<String, String> phases = all.stream().anyMatch(this::isAttached) ? phases() : Map.of();
-        return all.stream()
+        GroupView view = group.view();
+        Optional<ClusterState> objects = driver.currentState();
+        return volumes.all().stream()
                 .map(one -> new VolumeRow(
                         one.name(),
                         one.claim(),
                         one.host(),
-                        group.view().name(one.host()),
+                        view.name(one.host()),
                         one.bytes(),
-                        isAttached(one)
-                                ? phases.getOrDefault(one.name(), phases.getOrDefault("", "unknown"))
-                                : "detached"))
+                        cachedState(one, objects).label()))
                 .toList();
     }
 
-    /** Returns the state of each PersistentVolume, and under the empty name, that of all others. Empty if unknown. */
-    private Map<String, String> phases() {
-        Map<String, String> phases = new HashMap<>(Map.of("", "released"));
-        try {
-            driver.controlPlane()
-                    .api()
-                    .forEach(
-                            KubernetesObjects.VOLUMES,
-                            volume -> phases.put(
-                                    KubernetesObjects.name(volume),
-                                    volume.at("/status/phase").asText().matches("Released|Available")
-                                            ? "released"
-                                            : "bound"));
-            return phases;
-        } catch (IOException e) {
-            return Map.of(); // the status explains why the API is unavailable
+    private VolumeRules.State cachedState(Volumes.HostVolume volume, Optional<ClusterState> objects) {
+        if (!isAttached(volume)) {
+            return VolumeRules.State.DETACHED;
         }
+        return objects.map(state ->
+                        VolumeRules.stateOf(state.volumes().get(volume.name()).orElse(null)))
+                .orElse(VolumeRules.State.UNKNOWN);
+    }
+
+    /** Asks the API server, because the cache may not know yet that a claim is bound to the volume. */
+    private VolumeRules.State liveState(Volumes.HostVolume volume) throws IOException {
+        if (!isAttached(volume)) {
+            return VolumeRules.State.DETACHED;
+        }
+        KubernetesClient api = driver.controlPlane().api();
+        return ApiCalls.get(() -> VolumeRules.stateOf(
+                api.persistentVolumes().withName(volume.name()).get()));
     }
 
     private boolean isAttached(Volumes.HostVolume volume) {
@@ -116,30 +112,24 @@ public final class KubernetesVolumes {
     public void deleteVolume(String name, String confirmation, Actor actor) throws IOException {
         audit.run(actor, "kubernetes.volume-delete", name, "Erased the data of " + confirmation, () -> {
             RefusedException.throwIf(group.view().cannotChange(Instant.now()));
-            VolumeRow row = volumes().stream()
+            Volumes.HostVolume volume = volumes.all().stream()
                     .filter(one -> one.name().equals(name))
                     .findFirst()
                     .orElseThrow(
                             () -> new RefusedException(Refusal.NOT_FOUND, "No linked host has the volume " + name));
-            if (!row.claim().equals(confirmation)) {
-                throw new RefusedException(Kubernetes.NOT_CONFIRMED, "The volume contains the data of " + row.claim());
-            }
-            if (!List.of("released", "detached").contains(row.state())) {
-                throw new RefusedException(
-                        row.state().equals("bound") ? VOLUME_IN_USE : Kubernetes.UNAVAILABLE,
-                        "The state of the volume of " + row.claim() + " is " + row.state());
-            }
+            VolumeRules.State state = liveState(volume);
+            RefusedException.throwIf(VolumeRules.cannotErase(volume, state, confirmation));
             try {
-                volumes.erase(volumes.all().stream()
-                        .filter(one -> one.name().equals(name) && one.host().equals(row.host()))
-                        .findFirst()
-                        .orElseThrow());
+                volumes.erase(volume);
             } catch (IOException e) {
                 throw new RefusedException(
-                        NOT_ERASED, row.hostName() + " did not erase the volume: " + e.getMessage(), e);
+                        NOT_ERASED,
+                        group.view().name(volume.host()) + " did not erase the volume: " + e.getMessage(),
+                        e);
             }
-            if (row.state().equals("released")) {
-                driver.controlPlane().api().delete(KubernetesObjects.VOLUMES + "/" + name);
+            if (state == VolumeRules.State.RELEASED) {
+                KubernetesClient api = driver.controlPlane().api();
+                ApiCalls.run(() -> api.persistentVolumes().withName(name).delete());
             }
         });
     }

@@ -2,22 +2,19 @@ package org.bowline.driver.kubernetes;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
-import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesClient;
-import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodePaths;
-import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.volume.VolumeRules;
 import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -29,6 +26,11 @@ public final class NodeAccess implements KubernetesAccess {
     private final Volumes volumes;
     private final KubernetesVolumes eraser;
     private final Group group;
+
+    // The last result of volumes(), and the state of the group that it was derived from. Guarded by this.
+    private List<Volume> listed = List.of();
+    private String listedGroup = "";
+    private long listedRevision;
 
     @Activate
     public NodeAccess(
@@ -49,7 +51,27 @@ public final class NodeAccess implements KubernetesAccess {
 
     @Override
     public KubernetesClient client() throws IOException {
+        return driver.controlPlane().node().jsonClient();
+    }
+
+    @Override
+    public io.fabric8.kubernetes.client.KubernetesClient api() throws IOException {
         return driver.controlPlane().api();
+    }
+
+    @Override
+    public ClusterState state() throws IOException {
+        return driver.controlPlane().state();
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        Subscription ofCluster = driver.watch(changed);
+        Subscription ofVolumes = volumes.watch(changed);
+        return () -> {
+            ofCluster.close();
+            ofVolumes.close();
+        };
     }
 
     @Override
@@ -59,41 +81,36 @@ public final class NodeAccess implements KubernetesAccess {
 
     @Override
     public Path kubeconfig() {
-        return NodePaths.CONFIG.resolve("admin.conf");
+        return NodePaths.ADMIN_KUBECONFIG;
     }
 
     @Override
     public List<Node> nodes() throws IOException {
-        ActiveNode self = driver.controlPlane();
-        NodeSpec spec = self.spec();
-        List<Peer> servers = self.controlPlane().reports().snapshot().running(spec, "kube-apiserver");
-        return spec.nodes().stream()
-                .sorted(Comparator.comparing(Peer::number))
-                .map(node -> new Node(
-                        node.name(),
-                        node.host(),
-                        group.view().name(node.host()),
-                        node.address(),
-                        self.network().lost().contains(node),
-                        servers.contains(node),
-                        node.role() == NodeRole.WORKER || spec.config().controlPlaneWorkloads()))
-                .toList();
+        return driver.controlPlane().nodes();
     }
 
     @Override
-    public List<Volume> volumes() {
-        return volumes.all().stream()
-                .filter(one -> clusterId().equals(Optional.of(one.cluster())))
-                .map(one -> new Volume(
-                        one.name(), one.claim(), one.host(), group.view().name(one.host()), one.bytes()))
-                .toList();
+    public synchronized List<Volume> volumes() {
+        GroupView view = group.view();
+        if (!view.id().equals(listedGroup) || view.revision() != listedRevision) {
+            listed = ofThisCluster(volumes.all());
+            listedGroup = view.id();
+            listedRevision = view.revision();
+        }
+        return listed;
     }
 
     @Override
     public List<Volume> currentVolumes() throws IOException {
-        Map<String, String> current = KubernetesObjects.currentVolumes(client());
-        return volumes().stream()
-                .filter(one -> current.getOrDefault(one.claim(), one.name()).equals(one.name()))
+        return ofThisCluster(VolumeRules.current(volumes.all(), state()));
+    }
+
+    private List<Volume> ofThisCluster(List<Volumes.HostVolume> all) {
+        Optional<String> cluster = clusterId();
+        GroupView view = group.view();
+        return all.stream()
+                .filter(one -> cluster.equals(Optional.of(one.cluster())))
+                .map(one -> new Volume(one.name(), one.claim(), one.host(), view.name(one.host()), one.bytes()))
                 .toList();
     }
 

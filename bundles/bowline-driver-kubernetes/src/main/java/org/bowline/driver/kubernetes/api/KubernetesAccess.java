@@ -7,15 +7,16 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Gives other modules administrative access to the Kubernetes cluster.
  *
- * <p>Thread-safe. Only {@link #currentVolumes}, {@link #eraseVolume} and {@link #importVolume} block. Methods that
- * throw do so with a {@link org.bowline.api.RefusedException}: {@code NO_CLUSTER}, {@code STARTING},
- * {@code USE_THE_LEADER} unless this host is a control-plane node, or {@code kubernetes-unavailable}.
+ * <p>Thread-safe. Only {@link #eraseVolume} and {@link #importVolume} block. Methods that throw do so with a
+ * {@link org.bowline.api.RefusedException}: {@code NO_CLUSTER}, {@code STARTING}, {@code USE_THE_LEADER} unless this
+ * host is a control-plane node, or {@code kubernetes-unavailable}.
  */
 @ProviderType
 public interface KubernetesAccess {
@@ -25,19 +26,41 @@ public interface KubernetesAccess {
     /** Returns a client for this node's API server. Fails at once if that server is down. */
     KubernetesClient client() throws IOException;
 
+    /**
+     * Returns a client with all permissions for this node's API server. Fails at once if that server is down. Do not
+     * close the client, and do not keep it: it is replaced after a recovery and when the credentials change.
+     */
+    io.fabric8.kubernetes.client.KubernetesClient api() throws IOException;
+
+    /**
+     * Returns the cached objects, which may be {@linkplain ClusterState#isStale stale}. Refuses with
+     * {@code kubernetes-unavailable} until they have been loaded, which happens again after a recovery.
+     */
+    ClusterState state() throws IOException;
+
+    /**
+     * Registers a listener, which must not block. It is called when the objects or their staleness, {@link #nodes},
+     * {@link #volumes} or the availability of {@link #api} have changed, and when this host stops being a node. Works
+     * on any host.
+     */
+    Subscription watch(Runnable changed);
+
     /** Returns the path of the bundle's {@code helm} program. */
     Path helm();
 
-    /** Returns the path of a kubeconfig for this node's API server, which exists whenever {@link #client} succeeds. */
+    /** Returns the path of a kubeconfig for this node's API server, which exists whenever {@link #api} succeeds. */
     Path kubeconfig();
 
     /** Returns the nodes, in the same order on every host. */
     List<Node> nodes() throws IOException;
 
-    /** Returns the volumes that this cluster has created, including those on unreachable or removed nodes. */
+    /**
+     * Returns the volumes that this cluster has created, including those on unreachable or removed nodes. The list is
+     * the same instance until the group's state changes.
+     */
     List<Volume> volumes();
 
-    /** Like {@link #volumes}, but omits those that a restore or a move has replaced. Blocks on the API server. */
+    /** Like {@link #volumes}, but omits those that a restore or a move has replaced, according to {@link #state}. */
     List<Volume> currentVolumes() throws IOException;
 
     /**

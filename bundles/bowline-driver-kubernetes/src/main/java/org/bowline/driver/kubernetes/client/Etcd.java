@@ -1,19 +1,19 @@
 package org.bowline.driver.kubernetes.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bowline.driver.kubernetes.model.EtcdState;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A client for this node's etcd member, which uses etcd's gRPC gateway. Thread-safe; calls block like
- * {@link JsonClient}.
+ * A client for this node's etcd member, which uses etcd's gRPC gateway. Thread-safe; a request blocks for up to 15 s.
  */
-public record Etcd(JsonClient client) {
+public record Etcd(NodeHttpClient client) {
     public static final String URL = "https://127.0.0.1:2379";
 
     /**
@@ -23,36 +23,52 @@ public record Etcd(JsonClient client) {
      */
     public record Member(String id, String name, String peerUrl, boolean learner) {}
 
+    // The gateway's messages. It omits fields that are zero, false or empty.
+    record Header(@JsonProperty("member_id") String memberId) {}
+
+    record Status(
+            Header header,
+            @Nullable String leader,
+            @JsonProperty("isLearner") boolean learner,
+            @Nullable List<String> errors) {
+        EtcdState state() {
+            if (learner) {
+                return EtcdState.LEARNER;
+            }
+            if (leader == null || leader.equals("0")) {
+                return EtcdState.NO_QUORUM;
+            }
+            if (errors != null && !errors.isEmpty()) {
+                return EtcdState.ALARM;
+            }
+            return leader.equals(header.memberId()) ? EtcdState.LEADER : EtcdState.FOLLOWER;
+        }
+    }
+
+    private record ListedMember(
+            @JsonProperty("ID") String id,
+            @Nullable String name,
+            @JsonProperty("peerURLs") List<String> peerUrls,
+            @JsonProperty("isLearner") boolean learner) {}
+
+    private record MemberList(List<ListedMember> members) {}
+
     public EtcdState state() {
-        JsonNode status;
         try {
-            status = client.query("/v3/maintenance/status");
+            return query("/v3/maintenance/status", Status.class).state();
         } catch (IOException e) {
             return EtcdState.UNKNOWN;
         }
-        String leader = status.path("leader").asText("0");
-        if (status.path("isLearner").asBoolean()) {
-            return EtcdState.LEARNER;
-        }
-        if (leader.equals("0")) {
-            return EtcdState.NO_QUORUM;
-        }
-        if (!status.path("errors").isEmpty()) {
-            return EtcdState.ALARM;
-        }
-        return leader.equals(status.at("/header/member_id").asText()) ? EtcdState.LEADER : EtcdState.FOLLOWER;
     }
 
     public List<Member> members() throws IOException {
-        List<Member> members = new ArrayList<>();
-        for (JsonNode one : client.query("/v3/cluster/member/list").path("members")) {
-            members.add(new Member(
-                    one.path("ID").asText(),
-                    one.path("name").asText(),
-                    one.at("/peerURLs/0").asText(),
-                    one.path("isLearner").asBoolean()));
-        }
-        return members;
+        return query("/v3/cluster/member/list", MemberList.class).members().stream()
+                .map(one -> new Member(
+                        one.id(),
+                        Objects.requireNonNullElse(one.name(), ""),
+                        one.peerUrls().get(0),
+                        one.learner()))
+                .toList();
     }
 
     public Optional<Member> member(String peerUrl) throws IOException {
@@ -72,7 +88,7 @@ public record Etcd(JsonClient client) {
             remove(peerUrl);
         }
         if (member(peerUrl).isEmpty()) {
-            client.post("/v3/cluster/member/add", Map.of("peerURLs", List.of(peerUrl), "isLearner", true));
+            changeMembers("add", Map.of("peerURLs", List.of(peerUrl), "isLearner", true));
         }
         return members().stream()
                 .map(member -> (member.peerUrl().equals(peerUrl) ? name : member.name()) + "=" + member.peerUrl())
@@ -83,7 +99,7 @@ public record Etcd(JsonClient client) {
     public void promote(String peerUrl) throws IOException {
         Member member = member(peerUrl).orElseThrow(() -> new IOException(peerUrl + " is not a member of etcd"));
         if (member.learner()) {
-            client.post("/v3/cluster/member/promote", Map.of("ID", member.id()));
+            changeMembers("promote", Map.of("ID", member.id()));
         }
     }
 
@@ -91,7 +107,15 @@ public record Etcd(JsonClient client) {
     public void remove(String peerUrl) throws IOException {
         Optional<Member> member = member(peerUrl);
         if (member.isPresent()) {
-            client.post("/v3/cluster/member/remove", Map.of("ID", member.get().id()));
+            changeMembers("remove", Map.of("ID", member.get().id()));
         }
+    }
+
+    private <T> T query(String path, Class<T> type) throws IOException {
+        return client.post(path, Map.of(), type, NodeHttpClient.PROBE_TIMEOUT);
+    }
+
+    private void changeMembers(String action, Map<String, Object> request) throws IOException {
+        client.post("/v3/cluster/member/" + action, request, MemberList.class, NodeHttpClient.TIMEOUT);
     }
 }

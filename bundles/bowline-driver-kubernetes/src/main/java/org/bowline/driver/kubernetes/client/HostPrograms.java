@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.base.process.SystemProgram;
-import org.bowline.driver.kubernetes.model.NodePaths;
 
 /** Runs the host's programs, such as {@code ip} and {@code nft}, and those of the bundle. Thread-safe. */
 public final class HostPrograms {
@@ -35,15 +34,5 @@ public final class HostPrograms {
                 .map(Object::toString)
                 .toList();
         return SystemProgram.query(file.getFileName().toString(), words, code -> false);
-    }
-
-    /** Runs the bundle's kubectl as the cluster's administrator. */
-    public static void kubectl(NodePaths paths, String... arguments) throws IOException {
-        Stream<String> options = Stream.of(
-                "--kubeconfig=" + NodePaths.CONFIG.resolve("admin.conf"),
-                "--cache-dir=" + NodePaths.CONFIG.resolve("cache"));
-        run(
-                paths.bin().resolve("kubectl"),
-                Stream.concat(options, Stream.of(arguments)).toArray());
     }
 }

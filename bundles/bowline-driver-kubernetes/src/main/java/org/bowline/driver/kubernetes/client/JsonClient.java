@@ -3,7 +3,6 @@ package org.bowline.driver.kubernetes.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -14,23 +13,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.bowline.base.json.Json;
-import org.bowline.base.release.Pem;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.driver.kubernetes.api.KubernetesClient;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -58,57 +44,9 @@ public final class JsonClient implements KubernetesClient {
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .connectTimeout(PROBE_TIMEOUT)
-                .sslContext(tls(ca, certificate))
+                .sslContext(NodeHttpClient.tls(NodePaths.CONFIG, ca, certificate))
                 .executor(ThreadPools.queued("bowline-kubernetes-http", 2))
                 .build();
-    }
-
-    private static SSLContext tls(String ca, String certificate) throws IOException {
-        try {
-            byte[] key = Pem.read(NodePaths.CONFIG.resolve("node.key"), "PRIVATE KEY");
-            KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend a second on deriving keys
-            store.load(null, null);
-            store.setCertificateEntry("ca", certificate(ca));
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(store);
-            PrivateKey privateKey = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
-            store.setKeyEntry("client", privateKey, new char[0], new Certificate[] {certificate(certificate)});
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-            keys.init(store, new char[0]);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot load the certificate " + certificate, e);
-        }
-    }
-
-    private static Certificate certificate(String name) throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(NodePaths.CONFIG.resolve(name))) {
-            return CertificateFactory.getInstance("X.509").generateCertificate(in);
-        }
-    }
-
-    /**
-     * Calls a health endpoint, and waits up to 4 s.
-     *
-     * @param target a path or an absolute URL
-     * @return the problem, or empty if the endpoint responds with 200
-     */
-    public Optional<String> probe(String target) {
-        try {
-            HttpResponse<byte[]> response = send(request(target).timeout(PROBE_TIMEOUT));
-            return response.statusCode() == 200
-                    ? Optional.empty()
-                    : Optional.of(new String(response.body(), StandardCharsets.UTF_8)
-                            .lines()
-                            .filter(line -> line.startsWith("[-]"))
-                            .map(line -> "its check " + line.substring(3).split(" ")[0] + " fails")
-                            .findFirst()
-                            .orElse("it responds with status " + response.statusCode()));
-        } catch (IOException e) {
-            return Optional.of("it does not respond");
-        }
     }
 
     @Override

@@ -1,14 +1,19 @@
 package org.bowline.driver.kubernetes.controller;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentUser;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Images;
@@ -16,7 +21,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
-import org.bowline.driver.kubernetes.client.JsonClient;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -32,6 +37,13 @@ public final class ImagesInUse implements ContentUser {
     private final Group group;
     private final Images images;
     private final Slice<Usage> slice;
+    private final Slice<Cluster> clusters;
+
+    // Resolving a name can read from disk, so it is repeated only when the names or the archives change. Guarded by
+    // this.
+    private Map<String, String> byName = Map.of();
+    private List<CatalogItem> archives = List.of();
+    private Map<String, String> byDigest = Map.of();
 
     /** @param namespaces a namespace that uses each image, by digest */
     private record Usage(String cluster, Map<String, String> namespaces) {}
@@ -41,34 +53,53 @@ public final class ImagesInUse implements ContentUser {
         this.group = group;
         this.images = images;
         slice = group.slice("kubernetes-images", Usage.class);
+        clusters = group.slice(Cluster.SLICE, Cluster.class);
     }
 
-    /** Reads all pods, and commits their images if they have changed. */
-    public void update(String cluster, JsonClient api) throws IOException {
-        Map<String, String> byName = new TreeMap<>();
-        api.forEach(
-                "/api/v1/pods",
-                pod -> pod.path("spec")
-                        .findValuesAsText("image")
-                        .forEach(image -> byName.putIfAbsent(
-                                image, pod.at("/metadata/namespace").asText())));
-        Map<String, String> byDigest = new TreeMap<>();
-        for (Map.Entry<String, String> used : byName.entrySet()) {
-            images.find(used.getKey())
-                    .ifPresent(image -> byDigest.put(image.digest().value(), used.getValue()));
+    /** Commits the images of all pods if they have changed. */
+    synchronized void update(String cluster, ClusterState state) throws IOException {
+        Map<String, String> currentNames = namespacesByImage(state);
+        List<CatalogItem> currentArchives = images.archives();
+        if (!currentNames.equals(byName) || !currentArchives.equals(archives)) {
+            byDigest = resolve(currentNames);
+            byName = currentNames;
+            archives = currentArchives;
         }
         Usage usage = new Usage(cluster, byDigest);
-        if (!slice.get(KEY).map(Entry::value).equals(Optional.of(usage))
-                && group.view().cannotChange(Instant.now()).isEmpty()) {
+        if (!slice.get(KEY).map(Entry::value).equals(Optional.of(usage))) {
+            RefusedException.throwIf(group.view().cannotChange(Instant.now()));
             group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, usage)));
         }
     }
 
+    /** Returns the first namespace in alphabetical order that uses each image name. */
+    private static Map<String, String> namespacesByImage(ClusterState state) {
+        Map<String, String> namespaces = new TreeMap<>();
+        for (Pod pod : state.pods().all()) {
+            List<String> names = new ArrayList<>();
+            pod.getSpec().getInitContainers().forEach(container -> names.add(container.getImage()));
+            pod.getSpec().getContainers().forEach(container -> names.add(container.getImage()));
+            pod.getSpec().getEphemeralContainers().forEach(container -> names.add(container.getImage()));
+            for (String name : names) {
+                namespaces.merge(name, pod.getMetadata().getNamespace(), BinaryOperator.minBy(String::compareTo));
+            }
+        }
+        return namespaces;
+    }
+
+    private Map<String, String> resolve(Map<String, String> names) throws IOException {
+        Map<String, String> digests = new TreeMap<>();
+        for (Map.Entry<String, String> used : names.entrySet()) {
+            images.find(used.getKey())
+                    .ifPresent(image -> digests.put(image.digest().value(), used.getValue()));
+        }
+        return digests;
+    }
+
     @Override
     public Needs needs() {
-        Optional<String> cluster = group.slice(Cluster.SLICE, Cluster.class)
-                .get(Cluster.KEY)
-                .map(entry -> entry.value().id());
+        Optional<String> cluster =
+                clusters.get(Cluster.KEY).map(entry -> entry.value().id());
         Map<Digest, String> users = new HashMap<>();
         slice.get(KEY)
                 .map(Entry::value)

@@ -1,88 +1,159 @@
 package org.bowline.driver.kubernetes.controller;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
+import io.fabric8.kubernetes.api.model.LoadBalancerStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bowline.driver.kubernetes.client.JsonClient;
+import java.util.stream.Stream;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.identity.HostFacts;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.Subnet;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
  * Gives each Service of type LoadBalancer the virtual IP or, without one, the addresses of the nodes. kube-proxy
  * forwards the traffic. All Services share these addresses, so a port belongs to the Service that had it first.
+ *
+ * @param reservedPorts the TCP ports that a Service must not take from the hosts
  */
-public final class LoadBalancers {
-    /** The type of the condition that explains why a Service has no address. */
-    public static final String CONDITION = "bowline.io/AddressAssigned";
+public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) {
+    private static final String CONDITION = "bowline.io/AddressAssigned";
+    private static final Set<Integer> KUBERNETES_PORTS = Set.of(NodeSpec.API_PORT, NodeSpec.KUBELET_PORT, 10256);
+    private static final int SSH_PORT = 22;
 
-    private LoadBalancers() {}
-
-    /** @param reserved the TCP ports that a Service must not take from the hosts */
-    static void reconcile(JsonClient api, List<String> addresses, Set<Integer> reserved) throws IOException {
-        List<JsonNode> services = new ArrayList<>();
-        api.forEach(KubernetesObjects.SERVICES + "?fieldSelector=spec.type%3DLoadBalancer", services::add);
-        for (Map.Entry<JsonNode, String> result : conflicts(services, reserved).entrySet()) {
-            JsonNode service = result.getKey();
-            String conflict = result.getValue();
-            List<String> desired = conflict.isEmpty() ? addresses : List.of();
-            if (!service.at("/status/loadBalancer/ingress")
-                            .findValuesAsText("ip")
-                            .equals(desired)
-                    || !KubernetesObjects.condition(service, CONDITION)
-                            .path("message")
-                            .asText()
-                            .equals(conflict)) {
-                Object condition = KubernetesObjects.newCondition(
-                        CONDITION,
-                        conflict.isEmpty() ? "True" : "False",
-                        conflict.isEmpty() ? "Assigned" : "PortInUse",
-                        conflict);
-                Object ingress = desired.stream().map(ip -> Map.of("ip", ip)).toList();
-                api.patch(
-                        KubernetesObjects.path(KubernetesObjects.SERVICES, service) + "/status",
-                        Map.of(
-                                "status",
-                                Map.of("loadBalancer", Map.of("ingress", ingress), "conditions", List.of(condition))));
-            }
+    /**
+     * The desired status of a Service.
+     *
+     * @param conflict why the Service gets no address
+     */
+    record Allocation(Service service, List<String> addresses, Optional<String> conflict) {
+        boolean isApplied() {
+            return addresses.equals(addressesOf(service)) && conflict.equals(conflictOf(service));
         }
     }
 
-    /**
-     * Returns why each Service cannot get an address, or an empty string if it can. Ignores other load balancer
-     * classes.
-     */
-    static Map<JsonNode, String> conflicts(List<JsonNode> services, Set<Integer> reserved) {
+    static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) {
+        Set<Integer> reserved = new HashSet<>(KUBERNETES_PORTS);
+        reserved.add(host.uiPort());
+        host.endpoints().forEach(endpoint -> reserved.add(endpoint.port()));
+        Optional<String> virtualIp = spec.config().virtualIp();
+        if (virtualIp.isPresent()) {
+            return new LoadBalancers(List.of(virtualIp.get()), reserved);
+        }
+        reserved.add(SSH_PORT);
+        List<String> addresses = spec.nodes().stream()
+                .filter(node -> !lost.contains(node) && !spec.isLeaving(node))
+                .map(Peer::address)
+                .filter(Subnet::isAddress)
+                .toList();
+        return new LoadBalancers(addresses, reserved);
+    }
+
+    /** Returns why a Service has no address, according to its status. */
+    public static Optional<String> conflictOf(Service service) {
+        if (!isManaged(service)) {
+            return Optional.empty(); // the condition outlives a change of the Service's type
+        }
+        return Stream.ofNullable(service.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition -> condition.getType().equals(CONDITION)
+                        && condition.getStatus().equals("False"))
+                .map(Condition::getMessage)
+                .findFirst();
+    }
+
+    private static boolean isManaged(Service service) {
+        return "LoadBalancer".equals(service.getSpec().getType())
+                && service.getSpec().getLoadBalancerClass() == null;
+    }
+
+    private static List<String> addressesOf(Service service) {
+        return Stream.ofNullable(service.getStatus())
+                .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
+                .flatMap(balancer -> balancer.getIngress().stream())
+                .map(LoadBalancerIngress::getIp)
+                .toList();
+    }
+
+    /** Allocates the ports, first to the Services that have an address, and then to the oldest. */
+    List<Allocation> allocate(Collection<Service> services) {
+        Comparator<Service> priority = Comparator.comparing(
+                        (Service service) -> addressesOf(service).isEmpty())
+                .thenComparing(service -> service.getMetadata().getCreationTimestamp())
+                .thenComparing(KubernetesObjects::fullName);
+        List<Service> managed = services.stream()
+                .filter(LoadBalancers::isManaged)
+                .sorted(priority)
+                .toList();
         Map<String, String> owners = new HashMap<>();
-        reserved.forEach(port -> owners.put(port + "/TCP", "the hosts"));
-        Map<JsonNode, String> conflicts = new LinkedHashMap<>();
-        services.stream()
-                .filter(service -> service.at("/spec/loadBalancerClass").isMissingNode())
-                .sorted(Comparator.comparing((JsonNode service) ->
-                                service.at("/status/loadBalancer/ingress").isEmpty())
-                        .thenComparing(service ->
-                                service.at("/metadata/creationTimestamp").asText()))
-                .forEach(service -> {
-                    List<String> ports = service.at("/spec/ports")
-                            .valueStream()
-                            .map(port -> port.path("port").asText() + "/"
-                                    + port.path("protocol").asText())
-                            .toList();
-                    Optional<String> taken =
-                            ports.stream().filter(owners::containsKey).findFirst();
-                    conflicts.put(
-                            service,
-                            taken.map(port -> "Port " + port + " is already used by " + owners.get(port))
-                                    .orElse(""));
-                    if (taken.isEmpty()) {
-                        ports.forEach(port -> owners.put(port, "the Service " + KubernetesObjects.fullName(service)));
-                    }
-                });
-        return conflicts;
+        reservedPorts.forEach(port -> owners.put(port + "/TCP", "the hosts"));
+        List<Allocation> allocations = new ArrayList<>();
+        for (Service service : managed) {
+            List<String> ports = service.getSpec().getPorts().stream()
+                    .map(port -> port.getPort() + "/" + port.getProtocol())
+                    .toList();
+            Optional<String> conflict = ports.stream()
+                    .filter(owners::containsKey)
+                    .findFirst()
+                    .map(port -> "Port " + port + " is already used by " + owners.get(port));
+            if (conflict.isEmpty()) {
+                ports.forEach(port -> owners.put(port, "the Service " + KubernetesObjects.fullName(service)));
+            }
+            allocations.add(new Allocation(service, conflict.isEmpty() ? addresses : List.of(), conflict));
+        }
+        return allocations;
+    }
+
+    void reconcile(ClusterState state, KubernetesClient api) throws IOException {
+        List<Attempts.Step> updates = new ArrayList<>();
+        for (Allocation allocation : allocate(state.services().all())) {
+            if (!allocation.isApplied()) {
+                updates.add(() -> ApiCalls.run(() -> apply(allocation, api)));
+            }
+        }
+        Attempts.runAll(updates);
+    }
+
+    private static void apply(Allocation allocation, KubernetesClient api) {
+        ObjectMeta cached = allocation.service().getMetadata();
+        Service live = api.services()
+                .inNamespace(cached.getNamespace())
+                .withName(cached.getName())
+                .get();
+        if (live == null || !live.getMetadata().getResourceVersion().equals(cached.getResourceVersion())) {
+            return; // its ports may have changed; the event starts another round
+        }
+        boolean assigned = allocation.conflict().isEmpty();
+        List<Condition> conditions = live.getStatus().getConditions();
+        conditions.removeIf(condition -> condition.getType().equals(CONDITION));
+        conditions.add(new ConditionBuilder()
+                .withType(CONDITION)
+                .withStatus(assigned ? "True" : "False")
+                .withReason(assigned ? "Assigned" : "PortInUse")
+                .withMessage(allocation.conflict().orElse(""))
+                .withLastTransitionTime(KubernetesObjects.now())
+                .build());
+        List<LoadBalancerIngress> ingress = allocation.addresses().stream()
+                .map(ip -> new LoadBalancerIngressBuilder().withIp(ip).build())
+                .toList();
+        live.getStatus().setLoadBalancer(new LoadBalancerStatus(ingress));
+        api.resource(live).updateStatus();
     }
 }

@@ -1,14 +1,23 @@
 package org.bowline.driver.kubernetes.controller;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceList;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.driver.kubernetes.client.JsonClient;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.kubernetes.client.api.ApiCalls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,53 +28,95 @@ import org.slf4j.LoggerFactory;
  */
 public final class LostHosts {
     private static final Logger LOG = LoggerFactory.getLogger(LostHosts.class);
-    private static final String PODS = "/api/v1/pods";
-    private static final String SLICES = "/apis/discovery.k8s.io/v1/endpointslices";
+    private static final long PAGE_SIZE = 100; // objects
     private static final String REASON = "HostLost";
     private static final String MESSAGE = "Bowline cannot reach the host.";
 
     private final Set<Peer> reported = new HashSet<>();
 
-    /** Reports each host once per loss. If this method fails, the next call tries again. */
-    public void report(JsonClient api, List<Peer> lost) throws IOException {
+    /** Forgets the hosts that have returned, so that their next loss is reported. */
+    public void forgetReturned(List<Peer> lost) {
         reported.retainAll(lost);
+    }
+
+    /**
+     * Reports each host once per loss. If this method fails, the next call tries again. It reads the live objects,
+     * because the loss may have made the cache stale.
+     */
+    public void report(KubernetesClient api, List<Peer> lost) throws IOException {
+
         for (Peer node : lost) {
             if (!reported.contains(node)) {
-                report(api, node.name());
+                ApiCalls.run(() -> {
+                    markPods(api, node.name());
+                    markEndpoints(api, node.name());
+                    markNode(api, node.name());
+                });
                 reported.add(node);
                 LOG.warn("Node {} is lost; its pods no longer receive traffic", node.name());
             }
         }
     }
 
-    private static void report(JsonClient api, String node) throws IOException {
-        api.forEach(PODS + "?fieldSelector=spec.nodeName%3D" + node, pod -> {
-            if (KubernetesObjects.condition(pod, "Ready")
-                    .path("status")
-                    .asText()
-                    .equals("True")) {
-                api.patch(KubernetesObjects.path(PODS, pod) + "/status", notReady("False"));
+    private static void markPods(KubernetesClient api, String node) {
+        List<Pod> pods = api.pods()
+                .inAnyNamespace()
+                .withField("spec.nodeName", node)
+                .list()
+                .getItems();
+        for (Pod pod : pods) {
+            for (PodCondition condition : pod.getStatus().getConditions()) {
+                if ("Ready".equals(condition.getType()) && "True".equals(condition.getStatus())) {
+                    condition.setStatus("False");
+                    condition.setReason(REASON);
+                    condition.setMessage(MESSAGE);
+                    condition.setLastTransitionTime(KubernetesObjects.now());
+                    api.resource(pod).updateStatus();
+                }
             }
-        });
-        // The controller that derives endpoints from pods may have been on the lost host, and needs 15 s to fail over.
-        api.forEach(SLICES, slice -> {
-            List<JsonNode> endpoints = slice.path("endpoints")
-                    .valueStream()
-                    .filter(one -> one.path("nodeName").asText().equals(node)
-                            && one.at("/conditions/serving").asBoolean())
-                    .toList();
-            if (!endpoints.isEmpty()) {
-                endpoints.forEach(one ->
-                        one.withObjectProperty("conditions").put("ready", false).put("serving", false));
-                api.patch(KubernetesObjects.path(SLICES, slice), slice); // fails if the slice has changed
-            }
-        });
-        api.patch(KubernetesObjects.NODES + "/" + node + "/status", notReady("Unknown"));
+        }
     }
 
-    private static Object notReady(String status) {
-        return Map.of(
-                "status",
-                Map.of("conditions", List.of(KubernetesObjects.newCondition("Ready", status, REASON, MESSAGE))));
+    /** The controller that derives endpoints from pods may have been on the lost host, and needs 15 s to fail over. */
+    private static void markEndpoints(KubernetesClient api, String node) {
+        ListOptions next = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();
+        do {
+            EndpointSliceList page = api.resources(EndpointSlice.class, EndpointSliceList.class)
+                    .inAnyNamespace()
+                    .list(next);
+            page.getItems().forEach(slice -> markSlice(api, slice, node));
+            next.setContinue(page.getMetadata().getContinue());
+        } while (next.getContinue() != null);
+    }
+
+    private static void markSlice(KubernetesClient api, EndpointSlice slice, String node) {
+        List<Endpoint> serving = Stream.ofNullable(slice.getEndpoints()) // null if the Service has no pods
+                .flatMap(List::stream)
+                .filter(endpoint -> node.equals(endpoint.getNodeName()))
+                .filter(endpoint -> Boolean.TRUE.equals(endpoint.getConditions().getServing()))
+                .toList();
+        for (Endpoint endpoint : serving) {
+            endpoint.getConditions().setReady(false);
+            endpoint.getConditions().setServing(false);
+        }
+        if (!serving.isEmpty()) {
+            api.resource(slice).update(); // fails if the slice has changed
+        }
+    }
+
+    private static void markNode(KubernetesClient api, String name) {
+        Node node = api.nodes().withName(name).get();
+        if (node == null) {
+            return;
+        }
+        for (NodeCondition condition : node.getStatus().getConditions()) {
+            if ("Ready".equals(condition.getType())) {
+                condition.setStatus("Unknown");
+                condition.setReason(REASON);
+                condition.setMessage(MESSAGE);
+                condition.setLastTransitionTime(KubernetesObjects.now());
+                api.resource(node).updateStatus();
+            }
+        }
     }
 }

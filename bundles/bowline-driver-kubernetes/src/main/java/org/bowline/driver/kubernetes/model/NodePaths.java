@@ -19,6 +19,9 @@ public record NodePaths(Path root) {
     /** Configuration files, certificates and keys. Only root can read them. */
     public static final Path CONFIG = RUN.resolve("config");
 
+    /** The kubeconfig with all permissions, which only control-plane nodes have. */
+    public static final Path ADMIN_KUBECONFIG = CONFIG.resolve("admin.conf");
+
     /** The socket and state of containerd. The directory exists only while containers may be running. */
     public static final Path RUNTIME = RUN.resolve("runtime");
 

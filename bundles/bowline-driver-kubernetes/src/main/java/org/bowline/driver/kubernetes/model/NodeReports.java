@@ -23,10 +23,11 @@ public record NodeReports(Presence presence) {
      *
      * @param components the state of each daemon, by program name
      * @param etcd the state of the node's etcd member
+     * @param leaseRenewed whether the kubelet's lease is current, so that the node's conditions can be trusted
      * @param problem why the node is not fully working, shortened to fit in presence; empty if it is
      */
-    public record Report(Map<String, ComponentState> components, EtcdState etcd, String problem) {
-        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, "");
+    public record Report(Map<String, ComponentState> components, EtcdState etcd, boolean leaseRenewed, String problem) {
+        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, false, "");
 
         public Report {
             components = Map.copyOf(components);
@@ -36,6 +37,11 @@ public record NodeReports(Presence presence) {
 
         public boolean runs(String component) {
             return components.get(component) == ComponentState.RUNNING;
+        }
+
+        /** Returns whether the node's API server is running and its etcd member has a quorum. */
+        public boolean servesApi() {
+            return runs("kube-apiserver") && etcd.hasQuorum();
         }
     }
 

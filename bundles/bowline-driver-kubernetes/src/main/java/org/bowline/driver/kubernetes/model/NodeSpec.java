@@ -54,6 +54,16 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
         return nodes().stream().filter(node -> node.host().equals(host)).findFirst();
     }
 
+    /** Returns the node with the given name in Kubernetes. */
+    public Optional<Peer> nodeNamed(String name) {
+        return nodes().stream().filter(node -> node.name().equals(name)).findFirst();
+    }
+
+    /** Returns whether ordinary pods can be scheduled on a node. */
+    public boolean runsWorkloads(Peer node) {
+        return node.role() == NodeRole.WORKER || config.controlPlaneWorkloads();
+    }
+
     /** Returns the control-plane nodes in order of preference: by number, with those that are leaving last. */
     public List<Peer> controlPlane() {
         return nodes().stream()

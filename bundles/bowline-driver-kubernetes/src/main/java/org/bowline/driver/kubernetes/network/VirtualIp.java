@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
@@ -40,12 +38,8 @@ final class VirtualIp {
                 .virtualIp()
                 .filter(ip -> spec.isControlPlane() && lan.subnet().contains(ip));
         NodeReports.Snapshot nodes = reports.snapshot();
-        List<Peer> holders = nodes.virtualIpHolders(spec);
-        List<Peer> rivals =
-                holders.stream().filter(node -> !node.equals(spec.self())).toList();
-        List<Peer> order = spec.controlPlane();
-        boolean outranked = rivals.stream().anyMatch(node -> order.indexOf(node) < order.indexOf(spec.self()));
-        if (!added().equals(desired) || outranked) {
+        VirtualIpElection election = VirtualIpElection.of(spec, nodes);
+        if (!added().equals(desired) || election.mustRelease()) {
             release();
         }
         if (desired.isEmpty()) {
@@ -54,8 +48,7 @@ final class VirtualIp {
         String address = desired.get();
         boolean held = Lan.of(address).isPresent();
         if (!held
-                && rivals.isEmpty()
-                && isPreferred(spec, nodes)
+                && election.mayAcquire()
                 && !HostProbe.silent(List.of(address)).isEmpty()) {
             NodePaths.writeConfig(ADDED.getFileName().toString(), address);
             HostPrograms.run("ip", "address", "add", address + "/32", "dev", lan.device());
@@ -64,7 +57,9 @@ final class VirtualIp {
             announcementsLeft = ANNOUNCEMENTS;
         }
         reports.publishVirtualIp(held ? address : "");
-        List<?> now = List.of(rivals, order.stream().filter(nodes::isReachable).toList());
+        List<?> now = List.of(
+                election.rivals(),
+                spec.controlPlane().stream().filter(nodes::isReachable).toList());
         if (!now.equals(neighbours)) { // clients may have learned the address from another holder
             announcementsLeft = ANNOUNCEMENTS;
             neighbours = now;
@@ -73,15 +68,6 @@ final class VirtualIp {
             announcementsLeft--;
             announce(lan.device());
         }
-    }
-
-    /** Prefers a node that can forward Services, but accepts any reachable node. */
-    private static boolean isPreferred(NodeSpec spec, NodeReports.Snapshot nodes) {
-        return Stream.concat(
-                        nodes.running(spec, "kube-proxy").stream(),
-                        spec.controlPlane().stream().filter(nodes::isReachable))
-                .findFirst()
-                .equals(Optional.of(spec.self()));
     }
 
     /**

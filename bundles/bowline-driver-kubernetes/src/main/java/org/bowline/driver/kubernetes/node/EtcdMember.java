@@ -85,24 +85,24 @@ final class EtcdMember {
      */
     void recover(NodeSpec spec, Recovery recovery, Bundles.Programs programs, EtcdSnapshots snapshots)
             throws IOException {
-        boolean restores = !recovery.snapshot().isEmpty();
-        // A seed that has since been removed and added again has neither, and joins like any other node.
-        boolean seed = recovery.seed().equals(spec.self().host())
-                && (restores ? Files.exists(snapshots.file(recovery.snapshot())) : hasData());
-        if (!seed) {
+        Path snapshot = snapshots.file(recovery.snapshot());
+        EtcdRules.Part part = EtcdRules.part(recovery, spec.self().host(), hasData(), Files.isRegularFile(snapshot));
+        if (part == EtcdRules.Part.REJOIN) {
             String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
             setAside(recovery);
             write(spec, members, "existing", false);
-        } else if (restores) {
+        } else if (part == EtcdRules.Part.RESTORE_SNAPSHOT) {
             Path restored = data.resolveSibling("etcd.restored");
             FileTree.delete(restored);
-            restore(spec, recovery, programs, snapshots.file(recovery.snapshot()), restored);
+            restore(spec, recovery, programs, snapshot, restored);
             setAside(recovery);
             AtomicFiles.move(restored, data);
         }
-        save(new State(recovery.epoch(), seed && !restores));
+        save(new State(recovery.epoch(), part == EtcdRules.Part.KEEP_DATA));
         joins.pauseFor(JOIN_RETRY);
-        LOG.warn("Recovering etcd: {}", seed ? "this node is now the only member" : "this node is joining again");
+        LOG.warn(
+                "Recovering etcd: {}",
+                part == EtcdRules.Part.REJOIN ? "this node is joining again" : "this node is now the only member");
     }
 
     private void setAside(Recovery recovery) throws IOException {
@@ -136,9 +136,10 @@ final class EtcdMember {
      */
     void configure(NodeSpec spec, Daemon daemon) throws IOException {
         String self = spec.self().name() + "=" + spec.etcdPeerUrl(spec.self());
-        if (hasData()) {
+        EtcdRules.Start start = EtcdRules.start(spec, hasData(), state.epoch());
+        if (start == EtcdRules.Start.CONTINUE) {
             write(spec, self, "existing");
-        } else if (spec.bootstraps() && state.epoch() == 0) {
+        } else if (start == EtcdRules.Start.BOOTSTRAP) {
             write(spec, self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
@@ -159,15 +160,12 @@ final class EtcdMember {
             write(spec, spec.self().name() + "=" + spec.etcdPeerUrl(spec.self()), "existing", false);
             save(new State(state.epoch(), false));
         }
-        return Optional.of(
-                        switch (now) {
-                            case LEADER, FOLLOWER, ALARM -> ""; // reads still work after an alarm
-                            case LEARNER -> "it is catching up with the other members";
-                            case NO_QUORUM -> "it has no quorum";
-
-                            case UNKNOWN -> "it does not respond";
-                        })
-                .filter(problem -> !problem.isEmpty());
+        return switch (now) {
+            case LEADER, FOLLOWER, ALARM -> Optional.empty(); // reads still work after an alarm
+            case LEARNER -> Optional.of("it is catching up with the other members");
+            case NO_QUORUM -> Optional.of("it has no quorum");
+            case UNKNOWN -> Optional.of("it does not respond");
+        };
     }
 
     private void write(NodeSpec spec, String initialCluster, String initialState) throws IOException {

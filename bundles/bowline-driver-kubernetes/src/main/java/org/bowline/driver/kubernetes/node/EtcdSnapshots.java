@@ -76,23 +76,31 @@ public final class EtcdSnapshots {
                 "save",
                 file("partial"));
         AtomicFiles.move(file("partial"), file("%06d-%s".formatted(number, reason)));
-        for (EtcdSnapshot old : before.stream()
-                .filter(one -> one.name().endsWith(reason))
-                .skip(RETAINED - 1)
-                .toList()) {
+        for (EtcdSnapshot old : expired(list(), reason)) {
             Files.delete(file(old.name()));
         }
         return list().get(0);
     }
 
-    /** Takes a snapshot if the newest one is older than six hours, or appears to be from the future. */
+    /** Takes the scheduled snapshot if it is due. */
     public void takeIfDue() throws IOException {
-        if (list().stream()
-                .limit(1)
-                .allMatch(last ->
-                        Duration.between(last.takenAt(), Instant.now()).abs().compareTo(INTERVAL) > 0)) {
+        if (isDue(list(), Instant.now())) {
             take("scheduled");
         }
+    }
+
+    /** Returns whether the newest snapshot is missing, is older than six hours, or appears to be from the future. */
+    static boolean isDue(List<EtcdSnapshot> newestFirst, Instant now) {
+        return newestFirst.isEmpty()
+                || Duration.between(newestFirst.get(0).takenAt(), now).abs().compareTo(INTERVAL) > 0;
+    }
+
+    /** Returns the snapshots with the given reason that are no longer retained. */
+    static List<EtcdSnapshot> expired(List<EtcdSnapshot> newestFirst, String reason) {
+        return newestFirst.stream()
+                .filter(one -> one.name().endsWith("-" + reason))
+                .skip(RETAINED)
+                .toList();
     }
 
     /** Returns the location of a snapshot, which may not exist. */

@@ -1,13 +1,11 @@
 package org.bowline.driver.kubernetes.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,10 +20,11 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.supervisor.ProcessSupervisor;
+import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.JsonClient;
-import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.client.NodeHttpClient;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -67,7 +66,6 @@ public final class LocalNode {
             "kubelet",
             "kube-proxy");
 
-    private static final Duration LEASE_DURATION = Duration.ofSeconds(40); // the kubelet's default
     private static final long CLOCK_JUMP = 60; // seconds; the API server rejects tokens from further in the future
     private static final int DNS_TIMEOUT = 2000; // ms
 
@@ -79,14 +77,19 @@ public final class LocalNode {
     private final EtcdMember member;
     private final EtcdSnapshots snapshots;
     private final ContainerRuntime runtime;
+    private final ApiConnection connection;
     private final Map<String, Daemon> daemons = new LinkedHashMap<>();
-    private volatile @Nullable JsonClient api;
+    private volatile @Nullable NodeHttpClient http;
+    private @Nullable JsonClient jsonClient;
     private volatile @Nullable Etcd etcd;
     private EtcdState etcdState = EtcdState.UNKNOWN;
+    private NodeReadiness readiness = NodeReadiness.UNKNOWN;
     private Bundles.@Nullable Programs programs;
 
-    /** Adopts the daemons that a previous agent left running. */
-    public LocalNode(Bundles bundles, NodeNetwork network, ControlPlaneClient controlPlane) throws IOException {
+    /** Adopts the daemons that a previous agent left running. The node opens and closes the connection. */
+    public LocalNode(Bundles bundles, NodeNetwork network, ControlPlaneClient controlPlane, ApiConnection connection)
+            throws IOException {
+        this.connection = connection;
         this.bundles = bundles;
         this.network = network;
         paths = bundles.paths();
@@ -112,6 +115,7 @@ public final class LocalNode {
      * @throws NotReadyException if the node has to wait for another node
      */
     public Optional<String> reconcile(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
+        readiness = NodeReadiness.UNKNOWN;
         try {
             Optional<String> problem = step(spec, recovery, registry);
             publish(spec, problem.orElse(""));
@@ -130,7 +134,7 @@ public final class LocalNode {
         Map<String, ComponentState> states = new TreeMap<>();
         daemons(spec.self().role())
                 .forEach(name -> states.put(name, daemon(name).state()));
-        reports.publish(new NodeReports.Report(states, etcdState, problem));
+        reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), problem));
     }
 
     private Optional<String> step(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
@@ -145,8 +149,9 @@ public final class LocalNode {
         Map<String, Object> values = files.values();
         boolean containerd = daemon("containerd").run(current, values, files.containerd(), runtime::problem);
         credentials.update(spec);
-        JsonClient client = connect(spec);
+        NodeHttpClient client = connect(spec);
         if (spec.isControlPlane() && recovery.filter(member::needs).isPresent()) {
+            connection.close();
             stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
             member.recover(spec, recovery.get(), current, snapshots);
         }
@@ -166,10 +171,15 @@ public final class LocalNode {
                 epoch + files.kubelet(),
                 "http://127.0.0.1:10248/healthz");
         run("kube-proxy", noApi.isEmpty(), values, epoch, "http://127.0.0.1:10256/livez");
-        Optional<String> problem = noApi.or(() -> firstProblem(DAEMONS));
-        problem = problem.isPresent()
-                ? problem
-                : checkNode(spec, current.manifest().version());
+        if (noApi.isEmpty() && spec.isControlPlane()) {
+            connection.open();
+        }
+        if (noApi.isEmpty() && daemon("kubelet").state() == ComponentState.RUNNING) {
+            readiness = NodeReadiness.read(
+                    client, spec.self().name(), current.manifest().version(), Instant.now());
+        }
+        Optional<String> problem =
+                noApi.or(() -> firstProblem(DAEMONS)).or(readiness::problem).or(() -> checkDns(spec));
         if (problem.isEmpty()) {
             FileTree.keepOnly(current.directory());
         }
@@ -186,11 +196,7 @@ public final class LocalNode {
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
                 connect(spec);
                 if (etcd().state().hasQuorum()) {
-                    int members = spec.controlPlane().size();
-                    long others = reports.snapshot().running(spec, "etcd").stream()
-                            .filter(other -> !other.equals(spec.self()))
-                            .count();
-                    if (members > 2 && 2 * others <= members) {
+                    if (UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"))) {
                         throw new NotReadyException(
                                 "The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
                     }
@@ -203,16 +209,17 @@ public final class LocalNode {
         return current;
     }
 
-    private JsonClient connect(NodeSpec spec) throws IOException {
-        if (api == null) {
+    private NodeHttpClient connect(NodeSpec spec) throws IOException {
+        if (http == null) {
             if (spec.isControlPlane()) {
-                etcd = new Etcd(new JsonClient(Etcd.URL, "etcd-ca.crt", "etcd.crt"));
+                etcd = new Etcd(new NodeHttpClient(Etcd.URL, NodePaths.CONFIG, "etcd-ca.crt", "etcd.crt"));
                 Files.deleteIfExists(paths.root().resolve("admin.conf"));
-                Files.createSymbolicLink(paths.root().resolve("admin.conf"), NodePaths.CONFIG.resolve("admin.conf"));
+                Files.createSymbolicLink(paths.root().resolve("admin.conf"), NodePaths.ADMIN_KUBECONFIG);
             }
-            api = new JsonClient(spec.localApi(), "ca.crt", spec.isControlPlane() ? "admin.crt" : "kubelet.crt");
+            http = new NodeHttpClient(
+                    spec.localApi(), NodePaths.CONFIG, "ca.crt", spec.isControlPlane() ? "admin.crt" : "kubelet.crt");
         }
-        return api();
+        return Objects.requireNonNull(http);
     }
 
     private Optional<String> runControlPlane(NodeSpec spec, Bundles.Programs current, Map<String, Object> values)
@@ -231,7 +238,7 @@ public final class LocalNode {
 
     private boolean run(String name, boolean allowed, Map<String, Object> values, String configuration, String health)
             throws IOException {
-        Daemon.Probe probe = () -> api().probe(health);
+        Daemon.Probe probe = () -> Objects.requireNonNull(http).probe(health);
         if (allowed) {
             return daemon(name).run(Objects.requireNonNull(programs), values, configuration, probe);
         }
@@ -247,26 +254,8 @@ public final class LocalNode {
                 .findFirst();
     }
 
-    /**
-     * The Ready condition is stale after a power cut, so this also checks the lease, and calls a pod through a Service.
-     */
-    private Optional<String> checkNode(NodeSpec spec, String version) throws IOException {
-        JsonNode node;
-        JsonNode lease;
-        try {
-            node = api().get("/api/v1/nodes/" + spec.self().name());
-            lease = api().get(KubernetesObjects.NODE_LEASES + "/" + spec.self().name());
-        } catch (IOException e) {
-            return Optional.of("The node cannot be read from the API server: " + e.getMessage());
-        }
-        if (!node.at("/status/nodeInfo/kubeletVersion").asText().startsWith("v" + version)
-                || !KubernetesObjects.isRenewed(lease, LEASE_DURATION)) {
-            return Optional.of("The kubelet has not reported to the API server yet");
-        }
-        JsonNode ready = KubernetesObjects.condition(node, "Ready");
-        if (!ready.path("status").asText().equals("True")) {
-            return Optional.of("The node is not Ready: " + ready.path("message").asText());
-        }
+    /** Calls a pod through a Service, which needs the whole node to work. */
+    private static Optional<String> checkDns(NodeSpec spec) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(spec.config().dnsAddress(), 53), DNS_TIMEOUT);
             return Optional.empty();
@@ -302,6 +291,7 @@ public final class LocalNode {
      */
     public void stop(boolean erase) throws IOException {
         reports.publish(NodeReports.Report.NONE);
+        connection.close();
         network.releaseVirtualIp();
         stopContainers();
         stopDaemons(DAEMONS);
@@ -330,6 +320,9 @@ public final class LocalNode {
 
     /** Stops supervising, but leaves everything running. */
     public void detach() throws IOException {
+        connection.close();
+        Optional.ofNullable(http).ifPresent(NodeHttpClient::close);
+        Optional.ofNullable(etcd).map(Etcd::client).ifPresent(NodeHttpClient::close);
         for (Daemon daemon : daemons.values()) {
             daemon.supervisor().detach();
         }
@@ -349,10 +342,15 @@ public final class LocalNode {
         return daemon(name).supervisor().logs(lines, after, "");
     }
 
-    /** Returns a client for the API server. On a control-plane node, it has all permissions. */
-    public JsonClient api() throws NotReadyException {
-        return Optional.ofNullable(api)
-                .orElseThrow(() -> new NotReadyException("Kubernetes has not started on this node"));
+    public synchronized JsonClient jsonClient() throws IOException {
+        if (jsonClient == null) {
+            jsonClient = new JsonClient("https://127.0.0.1:" + NodeSpec.API_PORT, "ca.crt", "admin.crt");
+        }
+        return jsonClient;
+    }
+
+    public ApiConnection connection() {
+        return connection;
     }
 
     public Etcd etcd() throws NotReadyException {

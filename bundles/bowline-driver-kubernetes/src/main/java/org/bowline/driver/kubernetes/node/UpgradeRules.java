@@ -2,8 +2,10 @@ package org.bowline.driver.kubernetes.node;
 
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.driver.kubernetes.model.NodeSpec;
 
 /** The <a href="https://kubernetes.io/releases/version-skew-policy/">version skew policy</a>, and etcd's equivalent. */
 final class UpgradeRules {
@@ -40,6 +42,18 @@ final class UpgradeRules {
         return step < (unfinished ? -1 : 0)
                 ? Optional.of("%s does not support a downgrade from %s to %s".formatted(program, from, to))
                 : Optional.empty();
+    }
+
+    /**
+     * Returns whether etcd would lose a quorum that waiting could preserve, if this node restarted its member. With one
+     * or two members, every restart interrupts etcd.
+     *
+     * @param running the nodes whose etcd is running
+     */
+    static boolean restartCostsQuorum(NodeSpec spec, List<Peer> running) {
+        int members = spec.controlPlane().size();
+        long others = running.stream().filter(node -> !node.equals(spec.self())).count();
+        return members > 2 && 2 * others <= members;
     }
 
     /** Returns a number that increases by one with each minor version, such as 1034 for 1.34.3. */

@@ -13,12 +13,16 @@ import org.apache.karaf.shell.api.console.CommandLine;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.Kubernetes;
 import org.bowline.driver.kubernetes.Kubernetes.Kubeconfig;
 import org.bowline.driver.kubernetes.KubernetesVolumes;
 import org.bowline.driver.kubernetes.KubernetesVolumes.VolumeRow;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
+import org.bowline.driver.kubernetes.recovery.Recoveries;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.KubernetesStatus.Node;
 import org.bowline.driver.kubernetes.volume.Volumes;
@@ -28,6 +32,7 @@ import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.PlanText;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
@@ -111,14 +116,17 @@ public final class KubernetesCommands {
         private static void printWorkloads(CommandOutput out, KubernetesStatus status) {
             out.line("");
             if (status.health() == KubernetesStatus.Health.DOWN) {
-                out.line("Workloads: unknown");
+                out.line(
+                        status.ageSeconds() == 0
+                                ? "Workloads: unknown"
+                                : "Workloads: unknown, last updated " + status.ageSeconds() + " s ago");
                 return;
             }
             List<KubernetesStatus.Workload> unready = status.workloads().stream()
                     .filter(one -> one.ready() < one.desired())
                     .toList();
             int all = status.workloads().size();
-            out.line("Workloads: %d of %d are ready", all - unready.size(), all);
+            out.line("Workloads: %d of %d are ready, updated %d s ago", all - unready.size(), all, status.ageSeconds());
             unready.forEach(one -> out.line("- %s %s: %d/%d", one.kind(), one.name(), one.ready(), one.desired()));
         }
 
@@ -332,13 +340,15 @@ public final class KubernetesCommands {
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            Kubernetes kubernetes = service(Kubernetes.class);
-            Kubernetes.RecoveryPlan plan = kubernetes.planRecovery(snapshot);
-            print(out, plan, () -> plan.steps().forEach(step -> out.line("- %s.", step)));
+            Recoveries recoveries = service(Recoveries.class);
+            Plan plan = recoveries.plan(snapshot);
+            print(out, plan, () -> PlanText.lines(plan).forEach(out::line));
             RefusedException.throwIf(plan.refused());
             if (!dry) {
-                kubernetes.recover(snapshot, confirmation(out, confirm, plan.cluster()), out.actor());
-                out.progress("The recovery has started. Follow it with kubernetes:status.");
+                String typed = confirmation(out, confirm, plan.phrase());
+                Operation started = recoveries.recover(snapshot, typed, Approval.of(plan), out.actor());
+                awaitOperation(out, started.id(), Recoveries.FAILED);
+                out.progress("The API is available on this node. Follow the other nodes with kubernetes:status.");
             }
             return OK;
         }

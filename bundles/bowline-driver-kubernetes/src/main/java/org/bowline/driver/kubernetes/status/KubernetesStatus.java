@@ -9,7 +9,7 @@ import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
 
 /**
- * The state of the cluster at the time of the request. Nothing in it is cached.
+ * The state of the cluster according to the nodes' reports and one node's cache of the Kubernetes objects.
  *
  * @param problems what is wrong, with the root cause first; empty if the cluster is healthy
  * @param api the URL of the Kubernetes API; empty if no control-plane node could be asked
@@ -17,6 +17,8 @@ import org.bowline.driver.kubernetes.model.EtcdState;
  * @param virtualIpHolder the name of the host that holds the virtual IP; empty if no reachable host does
  * @param workloads all Deployments, StatefulSets and DaemonSets; empty if the API is unavailable
  * @param quorumLost whether etcd has lost its quorum because hosts are unreachable, so that a recovery may be needed
+ * @param ageSeconds how long ago the cache was last known to be current; 0 if there is none. With a stale or missing
+ *     cache, the health is {@code down}
  */
 public record KubernetesStatus(
         Health health,
@@ -26,7 +28,8 @@ public record KubernetesStatus(
         String virtualIpHolder,
         List<Node> nodes,
         List<Workload> workloads,
-        boolean quorumLost) {
+        boolean quorumLost,
+        long ageSeconds) {
 
     /** The overall state. */
     public enum Health {

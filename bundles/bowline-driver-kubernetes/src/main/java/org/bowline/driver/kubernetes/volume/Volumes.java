@@ -4,13 +4,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.bowline.api.Actor;
+import org.bowline.api.ChangeListeners;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
@@ -70,7 +75,14 @@ public final class Volumes implements ProtocolHandler {
      */
     public record HostVolume(String name, String claim, String cluster, HostId host, long bytes) {}
 
-    private final LocalVolumes local = new LocalVolumes(Path.of("/var/lib/bowline-volumes"));
+    /**
+     * The volumes at one revision of the group. It is kept so that idle rounds cost the same for any number of volumes.
+     *
+     * @param hashes the hash of each host's inventory
+     */
+    private record Listing(String group, long revision, List<HostVolume> volumes, Map<HostId, String> hashes) {}
+
+    private final LocalVolumes local;
     private final Group group;
     private final Presence presence;
     private final Rpc rpc;
@@ -78,35 +90,66 @@ public final class Volumes implements ProtocolHandler {
     private final ReconcileLoop measuring = new ReconcileLoop("bowline-volumes-measure", this::measure);
     private final ReconcileLoop collecting = new ReconcileLoop("bowline-volumes-collect", this::collect);
     private volatile Inventory own = new Inventory(List.of());
-    private final Subscription watch;
+    private final ChangeListeners changes = new ChangeListeners();
+    private final List<Subscription> watches;
+    private volatile Listing listing = new Listing("", -1, List.of(), Map.of());
+    private List<HostVolume> announced = List.of(); // confined to the collecting thread
 
     @Activate
     public Volumes(@Reference Group group, @Reference Presence presence, @Reference Peers peers) {
+        this(group, presence, peers, Path.of("/var/lib/bowline-volumes"));
+    }
+
+    /** @param root the directory that contains this host's volumes */
+    public Volumes(Group group, Presence presence, Peers peers, Path root) {
+        local = new LocalVolumes(root);
         this.group = group;
         this.presence = presence;
         rpc = new Rpc(peers, protocol());
         slice = group.slice(KEY, Inventory.class);
-        watch = presence.watch(collecting::wake);
+        watches = List.of(presence.watch(collecting::wake), group.watch(collecting::wake));
         measuring.start();
         collecting.start();
     }
 
     @Deactivate
-    void close() {
-        watch.close();
+    public void close() {
+        watches.forEach(Subscription::close);
         measuring.close();
         collecting.close();
     }
 
     /** Returns all known volumes, sorted by claim. Does not block. */
     public List<HostVolume> all() {
-        return slice.all().entrySet().stream()
-                .flatMap(entry -> entry.getValue().value().volumes().stream()
-                        .map(one -> new HostVolume(
-                                one.name(), one.claim(), one.cluster(), new HostId(entry.getKey()), one.bytes())))
-                .filter(volume -> group.view().member(volume.host()).isPresent())
-                .sorted(Comparator.comparing(HostVolume::claim))
-                .toList();
+        return listing().volumes();
+    }
+
+    /** Registers a listener for changes of {@link #all}. It must not block. */
+    public Subscription watch(Runnable changed) {
+        return changes.watch(changed);
+    }
+
+    private Listing listing() {
+        GroupView view = group.view();
+        Listing known = listing;
+        if (known.group().equals(view.id()) && known.revision() == view.revision()) {
+            return known;
+        }
+        List<HostVolume> volumes = new ArrayList<>();
+        Map<HostId, String> hashes = new HashMap<>();
+        slice.all().forEach((key, entry) -> {
+            HostId host = new HostId(key);
+            hashes.put(host, entry.value().hash());
+            if (view.member(host).isPresent()) {
+                for (Volume one : entry.value().volumes()) {
+                    volumes.add(new HostVolume(one.name(), one.claim(), one.cluster(), host, one.bytes()));
+                }
+            }
+        });
+        volumes.sort(Comparator.comparing(HostVolume::claim));
+        Listing current = new Listing(view.id(), view.revision(), List.copyOf(volumes), hashes);
+        listing = current;
+        return current;
     }
 
     /** Creates a volume on a host unless it exists, and returns its path there. Blocks on that host. */
@@ -185,12 +228,17 @@ public final class Volumes implements ProtocolHandler {
     }
 
     private Duration collect() {
+        Listing current = listing();
+        boolean changed = !current.volumes().equals(announced);
+        announced = current.volumes();
+        if (changed) {
+            changes.notifyListeners();
+        }
         if (!group.view().leads()) {
             return INTERVAL;
         }
         presence.reports().forEach((host, report) -> {
-            String known =
-                    slice.get(host.value()).map(entry -> entry.value().hash()).orElse("none");
+            String known = current.hashes().getOrDefault(host, "none");
             if (report.reachable()
                     && report.text(KEY).filter(hash -> !hash.equals(known)).isPresent()) {
                 try {

@@ -1,72 +1,96 @@
 package org.bowline.driver.kubernetes.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
+import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Service;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.bowline.api.identity.HostFacts;
+import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 
 class LoadBalancersTest {
-    private static ObjectNode service(String name, int year, String protocol, int... ports) {
-        ObjectNode service = JsonNodeFactory.instance.objectNode();
-        service.putObject("metadata")
-                .put("namespace", "shop")
-                .put("name", name)
-                .put("creationTimestamp", year + "-01-01T00:00:00Z");
-        for (int port : ports) {
-            service.withArray("/spec/ports").addObject().put("port", port).put("protocol", protocol);
-        }
-        return service;
+    private static final String ADDRESS = "192.0.2.100";
+
+    private final Service older = TestObjects.loadBalancer("older", 2020, 80);
+    private final Service newer = TestObjects.loadBalancer("newer", 2021, 443, 80);
+
+    /** Returns the addresses and the conflict of each Service, by name. */
+    private static Map<String, String> allocate(Service... services) {
+        return new LoadBalancers(List.of(ADDRESS), Set.of(6443))
+                .allocate(List.of(services)).stream()
+                        .collect(Collectors.toMap(
+                                one -> one.service().getMetadata().getName(),
+                                one -> String.join(",", one.addresses())
+                                        + one.conflict().orElse("")));
     }
 
     @Test
     void aPortBelongsToTheOldestService() {
-        JsonNode older = service("older", 2020, "TCP", 80);
-        JsonNode newer = service("newer", 2021, "TCP", 443, 80);
-        JsonNode newest = service("newest", 2022, "TCP", 443);
+        Map<String, String> result = allocate(TestObjects.loadBalancer("newest", 2022, 443), newer, older);
 
-        Map<JsonNode, String> conflicts = LoadBalancers.conflicts(List.of(newest, newer, older), Set.of());
-
-        assertThat(conflicts.get(older)).isEmpty();
-        assertThat(conflicts.get(newer)).contains("80/TCP", "shop/older");
-        assertThat(conflicts.get(newest))
+        assertThat(result.get("older")).isEqualTo(ADDRESS);
+        assertThat(result.get("newer")).contains("80/TCP", "default/older").doesNotContain(ADDRESS);
+        assertThat(result.get("newest"))
                 .as("a Service without an address reserves no port")
-                .isEmpty();
+                .isEqualTo(ADDRESS);
     }
 
     @Test
     void aServiceThatHasAnAddressKeepsItsPort() {
-        JsonNode older = service("older", 2020, "TCP", 80);
-        ObjectNode serving = service("serving", 2021, "TCP", 80);
-        serving.withArray("/status/loadBalancer/ingress").addObject().put("ip", "192.0.2.100");
+        Service serving = newer.edit()
+                .withNewStatus()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp(ADDRESS)
+                .endIngress()
+                .endLoadBalancer()
+                .endStatus()
+                .build();
 
-        Map<JsonNode, String> conflicts = LoadBalancers.conflicts(List.of(older, serving), Set.of());
-
-        assertThat(conflicts.get(serving)).isEmpty();
-        assertThat(conflicts.get(older)).contains("shop/serving");
+        assertThat(allocate(older, serving).get("older")).contains("default/newer");
     }
 
     @Test
     void theTcpPortsOfTheHostsAreReserved() {
-        JsonNode tcp = service("tcp", 2020, "TCP", 6443);
-        JsonNode udp = service("udp", 2020, "UDP", 6443);
+        Service service = TestObjects.loadBalancer("api", 2020, 6443);
+        assertThat(allocate(service).get("api")).contains("6443/TCP");
 
-        Map<JsonNode, String> conflicts = LoadBalancers.conflicts(List.of(tcp, udp), Set.of(6443));
-
-        assertThat(conflicts.get(tcp)).contains("6443/TCP");
-        assertThat(conflicts.get(udp)).isEmpty();
+        service.getSpec().getPorts().get(0).setProtocol("UDP");
+        assertThat(allocate(service).get("api")).isEqualTo(ADDRESS);
     }
 
     @Test
-    void servicesOfAnotherClassAreIgnored() {
-        ObjectNode other = service("other", 2020, "TCP", 80);
-        other.withObject("/spec").put("loadBalancerClass", "example.com/lb");
-        JsonNode own = service("own", 2021, "TCP", 80);
+    void servicesOfAnotherClassOrTypeAreIgnored() {
+        older.getSpec().setLoadBalancerClass("example.com/lb");
+        assertThat(allocate(older, newer)).isEqualTo(Map.of("newer", ADDRESS));
 
-        assertThat(LoadBalancers.conflicts(List.of(other, own), Set.of())).isEqualTo(Map.of(own, ""));
+        newer.getSpec().setType("NodePort");
+        assertThat(allocate(newer)).isEmpty();
+    }
+
+    @Test
+    void withoutAVirtualIpServicesUseTheRemainingNodesButNotTheirSshPort() throws IOException {
+        TestCluster cluster = new TestCluster();
+        HostFacts host = TestHost.linkableFacts("a");
+        assertThat(LoadBalancers.of(cluster.spec(FIRST), List.of(), host).reservedPorts())
+                .contains(6443, host.uiPort())
+                .doesNotContain(22);
+        cluster.parameters.remove("virtual-ip");
+        cluster.leaving.add(SECOND.host());
+
+        LoadBalancers balancers = LoadBalancers.of(cluster.spec(FIRST), List.of(THIRD), host);
+
+        assertThat(balancers.addresses()).containsExactly(FIRST.address(), WORKER.address());
+        assertThat(balancers.reservedPorts()).contains(22);
     }
 }

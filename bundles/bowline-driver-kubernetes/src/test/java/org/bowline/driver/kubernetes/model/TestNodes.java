@@ -17,6 +17,10 @@ public final class TestNodes {
     public static final Peer FIRST = peer("a", "192.0.2.1", NodeRole.CONTROL_PLANE, 0);
     public static final Peer SECOND = peer("b", "192.0.2.2", NodeRole.CONTROL_PLANE, 1);
     public static final Peer WORKER = peer("c", "192.0.2.3", NodeRole.WORKER, 2);
+
+    /** A third control-plane node, which only {@link TestCluster} has. */
+    public static final Peer THIRD = peer("d", "192.0.2.4", NodeRole.CONTROL_PLANE, 3);
+
     static final Map<String, String> PARAMETERS =
             Map.of("virtual-ip", VIRTUAL_IP, "pod-range", "10.244.0.0/16", "service-range", "10.96.0.0/16");
 

@@ -1,0 +1,36 @@
+package org.bowline.driver.kubernetes;
+
+import java.io.IOException;
+import java.util.List;
+import org.bowline.driver.kubernetes.node.EtcdSnapshots;
+import org.bowline.driver.kubernetes.recovery.Seed;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Implements {@link Seed} with the driver of this host. */
+@Component
+public final class LocalSeed implements Seed {
+    private final KubernetesDriver driver;
+
+    @Activate
+    public LocalSeed(@Reference KubernetesDriver driver) {
+        this.driver = driver;
+    }
+
+    @Override
+    public Seed.State state() throws IOException {
+        ActiveNode self = driver.controlPlane();
+        List<String> snapshots = self.node().snapshots().list().stream()
+                .map(EtcdSnapshots.EtcdSnapshot::name)
+                .toList();
+        return new Seed.State(self.hosts(), self.node().hasEtcdData(), snapshots);
+    }
+
+    /** The cache is discarded before a recovery, so one that exists afterwards was loaded from the recovered etcd. */
+    @Override
+    public boolean hasCompleted(long epoch) throws IOException {
+        return driver.controlPlane().node().hasRecovered(epoch)
+                && driver.currentState().isPresent();
+    }
+}

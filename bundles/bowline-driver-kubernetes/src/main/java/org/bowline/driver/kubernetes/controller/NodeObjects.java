@@ -1,0 +1,92 @@
+package org.bowline.driver.kubernetes.controller;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.TaintBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClusterState;
+
+/**
+ * Labels and taints the Node objects, because a kubelet may not set its own role. Deletes those of removed hosts, whose
+ * kubelets may have registered again.
+ */
+final class NodeObjects {
+    private static final String ROLE = "node-role.kubernetes.io/";
+    private static final String CONTROL_PLANE = ROLE + "control-plane";
+
+    private NodeObjects() {}
+
+    /** A change to one Node object. */
+    sealed interface Change {}
+
+    record Delete() implements Change {}
+
+    /** @param taints all taints that the node should have */
+    record SetRole(String label, List<Taint> taints) implements Change {}
+
+    /** Returns the change that a node needs, or empty if it is up to date. */
+    static Optional<Change> decide(NodeSpec spec, Node object) {
+        Map<String, String> labels = object.getMetadata().getLabels();
+        Optional<Peer> node = spec.nodeNamed(object.getMetadata().getName());
+        if (node.isEmpty()) {
+            // A node that is Ready may have been added by a change that this host has not seen yet.
+            boolean ready = KubernetesObjects.condition(object, "Ready").equals("True");
+            return labels.containsKey(NodeSpec.HOST_LABEL) && !ready ? Optional.of(new Delete()) : Optional.empty();
+        }
+        String label = ROLE + node.get().role().label();
+        List<Taint> taints = new ArrayList<>(object.getSpec().getTaints());
+        boolean hasTaint = taints.removeIf(taint -> taint.getKey().equals(CONTROL_PLANE));
+        boolean needsTaint = !spec.runsWorkloads(node.get());
+        if (labels.containsKey(label) && hasTaint == needsTaint) {
+            return Optional.empty();
+        }
+        if (needsTaint) {
+            taints.add(new TaintBuilder()
+                    .withKey(CONTROL_PLANE)
+                    .withEffect("NoSchedule")
+                    .build());
+        }
+        return Optional.of(new SetRole(label, taints));
+    }
+
+    static void reconcile(NodeSpec spec, ClusterState state, KubernetesClient api) throws IOException {
+        List<Attempts.Step> updates = new ArrayList<>();
+        for (Node cached : state.nodes().all()) {
+            if (decide(spec, cached).isPresent()) {
+                updates.add(() ->
+                        ApiCalls.run(() -> update(spec, cached.getMetadata().getName(), api)));
+            }
+        }
+        Attempts.runAll(updates);
+    }
+
+    /** Decides again from the live object, because the cache can lag. Fails if the object changes concurrently. */
+    private static void update(NodeSpec spec, String name, KubernetesClient api) {
+        Node live = api.nodes().withName(name).get();
+        if (live != null) {
+            decide(spec, live).ifPresent(change -> apply(change, live, api));
+        }
+    }
+
+    private static void apply(Change change, Node live, KubernetesClient api) {
+        if (change instanceof SetRole role) {
+            live.getMetadata().getLabels().put(role.label(), "");
+            live.getSpec().setTaints(role.taints());
+            api.nodes().resource(live).update();
+        } else {
+            api.nodes()
+                    .resource(live)
+                    .lockResourceVersion(live.getMetadata().getResourceVersion())
+                    .delete();
+        }
+    }
+}

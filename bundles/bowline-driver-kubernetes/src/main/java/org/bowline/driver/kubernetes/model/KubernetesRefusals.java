@@ -1,0 +1,20 @@
+package org.bowline.driver.kubernetes.model;
+
+import org.bowline.api.RefusalType;
+
+/** The refusals that several parts of the driver use. */
+public final class KubernetesRefusals {
+    public static final RefusalType UNAVAILABLE = RefusalType.of(
+            "kubernetes-unavailable",
+            503,
+            "Kubernetes cannot complete the request",
+            "Check the Cluster page or kubernetes:status, and try again.");
+
+    public static final RefusalType NOT_CONFIRMED = RefusalType.of(
+            "not-confirmed",
+            400,
+            "The confirmation does not match",
+            "Check what you are about to change, then type its name exactly.");
+
+    private KubernetesRefusals() {}
+}

@@ -1,0 +1,154 @@
+package org.bowline.driver.kubernetes.recovery;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.plan.Plan;
+import org.bowline.base.operation.OperationType;
+import org.bowline.base.operation.Run;
+import org.bowline.base.operation.Step;
+import org.bowline.driver.kubernetes.model.ClusterHosts;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+
+/** Decides whether a recovery is allowed, what it changes, and how long its steps may take. */
+final class RecoveryRules implements OperationType<RecoveryJob> {
+    private static final RefusalType REFUSED = RefusalType.of(
+            "recovery-refused",
+            409,
+            "The cluster cannot be recovered from this node",
+            "Check kubernetes:status. Recover only if most control-plane nodes are lost, or to restore a snapshot.");
+    private static final RefusalType BUSY = RefusalType.of(
+            "recovery-running",
+            409,
+            "A recovery is running",
+            "Wait for it to finish, or cancel it on the Activity page.");
+    private static final Duration COMMIT_DEADLINE = Duration.ofMinutes(2);
+    private static final Duration REBUILD_DEADLINE = Duration.ofMinutes(15);
+
+    /** Returns what a recovery that starts now would do. */
+    static RecoveryJob decide(ClusterHosts hosts, String snapshot, long previousEpoch, String bootId) {
+        GroupView group = hosts.group();
+        RecoveryJob.Phase first =
+                group.leaderLost().isPresent() ? RecoveryJob.Phase.TAKING_OVER : RecoveryJob.Phase.REQUESTING;
+        return new RecoveryJob(
+                hosts.spec().assignment().cluster(), snapshot, group.generation(), previousEpoch, bootId, first);
+    }
+
+    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning) {
+        NodeSpec spec = seed.hosts().spec();
+        String name = seed.hosts().hostName(spec.self());
+        Plan.Builder plan = Plan.titled(titleOf(job))
+                .phrase(spec.assignment().name())
+                .basedOn(job.cluster(), spec.self().host().value(), Long.toString(job.previousEpoch()));
+        if (job.phase() == RecoveryJob.Phase.TAKING_OVER) {
+            plan.change("", name + " takes over the group, which has no quorum");
+        }
+        if (job.snapshot().isEmpty()) {
+            plan.change("", "etcd continues with the data on " + name)
+                    .warning("Changes that had not reached " + name + " are lost")
+                    .warning("Afterwards, replace or remove the nodes that are lost for good");
+        } else {
+            plan.change("", "etcd returns to the snapshot " + job.snapshot())
+                    .warning(
+                            "All later changes to Kubernetes objects are lost, including the revocation of kubeconfigs");
+        }
+        if (spec.controlPlane().size() > 1) {
+            plan.change(
+                    "",
+                    "The other control-plane nodes set their etcd data aside and join again, now or when they return");
+        }
+        plan.stays("The data in volumes");
+        if (anotherIsRunning) {
+            plan.refuse(new Reason(BUSY, "The previous recovery on " + name + " has not finished"));
+        } else {
+            refusal(job.snapshot(), seed, name).ifPresent(plan::refuse);
+        }
+        return plan.build();
+    }
+
+    private static Optional<Reason> refusal(String snapshot, Seed.State seed, String name) {
+        ClusterHosts hosts = seed.hosts();
+        if (snapshot.isEmpty()) {
+            if (!seed.hasEtcdData()) {
+                return Optional.of(new Reason(REFUSED, name + " has no etcd data"));
+            }
+            if (!hosts.quorumLost()) {
+                return Optional.of(new Reason(REFUSED, "etcd has not lost its quorum"));
+            }
+        } else if (!seed.snapshots().contains(snapshot)) {
+            return Optional.of(new Reason(Refusal.NOT_FOUND, name + " has no snapshot named " + snapshot));
+        }
+        for (Peer node : hosts.spec().controlPlane()) {
+            if (!hosts.reports().isReachable(node) && !hosts.lost().contains(node)) {
+                return Optional.of(
+                        new Reason(
+                                REFUSED,
+                                hosts.hostName(node)
+                                        + " responds, but its agent does not, so its etcd would keep running. Start the agent or power the host off"));
+            }
+        }
+        return hosts.group()
+                .leaderLost()
+                .filter(time -> time.compareTo(Group.LEADER_LOST_TIMEOUT) < 0)
+                .map(time -> new Reason(Refusal.LEADER_REACHABLE, "The other control-plane nodes may still return"));
+    }
+
+    /** Returns why a job that has not changed etcd yet must be given up, because its confirmation no longer applies. */
+    static Optional<String> whyObsolete(RecoveryJob job, Seed.State seed, String bootId) {
+        NodeSpec spec = seed.hosts().spec();
+        if (!job.bootId().equals(bootId)) { // the cluster may have worked for days while this host was off
+            return Optional.of("The agent was restarted before the recovery began");
+        }
+        if (!job.cluster().equals(spec.assignment().cluster())) {
+            return Optional.of("The cluster was deleted");
+        }
+        if (job.snapshot().isEmpty()) {
+            boolean hasQuorum = seed.hosts().reports().of(spec.self()).etcd().hasQuorum();
+            return hasQuorum ? Optional.of("etcd has a quorum again") : Optional.empty();
+        }
+        boolean exists = seed.snapshots().contains(job.snapshot());
+        return exists ? Optional.empty() : Optional.of("The snapshot " + job.snapshot() + " no longer exists");
+    }
+
+    private static String titleOf(RecoveryJob job) {
+        return job.snapshot().isEmpty()
+                ? "Recover Kubernetes from this node"
+                : "Restore the etcd snapshot " + job.snapshot();
+    }
+
+    @Override
+    public String kind() {
+        return "recovery";
+    }
+
+    @Override
+    public String title(Run<RecoveryJob> run) {
+        return titleOf(run.state());
+    }
+
+    @Override
+    public Step<RecoveryJob> step(Run<RecoveryJob> run) {
+        return switch (run.state().phase()) {
+            case TAKING_OVER -> new Step<>("Taking over the group", COMMIT_DEADLINE);
+            case REQUESTING -> new Step<>("Asking the nodes to rebuild etcd", COMMIT_DEADLINE);
+            case REBUILDING ->
+                new Step<RecoveryJob>("Waiting for etcd and the API server", REBUILD_DEADLINE)
+                        .cancellable("You can start another recovery. Until then, the nodes continue with this one");
+        };
+    }
+
+    @Override
+    public RefusalType busy() {
+        return BUSY;
+    }
+
+    @Override
+    public RefusalType failed() {
+        return Recoveries.FAILED;
+    }
+}

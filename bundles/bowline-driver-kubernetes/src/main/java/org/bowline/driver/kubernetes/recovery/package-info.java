@@ -1,0 +1,5 @@
+/** Rebuilds etcd from one node's data or from a snapshot. */
+@NullMarked
+package org.bowline.driver.kubernetes.recovery;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,246 @@
+package org.bowline.driver.kubernetes.status;
+
+import io.fabric8.kubernetes.api.model.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.Reason;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.model.ClusterHosts;
+import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.NodeReports;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.driver.kubernetes.volume.VolumeRules;
+import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.kubernetes.client.api.ClusterState;
+
+/**
+ * Derives the {@link KubernetesStatus}. It looks for problems from the hosts up to the workloads, so the root cause is
+ * first.
+ */
+public final class StatusRules {
+    private final ClusterHosts hosts;
+    private final NodeSpec spec;
+    private final NodeReports.Snapshot reports;
+    private final Optional<ClusterState> objects; // empty unless they are current
+    private final List<Volumes.HostVolume> volumes;
+
+    private StatusRules(ClusterHosts hosts, Optional<ClusterState> objects, List<Volumes.HostVolume> allVolumes) {
+        this.hosts = hosts;
+        this.objects = objects;
+        spec = hosts.spec();
+        reports = hosts.reports();
+        volumes = allVolumes.stream()
+                .filter(volume -> volume.cluster().equals(spec.assignment().cluster()))
+                .toList();
+    }
+
+    /**
+     * Returns the status. Stale objects are not used, so nothing appears healthy because of them.
+     *
+     * @param cache this node's cached objects; empty if it has none
+     * @param volumes the volumes of all linked hosts
+     */
+    public static KubernetesStatus evaluate(
+            ClusterHosts hosts, Optional<ClusterState> cache, List<Volumes.HostVolume> volumes) {
+        Optional<Reason> apiProblem = whyUnavailable(hosts, cache)
+                .map(cause -> new Reason(
+                        "The Kubernetes API is unavailable, so the state of the workloads is unknown: " + cause, ""));
+        long age = cache.map(state -> state.age().toSeconds()).orElse(0L);
+        return new StatusRules(hosts, apiProblem.isEmpty() ? cache : Optional.empty(), volumes).status(apiProblem, age);
+    }
+
+    private static Optional<String> whyUnavailable(ClusterHosts hosts, Optional<ClusterState> cache) {
+        Peer self = hosts.spec().self();
+        if (!hosts.reports().of(self).servesApi()) {
+            return Optional.of(self.name() + " has no working API server");
+        }
+        if (cache.isEmpty()) {
+            return Optional.of(self.name() + " has not read the cluster's objects yet");
+        }
+        return cache.filter(ClusterState::isStale)
+                .map(stale -> self.name() + " no longer receives updates from its API server");
+    }
+
+    private KubernetesStatus status(Optional<Reason> apiProblem, long ageSeconds) {
+        Optional<String> holder =
+                reports.virtualIpHolders(spec).stream().findFirst().map(hosts::hostName);
+        List<KubernetesStatus.Workload> workloads =
+                objects.map(WorkloadRules::list).orElse(List.of());
+
+        List<Reason> problems = new ArrayList<>(hostProblems());
+        apiProblem.ifPresent(problems::add);
+        if (holder.isEmpty()) {
+            spec.config().virtualIp().map(StatusRules::noHolder).ifPresent(problems::add);
+        }
+        objects.ifPresent(state -> {
+            problems.addAll(detachedVolumes(state));
+            problems.addAll(WorkloadRules.problems(workloads, state));
+        });
+
+        KubernetesStatus.Health ifAvailable =
+                problems.isEmpty() ? KubernetesStatus.Health.HEALTHY : KubernetesStatus.Health.DEGRADED;
+        return new KubernetesStatus(
+                apiProblem.isPresent() ? KubernetesStatus.Health.DOWN : ifAvailable,
+                problems,
+                spec.isControlPlane() ? spec.publicApi() : "",
+                spec.config().virtualIp().orElse(""),
+                holder.orElse(""),
+                spec.nodes().stream().map(this::describe).toList(),
+                workloads,
+                hosts.quorumLost(),
+                ageSeconds);
+    }
+
+    private List<Reason> hostProblems() {
+        List<Reason> problems = new ArrayList<>();
+        for (Peer node : spec.nodes()) {
+            if (!reports.isReachable(node)) {
+                problems.add(unreachable(node));
+            }
+        }
+        if (hosts.quorumLost()) {
+            problems.add(
+                    new Reason(
+                            "etcd has no quorum: only %d of its %d members can be reached"
+                                    .formatted(
+                                            hosts.liveEtcdMembers(),
+                                            spec.controlPlane().size()),
+                            "Bring the hosts back. If they are lost for good, use Recover, or run kubernetes:recover, on a remaining control-plane node."));
+        }
+        for (Peer node : spec.nodes()) {
+            if (reports.isReachable(node)) {
+                problems.addAll(nodeProblems(node));
+            }
+        }
+        return problems;
+    }
+
+    private Reason unreachable(Peer node) {
+        String name = hosts.hostName(node);
+        if (spec.isControlPlane() && !hosts.lost().contains(node)) {
+            return new Reason(
+                    "The agent on " + name + " is unreachable, but the host responds",
+                    "Start the agent on " + name + ".");
+        }
+        List<Volumes.HostVolume> current =
+                objects.map(state -> VolumeRules.current(volumes, state)).orElse(volumes);
+        String claims = current.stream()
+                .filter(volume -> volume.host().equals(node.host()))
+                .map(Volumes.HostVolume::claim)
+                .collect(Collectors.joining(", "));
+        return new Reason(
+                name + " is unreachable" + (claims.isEmpty() ? "" : ", and the data of " + claims + " is on that host"),
+                "Check the power and the network of " + name + ". If it is lost for good, replace or remove the node.");
+    }
+
+    private List<Reason> nodeProblems(Peer node) {
+        String hostName = hosts.hostName(node);
+        NodeReports.Report report = reports.of(node);
+        Optional<String> broken = LocalNode.daemons(node.role()).stream()
+                .filter(daemon -> !report.runs(daemon))
+                .findFirst();
+        if (broken.isPresent() || !report.problem().isEmpty()) {
+            return List.of(new Reason(
+                    hostName + ": " + (report.problem().isEmpty() ? "The node has not started" : report.problem()),
+                    "If it does not recover, read the log: cluster:logs --component %s %s"
+                            .formatted(broken.orElse("kubelet"), hostName)));
+        }
+        List<Reason> problems = new ArrayList<>();
+        if (report.etcd() == EtcdState.ALARM) {
+            problems.add(new Reason(
+                    "etcd on " + hostName + " has raised an alarm and refuses changes",
+                    "Its database is usually full. Restore a snapshot, or see the maintenance guide of etcd."));
+        }
+        if (objects.isPresent() && !readiness(node, report).equals("Ready")) {
+            problems.add(new Reason(
+                    "The node " + node.name() + " is not Ready",
+                    "If it does not recover, run: bowline kubectl describe node " + node.name()));
+        }
+        for (String pressure : List.of("DiskPressure", "MemoryPressure")) {
+            if (condition(node, pressure).equals("True")) {
+                problems.add(new Reason(
+                        "The node " + node.name() + " reports " + pressure + " and is evicting pods",
+                        "Free resources on " + hostName + "."));
+            }
+        }
+        return problems;
+    }
+
+    private static Reason noHolder(String virtualIp) {
+        return new Reason(
+                "No reachable node holds the virtual IP " + virtualIp,
+                "If the hosts have moved to another subnet, or another machine uses the address, change the virtual IP in the cluster's settings.");
+    }
+
+    private List<Reason> detachedVolumes(ClusterState state) {
+        Set<String> claimed = state.claims().all().stream()
+                .flatMap(claim -> Stream.ofNullable(claim.getSpec().getVolumeName()))
+                .collect(Collectors.toSet());
+        return volumes.stream()
+                .filter(volume -> claimed.contains(volume.name())
+                        && spec.node(volume.host()).isEmpty())
+                .map(this::detached)
+                .toList();
+    }
+
+    private Reason detached(Volumes.HostVolume volume) {
+        return new Reason(
+                "The data of %s is on %s, which is not in the cluster"
+                        .formatted(volume.claim(), hosts.group().name(volume.host())),
+                "Add the host to the cluster again. To start with an empty volume instead, delete the claim and its pod.");
+    }
+
+    private KubernetesStatus.Node describe(Peer node) {
+        NodeReports.Report report = reports.of(node);
+        List<KubernetesStatus.Component> components = LocalNode.daemons(node.role()).stream()
+                .map(name -> new KubernetesStatus.Component(
+                        name, report.components().getOrDefault(name, ComponentState.UNKNOWN)))
+                .toList();
+        boolean cordoned =
+                object(node).map(found -> found.getSpec().getUnschedulable()).orElse(false);
+        String version = object(node)
+                .map(found -> found.getStatus().getNodeInfo())
+                .map(info -> info.getKubeletVersion())
+                .orElse("");
+        return new KubernetesStatus.Node(
+                node.host(),
+                hosts.hostName(node),
+                node.name(),
+                node.role(),
+                readiness(node, report),
+                cordoned,
+                version,
+                spec.config().podSubnet(node).toString(),
+                report.etcd(),
+                components);
+    }
+
+    /** Each node checks its own lease, so that the renewals do not pass through the cache and wake its readers. */
+    private String readiness(Peer node, NodeReports.Report report) {
+        if (!report.leaseRenewed()) {
+            return "Unknown";
+        }
+        return switch (condition(node, "Ready")) {
+            case "True" -> "Ready";
+            case "False" -> "NotReady";
+            default -> "Unknown";
+        };
+    }
+
+    private String condition(Peer node, String type) {
+        return object(node)
+                .map(found -> KubernetesObjects.condition(found, type))
+                .orElse("Unknown");
+    }
+
+    private Optional<Node> object(Peer node) {
+        return objects.flatMap(state -> state.nodes().get(node.name()));
+    }
+}

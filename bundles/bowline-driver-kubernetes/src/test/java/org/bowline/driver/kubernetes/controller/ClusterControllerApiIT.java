@@ -1,0 +1,298 @@
+package org.bowline.driver.kubernetes.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
+import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.api.Actor;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.UpgradeProgress;
+import org.bowline.api.content.ContentUser;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
+import org.bowline.api.content.Images;
+import org.bowline.api.group.Commit;
+import org.bowline.api.peers.Peers;
+import org.bowline.driver.kubernetes.client.Kubectl;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.model.TestNodes;
+import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestServices;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterControllerApiIT {
+    private static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
+    private static final Image APP =
+            new Image(List.of("example.com/app:1"), new Digest("sha256:" + "a".repeat(64)), List.of(), 1, false);
+
+    @RegisterExtension
+    static final TestApiServer SERVER = new TestApiServer();
+
+    private final KubernetesClient api = SERVER.client();
+    private final TestCluster cluster = new TestCluster();
+    private final Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig());
+    private final Addons addons =
+            new Addons(kubectl, bundle -> "coredns:" + bundle.hex().charAt(0));
+    private final ImagesInUse imagesInUse = new ImagesInUse(
+            cluster.group,
+            TestServices.proxy(
+                    Images.class,
+                    (self, method, arguments) -> method.getName().equals("find")
+                            ? Optional.of(APP).filter(image -> image.names().contains(arguments[0]))
+                            : List.of()));
+    private final Path root;
+    private final Volumes volumes;
+    private final ClusterController controller;
+
+    /** Only the first node can create volumes; the other hosts do not respond. */
+    ClusterControllerApiIT(@TempDir Path root) throws IOException {
+        this.root = root;
+        Peers unreachable = TestServices.proxy(Peers.class, (self, method, arguments) -> {
+            throw new IOException("no route to host");
+        });
+        volumes = new Volumes(cluster.group, cluster.reports(FIRST).presence(), unreachable, root);
+        controller = new ClusterController(addons, volumes, imagesInUse, TestHost.linkable("a", root));
+    }
+
+    @AfterEach
+    void close() {
+        volumes.close();
+    }
+
+    private <T extends HasMetadata> T create(T object) {
+        return api.resource(object).create();
+    }
+
+    private <T extends HasMetadata> T live(T object) {
+        return api.resource(object).get();
+    }
+
+    private void provision(HasMetadata... cached) throws IOException {
+        new VolumeProvisioner(volumes).reconcile(cluster.spec(FIRST), List.of(), ClusterState.of(cached), api);
+    }
+
+    private void updateNodes(Node... cached) throws IOException {
+        NodeObjects.reconcile(cluster.spec(FIRST), ClusterState.of(cached), api);
+    }
+
+    @Test
+    void aNewClusterConvergesAndThenNeedsNoRequests() throws IOException {
+        create(TestObjects.node(FIRST, "True"));
+        create(TestObjects.claim("db", FIRST));
+        Service web = create(TestObjects.loadBalancer("web", 2020, 80));
+        NodeSpec spec = cluster.spec(FIRST);
+        KubernetesClient unused = TestServices.proxy(KubernetesClient.class, (self, method, arguments) -> {
+            throw new AssertionError("unexpected request: " + method.getName());
+        });
+        assertThat(controller.reconcile(spec, List.of(), SERVER.state().withAge(ClusterState.MAX_AGE), unused))
+                .as("with a stale cache")
+                .isFalse();
+
+        assertThat(controller.reconcile(spec, List.of(), SERVER.state(), api)).isTrue();
+
+        assertThat(live(web).getStatus().getLoadBalancer().getIngress())
+                .extracting(LoadBalancerIngress::getIp)
+                .containsExactly(TestNodes.VIRTUAL_IP);
+        assertThat(api.nodes().withLabel(CONTROL_PLANE).list().getItems()).hasSize(1);
+        SERVER.awaitState(
+                state -> state.daemonSets().get("kube-system", "coredns").isPresent()
+                        && !state.volumes().all().isEmpty());
+        await().untilAsserted(() -> assertThat(controller.reconcile(spec, List.of(), SERVER.state(), unused))
+                .isTrue());
+    }
+
+    @Test
+    void aFailingStepOrHostDoesNotBlockTheOthers() throws IOException {
+        Addons broken = new Addons(kubectl, bundle -> {
+            throw new IOException("the bundle is missing");
+        });
+        ClusterState state =
+                ClusterState.of(create(TestObjects.claim("a", WORKER)), create(TestObjects.claim("b", FIRST)));
+
+        boolean done = new ClusterController(broken, volumes, imagesInUse, TestHost.linkable("a", root))
+                .reconcile(cluster.spec(FIRST), List.of(), state, api);
+
+        assertThat(done).isFalse();
+        assertThat(api.persistentVolumes().list().getItems())
+                .extracting(volume -> volume.getSpec().getClaimRef().getName())
+                .containsExactly("b");
+        assertThatIOException().isThrownBy(() -> provision(state.claims().all().get(0)));
+    }
+
+    @Test
+    void addOnsAreUpgradedAndRestoredButTheStorageClassIsNotOverwritten() throws IOException {
+        var coreDns = api.apps().daemonSets().inNamespace("kube-system").withName("coredns");
+        addons.reconcile(cluster.spec(FIRST), ClusterState.of(), api);
+        StorageClass local = api.resources(StorageClass.class).withName("local").get();
+        assertThat(local.getReclaimPolicy()).isEqualTo("Retain");
+        assertThat(local.getVolumeBindingMode()).isEqualTo("WaitForFirstConsumer");
+        local.getMetadata().getAnnotations().clear();
+        api.resource(local).update();
+
+        coreDns.delete();
+        addons.reconcile(cluster.spec(FIRST), ClusterState.of(), api);
+        cluster.bundle = new Digest("sha256:" + "2".repeat(64));
+        addons.reconcile(cluster.spec(FIRST), ClusterState.of(coreDns.require()), api);
+
+        assertThat(coreDns.get().getSpec().getTemplate().getSpec().getContainers())
+                .extracting(Container::getImage)
+                .containsExactly("coredns:2");
+        assertThat(live(local).getMetadata().getAnnotations()).isEmpty();
+    }
+
+    @Test
+    void anInterruptedProvisioningEndsWithOneRetainedVolumeOnItsHost() throws IOException {
+        AtomicInteger changes = new AtomicInteger();
+        volumes.watch(changes::incrementAndGet);
+        PersistentVolumeClaim claim = create(TestObjects.claim("db", FIRST));
+        String name = "pvc-" + claim.getMetadata().getUid();
+        String directory = volumes.create(
+                FIRST.host(), name, "default/db", cluster.spec(FIRST).assignment());
+
+        provision(claim);
+        provision(claim);
+
+        var spec = api.persistentVolumes().withName(name).require().getSpec();
+        assertThat(spec.getLocal().getPath()).isEqualTo(directory);
+        assertThat(spec.getPersistentVolumeReclaimPolicy()).isEqualTo("Retain");
+        assertThat(spec.getClaimRef().getUid()).isEqualTo(claim.getMetadata().getUid());
+        assertThat(spec.getNodeAffinity().toString())
+                .contains(NodeSpec.HOST_LABEL, FIRST.host().value());
+        await().until(() -> changes.get() > 0);
+        assertThat(volumes.all())
+                .containsExactly(new Volumes.HostVolume(name, "default/db", TestCluster.ID, FIRST.host(), 0));
+
+        volumes.erase(volumes.all().get(0));
+        await().until(() -> volumes.all().isEmpty());
+    }
+
+    @Test
+    void aRestoredVolumeThatIsNotCachedYetPreventsAnEmptyOne() throws IOException {
+        create(TestObjects.volume("restored", "db", "Available", 2020));
+
+        provision(create(TestObjects.claim("db", FIRST)));
+
+        assertThat(api.persistentVolumes().list().getItems()).hasSize(1);
+        assertThat(root).isEmptyDirectory();
+    }
+
+    @Test
+    void theControlPlaneTaintFollowsTheParameterAndOtherTaintsStay() throws IOException {
+        Node first = create(TestObjects.node(FIRST, "True"));
+        Node worker = create(TestObjects.node(WORKER, "True"));
+        cluster.parameters.put("control-plane-workloads", "false");
+        updateNodes(first, worker);
+        assertThat(live(first).getSpec().getTaints()).extracting(Taint::getKey).contains(CONTROL_PLANE);
+        assertThat(live(worker).getSpec().getTaints())
+                .isEqualTo(worker.getSpec().getTaints());
+        assertThat(live(worker).getMetadata().getLabels()).containsKey("node-role.kubernetes.io/worker");
+
+        cluster.parameters.put("control-plane-workloads", "true");
+        updateNodes(live(first));
+        assertThat(live(first).getSpec().getTaints())
+                .isNotEmpty()
+                .isEqualTo(first.getSpec().getTaints());
+    }
+
+    @Test
+    void onlyARemovedNodeOfBowlineThatIsNotReadyIsDeleted() throws IOException {
+        cluster.nodes.retainAll(List.of(FIRST));
+        Node foreign = TestObjects.node(SECOND, "False");
+        foreign.getMetadata().getLabels().clear();
+        create(TestObjects.node(THIRD, "True"));
+        Node outdated = TestObjects.node(THIRD, "False");
+        Node removed = create(TestObjects.node(WORKER, "Unknown"));
+
+        updateNodes(create(foreign), outdated, removed);
+        updateNodes(removed);
+
+        assertThat(api.nodes().list().getItems())
+                .extracting(node -> node.getMetadata().getName())
+                .containsExactly(SECOND.name(), THIRD.name());
+    }
+
+    @Test
+    void aServiceGetsItsPortWhenItIsFreeButNotFromAnOutdatedCache() throws IOException {
+        LoadBalancers balancers = new LoadBalancers(List.of(TestNodes.VIRTUAL_IP), Set.of());
+        Service first = create(TestObjects.loadBalancer("first", 2020, 80));
+        Service second = create(TestObjects.loadBalancer("second", 2020, 80));
+        balancers.reconcile(ClusterState.of(first, second), api);
+        assertThat(LoadBalancers.conflictOf(live(second)).orElseThrow()).contains("default/first");
+
+        api.resource(first).delete();
+        balancers.reconcile(ClusterState.of(second), api);
+        assertThat(live(second).getStatus().getLoadBalancer().getIngress()).isEmpty();
+
+        balancers.reconcile(ClusterState.of(live(second)), api);
+        assertThat(LoadBalancers.conflictOf(live(second))).isEmpty();
+        assertThat(live(second).getStatus().getLoadBalancer().getIngress()).hasSize(1);
+    }
+
+    @Test
+    void anImageIsProtectedWhileAPodOfThisClusterUsesIt() throws IOException {
+        Cluster current = new Cluster(
+                TestCluster.ID,
+                "plant",
+                new Cluster.Provider("kubernetes", null, "", Map.of()),
+                FIRST.host(),
+                Cluster.Phase.RUNNING,
+                "",
+                Instant.EPOCH,
+                List.of(),
+                UpgradeProgress.NONE,
+                Map.of());
+        cluster.group.commit(Commit.of(
+                Actor.SYSTEM, cluster.group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, current)));
+        ContentUser.Needs none = imagesInUse.needs();
+        create(TestObjects.pod("web", FIRST, "unknown")
+                .edit()
+                .editSpec()
+                .addNewInitContainer()
+                .withName("init")
+                .withImage("example.com/app:1")
+                .endInitContainer()
+                .endSpec()
+                .build());
+
+        imagesInUse.update("deleted", SERVER.state());
+        assertThat(imagesInUse.needs()).isEqualTo(none);
+        imagesInUse.update(TestCluster.ID, SERVER.state());
+        assertThat(imagesInUse.needs())
+                .isEqualTo(new ContentUser.Needs(Map.of(APP.digest(), "pods in the namespace default"), List.of()));
+
+        long revision = cluster.group.view().revision();
+        imagesInUse.update(TestCluster.ID, SERVER.state());
+        assertThat(cluster.group.view().revision()).isEqualTo(revision);
+        imagesInUse.update(TestCluster.ID, ClusterState.of());
+        assertThat(imagesInUse.needs()).isEqualTo(none);
+    }
+}

@@ -1,0 +1,127 @@
+package org.bowline.driver.kubernetes.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
+import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.util.List;
+import org.bowline.api.Subscription;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.client.Kubectl;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Loses and removes the worker, while the first node keeps serving. */
+class NodeLossApiIT {
+    @RegisterExtension
+    static final TestApiServer SERVER = new TestApiServer();
+
+    private final KubernetesClient api = SERVER.client();
+    private final Node node = api.resource(TestObjects.node(WORKER, "True")).create();
+    private final Pod affected =
+            makeReady(api.resource(TestObjects.pod("affected", WORKER, "app")).create());
+    private final Pod other =
+            makeReady(api.resource(TestObjects.pod("other", FIRST, "app")).create());
+    private final LostHosts lostHosts = new LostHosts();
+
+    private Pod makeReady(Pod pod) {
+        Pod live = api.resource(pod).get();
+        live.getStatus()
+                .setConditions(List.of(
+                        new PodConditionBuilder()
+                                .withType("Ready")
+                                .withStatus("True")
+                                .build(),
+                        new PodConditionBuilder()
+                                .withType("Initialized")
+                                .withStatus("True")
+                                .build()));
+        return api.resource(live).updateStatus();
+    }
+
+    private List<String> conditions(Pod pod) {
+        return api.resource(pod).get().getStatus().getConditions().stream()
+                .map(PodCondition::getStatus)
+                .toList();
+    }
+
+    private EndpointSlice createSlice(String name, Peer... nodes) {
+        EndpointSliceBuilder slice =
+                new EndpointSliceBuilder().withMetadata(TestObjects.named(name)).withAddressType("IPv4");
+        for (Peer peer : nodes) {
+            slice.addNewEndpoint()
+                    .withNodeName(peer.name())
+                    .withAddresses(peer.address())
+                    .withNewConditions(true, true, false)
+                    .endEndpoint();
+        }
+        return api.resource(slice.build()).create();
+    }
+
+    @Test
+    void onlyThePodsOfALostHostStopReceivingTraffic() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            createSlice("first-page-" + i);
+        }
+        EndpointSlice slice = createSlice("second-page", WORKER, FIRST);
+
+        lostHosts.report(api, List.of(THIRD, WORKER)); // the third node has never registered
+
+        assertThat(conditions(affected)).containsExactly("False", "True");
+        assertThat(conditions(other)).containsOnly("True");
+        assertThat(api.resource(slice).get().getEndpoints())
+                .extracting("conditions.ready", "conditions.serving")
+                .containsExactly(tuple(false, false), tuple(true, true));
+        assertThat(KubernetesObjects.condition(api.resource(node).get(), "Ready"))
+                .isEqualTo("Unknown");
+    }
+
+    @Test
+    void aHostIsReportedOncePerLoss() throws IOException {
+        lostHosts.report(api, List.of(WORKER));
+        makeReady(affected);
+        lostHosts.forgetReturned(List.of(WORKER));
+        lostHosts.report(api, List.of(WORKER));
+        assertThat(conditions(affected)).containsOnly("True");
+
+        lostHosts.forgetReturned(List.of());
+        lostHosts.report(api, List.of(WORKER));
+        assertThat(conditions(affected)).contains("False");
+    }
+
+    @Test
+    void aNodeIsDrainedOnlyAfterItsGuardsAgreeAndEachStepCanBeRepeated() throws IOException {
+        NodeRemoval removal = new NodeRemoval(new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig()));
+        Subscription guard = removal.addGuard(host -> {
+            throw new IOException("Moving the volumes of " + host);
+        });
+        assertThatIOException()
+                .isThrownBy(() -> removal.drain(WORKER, api))
+                .withMessageContaining(WORKER.host().toString());
+        assertThat(api.resource(affected).get()).isNotNull();
+
+        guard.close();
+        for (int i = 0; i < 2; i++) {
+            removal.drain(WORKER, api);
+            removal.unregister(WORKER, api);
+        }
+
+        assertThat(api.resource(affected).get()).isNull();
+        assertThat(api.resource(other).get()).isNotNull();
+        assertThat(api.resource(node).get()).isNull();
+    }
+}

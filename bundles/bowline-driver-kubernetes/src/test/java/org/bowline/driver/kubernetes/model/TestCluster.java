@@ -1,0 +1,93 @@
+package org.bowline.driver.kubernetes.model;
+
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
+import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.content.Digest;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Member;
+import org.bowline.api.identity.HostId;
+import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.MemoryPresence;
+import org.bowline.testkit.TestHost;
+
+/** The hosts of a healthy cluster with three control-plane nodes and a worker. Tests change its fields. */
+public final class TestCluster {
+    public static final String ID = "c1";
+
+    public final List<Peer> nodes = new ArrayList<>(List.of(FIRST, SECOND, THIRD, WORKER));
+    public final Map<String, String> parameters = new HashMap<>(TestNodes.PARAMETERS);
+    public final Set<HostId> leaving = new HashSet<>();
+    public final List<Peer> lost = new ArrayList<>();
+    public final MemoryGroup.World world = new MemoryGroup.World();
+    public final MemoryGroup group = new MemoryGroup(world, member(FIRST));
+    public String id = ID;
+    public Digest bundle = new Digest("sha256:" + "1".repeat(64));
+
+    private final MemoryPresence.Board board = new MemoryPresence.Board();
+    private final Map<Peer, NodeReports> reports = new HashMap<>();
+
+    public TestCluster() throws IOException {
+        for (Peer node : nodes) {
+            if (!node.equals(FIRST)) {
+                group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(member(node))));
+            }
+            report(node, node.equals(WORKER) ? EtcdState.UNKNOWN : EtcdState.FOLLOWER);
+        }
+        reports(FIRST).publishVirtualIp(TestNodes.VIRTUAL_IP);
+    }
+
+    /** The host of node "a" is named "host-a". */
+    public static Member member(Peer node) {
+        return new Member(node.host(), "a2V5", TestHost.linkableFacts("host-" + node.name()), 0);
+    }
+
+    public NodeReports reports(Peer node) {
+        return reports.computeIfAbsent(node, key -> new NodeReports(new MemoryPresence(board, key.host(), "boot")));
+    }
+
+    /** Reports that all daemons of a node are running, except for the given ones. */
+    public void report(Peer node, EtcdState etcd, String... failed) {
+        Map<String, ComponentState> states = new HashMap<>();
+        LocalNode.daemons(node.role()).forEach(name -> states.put(name, ComponentState.RUNNING));
+        List.of(failed).forEach(name -> states.put(name, ComponentState.FAILED));
+        String problem = failed.length == 0 ? "" : failed[0] + " has exited";
+        reports(node).publish(new NodeReports.Report(states, etcd, failed.length == 0, problem));
+    }
+
+    public void stopAgent(Peer node) {
+        board.reachable(node.host(), false);
+    }
+
+    public void powerOff(Peer node) {
+        stopAgent(node);
+        lost.add(node);
+    }
+
+    public NodeSpec spec(Peer self) throws RefusedException {
+        List<Peer> all = List.copyOf(nodes);
+        Assignment assignment = new Assignment(
+                id, "plant", Optional.of(bundle), Map.of(), "", self.equals(FIRST), self, all, all, parameters);
+        return new NodeSpec(assignment, ClusterConfig.parse(parameters), Set.copyOf(leaving), false);
+    }
+
+    public ClusterHosts seenFrom(Peer self) throws RefusedException {
+        return new ClusterHosts(spec(self), reports(self).snapshot(), group.view(), List.copyOf(lost));
+    }
+}

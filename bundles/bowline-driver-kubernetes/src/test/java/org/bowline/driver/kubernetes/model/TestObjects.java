@@ -1,0 +1,123 @@
+package org.bowline.driver.kubernetes.model;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import java.util.Map;
+import org.bowline.api.cluster.Assignment.Peer;
+
+/** Kubernetes objects that an API server accepts. Those with a namespace are in {@code default}. */
+public final class TestObjects {
+    private static final Map<String, Quantity> SIZE = Map.of("storage", new Quantity("1Gi"));
+
+    private TestObjects() {}
+
+    public static ObjectMeta named(String name) {
+        return new ObjectMetaBuilder().withNamespace("default").withName(name).build();
+    }
+
+    /** @param ready the status of the Ready condition */
+    public static Node node(Peer peer, String ready) {
+        return new NodeBuilder()
+                .withNewMetadata()
+                .withName(peer.name())
+                .addToLabels(NodeSpec.HOST_LABEL, peer.host().value())
+                .endMetadata()
+                .withNewSpec()
+                .endSpec()
+                .withNewStatus()
+                .withNewNodeInfo()
+                .withKubeletVersion("v1.34.3")
+                .endNodeInfo()
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus(ready)
+                .endCondition()
+                .endStatus()
+                .build();
+    }
+
+    public static Service loadBalancer(String name, int year, int... ports) {
+        Service service = new ServiceBuilder()
+                .withMetadata(named(name))
+                .withNewSpec()
+                .withType("LoadBalancer")
+                .endSpec()
+                .build();
+        service.getMetadata().setCreationTimestamp(year + "-01-01T00:00:00Z");
+        for (int port : ports) {
+            service.getSpec()
+                    .getPorts()
+                    .add(new ServicePortBuilder()
+                            .withName("p" + port)
+                            .withPort(port)
+                            .withProtocol("TCP")
+                            .build());
+        }
+        return service;
+    }
+
+    /** Returns a claim for which the scheduler has chosen a node. */
+    public static PersistentVolumeClaim claim(String name, Peer node) {
+        return new PersistentVolumeClaimBuilder()
+                .withNewMetadataLike(named(name))
+                .addToAnnotations("volume.kubernetes.io/selected-node", node.name())
+                .addToAnnotations("volume.kubernetes.io/storage-provisioner", "bowline.io/local")
+                .endMetadata()
+                .withNewSpec()
+                .withStorageClassName("local")
+                .withVolumeMode("Filesystem")
+                .withAccessModes("ReadWriteOnce")
+                .withNewResources()
+                .withRequests(SIZE)
+                .endResources()
+                .endSpec()
+                .build();
+    }
+
+    public static PersistentVolume volume(String name, String claim, String phase, int year) {
+        return new PersistentVolumeBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withCreationTimestamp(year + "-01-01T00:00:00Z")
+                .endMetadata()
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withCapacity(SIZE)
+                .withNewHostPath("/data", "")
+                .withNewClaimRef()
+                .withNamespace("default")
+                .withName(claim)
+                .endClaimRef()
+                .endSpec()
+                .withNewStatus()
+                .withPhase(phase)
+                .endStatus()
+                .build();
+    }
+
+    public static Pod pod(String name, Peer node, String image) {
+        return new PodBuilder()
+                .withMetadata(named(name))
+                .withNewSpec()
+                .withNodeName(node.name())
+                .withTerminationGracePeriodSeconds(0L)
+                .addNewContainer()
+                .withName("main")
+                .withImage(image)
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+}

@@ -1,0 +1,87 @@
+package org.bowline.driver.kubernetes.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.node.EtcdRules.Part;
+import org.bowline.driver.kubernetes.node.EtcdRules.Start;
+import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
+import org.junit.jupiter.api.Test;
+
+class EtcdRulesTest {
+
+    @Test
+    void anEmptyEtcdIsCreatedOnlyIfThereHasNeverBeenData() throws IOException {
+        NodeSpec joined = new TestCluster().spec(FIRST);
+        NodeSpec first = new NodeSpec(joined.assignment(), joined.config(), Set.of(), true);
+
+        assertThat(EtcdRules.start(first, false, 0)).isEqualTo(Start.BOOTSTRAP);
+        assertThat(EtcdRules.start(first, true, 0)).isEqualTo(Start.CONTINUE);
+        assertThat(EtcdRules.start(first, false, 1)).isEqualTo(Start.JOIN);
+        assertThat(EtcdRules.start(joined, false, 0)).isEqualTo(Start.JOIN);
+    }
+
+    @Test
+    void onlyASeedThatStillHasTheRequestedDataBecomesTheFirstMember() {
+        Recovery keep = new Recovery("c1", 1, FIRST.host(), "");
+        Recovery restore = new Recovery("c1", 1, FIRST.host(), "000001-manual");
+
+        assertThat(EtcdRules.part(keep, FIRST.host(), true, false)).isEqualTo(Part.KEEP_DATA);
+        assertThat(EtcdRules.part(keep, FIRST.host(), false, false)).isEqualTo(Part.REJOIN);
+        assertThat(EtcdRules.part(restore, FIRST.host(), false, true)).isEqualTo(Part.RESTORE_SNAPSHOT);
+        assertThat(EtcdRules.part(restore, FIRST.host(), true, false)).isEqualTo(Part.REJOIN);
+        assertThat(EtcdRules.part(restore, SECOND.host(), true, true)).isEqualTo(Part.REJOIN);
+    }
+
+    @Test
+    void anUpgradeWaitsIfThatCanPreserveTheQuorum() throws IOException {
+        TestCluster cluster = new TestCluster();
+        assertThat(UpgradeRules.restartCostsQuorum(cluster.spec(FIRST), List.of(FIRST, SECOND, THIRD)))
+                .isFalse();
+        assertThat(UpgradeRules.restartCostsQuorum(cluster.spec(FIRST), List.of(FIRST, SECOND)))
+                .isTrue();
+
+        cluster.nodes.remove(THIRD);
+        assertThat(UpgradeRules.restartCostsQuorum(cluster.spec(FIRST), List.of(FIRST, SECOND)))
+                .isFalse();
+    }
+
+    @Test
+    void aSnapshotIsDueAfterSixHoursAndAfterTheClockWasSetBack() {
+        Instant taken = Instant.parse("2020-01-01T12:00:00Z");
+        List<EtcdSnapshot> snapshots =
+                List.of(new EtcdSnapshot("2-manual", taken, 1), new EtcdSnapshot("1-scheduled", Instant.EPOCH, 1));
+
+        assertThat(EtcdSnapshots.isDue(List.of(), taken)).isTrue();
+        assertThat(EtcdSnapshots.isDue(snapshots, taken.plus(Duration.ofHours(6))))
+                .isFalse();
+        assertThat(EtcdSnapshots.isDue(snapshots, taken.plus(Duration.ofMinutes(361))))
+                .isTrue();
+        assertThat(EtcdSnapshots.isDue(snapshots, taken.minus(Duration.ofDays(1))))
+                .isTrue();
+    }
+
+    @Test
+    void theNewestEightSnapshotsOfEachKindAreRetained() {
+        List<EtcdSnapshot> snapshots = new ArrayList<>();
+        for (int number = 10; number > 1; number--) {
+            snapshots.add(new EtcdSnapshot(number + "-scheduled", Instant.EPOCH, 1));
+        }
+        snapshots.add(new EtcdSnapshot("1-manual", Instant.EPOCH, 1));
+
+        assertThat(EtcdSnapshots.expired(snapshots, "scheduled"))
+                .extracting(EtcdSnapshot::name)
+                .containsExactly("2-scheduled");
+        assertThat(EtcdSnapshots.expired(snapshots, "manual")).isEmpty();
+    }
+}

@@ -1,0 +1,276 @@
+package org.bowline.driver.kubernetes.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.group.Group;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.pairing.Pairing;
+import org.bowline.api.plan.Approval;
+import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.OperationRunner;
+import org.bowline.base.operation.Run;
+import org.bowline.base.operation.StepAction;
+import org.bowline.driver.kubernetes.model.ClusterHosts;
+import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.testkit.InterruptedSteps;
+import org.bowline.testkit.MemoryAudit;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestServices;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Recovers from the second node. */
+class RecoveriesTest {
+    private static final String SNAPSHOT = "000001-manual";
+
+    private final TestCluster cluster = new TestCluster();
+    private final MemoryGroup group = new MemoryGroup(cluster.world, TestCluster.member(SECOND));
+    private final RecoveryRequests requests = new RecoveryRequests(group);
+    private final MemoryAudit audit = new MemoryAudit(SECOND.host());
+    private final TestSeed seed = new TestSeed();
+    private final Pairing pairing = TestServices.proxy(Pairing.class, (self, method, arguments) -> {
+        group.takeOver(Actor.SYSTEM);
+        group.loseLeader(Optional.empty());
+        return null;
+    });
+    private final TestHost host;
+    private Recoveries recoveries;
+
+    private final class TestSeed implements Seed {
+        final List<String> snapshots = new ArrayList<>(List.of(SNAPSHOT));
+        boolean hasData = true;
+        volatile boolean rebuilds = true;
+
+        @Override
+        public Seed.State state() throws IOException {
+            ClusterHosts hosts = new ClusterHosts(
+                    cluster.spec(SECOND), cluster.reports(SECOND).snapshot(), group.view(), cluster.lost);
+            return new Seed.State(hosts, hasData, snapshots);
+        }
+
+        @Override
+        public boolean hasCompleted(long epoch) {
+            return rebuilds && epoch == requests.epoch(TestCluster.ID);
+        }
+    }
+
+    RecoveriesTest(@TempDir Path data) throws IOException {
+        group.follow(cluster.group.invitation(SECOND.host()));
+        host = TestHost.linkable("host-b", data);
+        recoveries = new Recoveries(seed, host, group, pairing, audit);
+    }
+
+    private void becomeVoter() throws IOException {
+        cluster.group.setDesiredVoters(Set.of(FIRST.host(), SECOND.host(), THIRD.host()));
+    }
+
+    private void loseQuorum() {
+        cluster.powerOff(FIRST);
+        cluster.powerOff(THIRD);
+        cluster.report(SECOND, EtcdState.NO_QUORUM);
+        group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
+    }
+
+    private Optional<String> refusal(String snapshot) throws IOException {
+        return recoveries.plan(snapshot).refused().map(Reason::code);
+    }
+
+    private Operation start(String snapshot) throws IOException {
+        return recoveries.recover(snapshot, "plant", Approval.of(recoveries.plan(snapshot)), Actor.SYSTEM);
+    }
+
+    private RecoverySteps steps(String bootId) {
+        return new RecoverySteps(seed, group, requests, pairing, bootId);
+    }
+
+    /** Makes one attempt with a new instance, as after an update of the module. */
+    private Run<RecoveryJob> attempt(StepAction<RecoveryJob> steps) throws IOException {
+        recoveries = new Recoveries(seed, host, group, pairing, audit);
+        try (var runner = new OperationRunner<>(recoveries, steps)) {
+            runner.attempt(Recoveries.SUBJECT);
+        }
+        return recoveries.all().get(0);
+    }
+
+    private Run<RecoveryJob> attempt() throws IOException {
+        return attempt(steps(host.bootId()));
+    }
+
+    private void assertRefused(String code, String confirmation, Approval approval) {
+        assertThatThrownBy(() -> recoveries.recover(SNAPSHOT, confirmation, approval, Actor.SYSTEM))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        e -> assertThat(e.reason().code()).isEqualTo(code));
+    }
+
+    private void assertNothingRequested(Run<RecoveryJob> run, String failure) {
+        assertThat(run.finished()).isTrue();
+        assertThat(run.progress().failure()).contains(failure);
+        assertThat(requests.latest(TestCluster.ID)).isEmpty();
+    }
+
+    @Test
+    void aRecoveryNeedsALostQuorumAndDataButARestoreOnlyItsSnapshot() throws IOException {
+        assertThat(refusal("")).contains("recovery-refused");
+        assertThat(refusal(SNAPSHOT)).isEmpty();
+        assertThat(refusal("../keys.json")).contains("not-found");
+
+        loseQuorum();
+        assertThat(refusal("")).isEmpty();
+
+        seed.hasData = false;
+        assertThat(refusal("")).contains("recovery-refused");
+        assertThat(refusal(SNAPSHOT)).isEmpty();
+    }
+
+    @Test
+    void aRecoveryIsRefusedWhileAnotherEtcdMayBeRunning() throws IOException {
+        loseQuorum();
+        group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT.minusSeconds(1)));
+        assertThat(refusal("")).contains(Refusal.LEADER_REACHABLE.code());
+
+        cluster.lost.remove(THIRD);
+        assertThat(recoveries.plan(SNAPSHOT).refused().orElseThrow().detail()).contains("host-d");
+        assertRefused("recovery-refused", "plant", Approval.ANY);
+    }
+
+    @Test
+    void onlyTheConfirmedPlanIsStarted() throws IOException {
+        Approval withoutTakeover = Approval.of(recoveries.plan(SNAPSHOT));
+        assertRefused("not-confirmed", "yes", withoutTakeover);
+        loseQuorum();
+        assertRefused("plan-changed", "plant", withoutTakeover);
+
+        assertThat(recoveries.all()).isEmpty();
+        assertThat(audit.events()).hasSize(2);
+    }
+
+    @Test
+    void interruptingEveryStepTakesOverAndRequestsOnlyOnce() throws IOException {
+        loseQuorum();
+        long generation = group.view().generation() + 1;
+        start("");
+
+        for (int i = 0; i < 3 * RecoveryJob.Phase.values().length; i++) {
+            attempt(new InterruptedSteps<>(steps(host.bootId()), 1));
+        }
+
+        assertThat(recoveries.operations()).extracting(Operation::status).containsExactly(Operation.Status.COMPLETED);
+        assertThat(group.view().generation()).isEqualTo(generation);
+        assertThat(requests.latest(TestCluster.ID))
+                .contains(new Recovery(TestCluster.ID, generation * 1000 + 1, SECOND.host(), ""));
+        assertThat(requests.latest("another")).isEmpty();
+    }
+
+    @Test
+    void aRepeatedRequestDoesNotRestoreTwice() throws IOException {
+        becomeVoter();
+        Approval approval = Approval.of(recoveries.plan(SNAPSHOT));
+        start(SNAPSHOT);
+        assertThat(refusal(SNAPSHOT)).contains("recovery-running");
+        recoveries.activate();
+        try {
+            await().until(() -> recoveries.operations().get(0).status() == Operation.Status.COMPLETED);
+        } finally {
+            recoveries.close();
+        }
+
+        assertRefused("plan-changed", "plant", approval);
+        assertThat(requests.latest(TestCluster.ID).map(Recovery::snapshot)).contains(SNAPSHOT);
+        assertThat(group.view().origin()).as("takeover").isEmpty();
+    }
+
+    @Test
+    void aRestoreThatDoesNotCompleteCanBeCancelledAndReplaced() throws IOException {
+        becomeVoter();
+        seed.rebuilds = false;
+        Operation first = start(SNAPSHOT);
+        Run<RecoveryJob> waiting = attempt();
+        long epoch = requests.epoch(TestCluster.ID);
+        AtomicInteger checks = new AtomicInteger();
+        Attempt timingOut = () -> {
+            if (checks.incrementAndGet() > 2) {
+                throw new IOException("deadline");
+            }
+        };
+        assertThatIOException()
+                .isThrownBy(() -> steps(host.bootId()).perform(waiting, timingOut))
+                .withMessage("deadline");
+
+        recoveries.cancel(first.id(), Actor.SYSTEM);
+        start(SNAPSHOT);
+        attempt();
+
+        assertThat(requests.epoch(TestCluster.ID)).isEqualTo(epoch + 1);
+    }
+
+    @Test
+    void aReturningQuorumEndsTheRecoveryBeforeTheTakeover() throws IOException {
+        loseQuorum();
+        start("");
+        cluster.report(SECOND, EtcdState.FOLLOWER);
+
+        assertNothingRequested(attempt(), "quorum again");
+        assertThat(group.view().origin()).isEmpty();
+    }
+
+    @Test
+    void aConfirmationExpiresWithTheAgentTheClusterAndTheSnapshot() throws IOException {
+        becomeVoter();
+        start(SNAPSHOT);
+        assertNothingRequested(attempt(steps("next boot")), "restarted");
+
+        start(SNAPSHOT);
+        cluster.id = "c2";
+        assertNothingRequested(attempt(), "deleted");
+
+        cluster.id = TestCluster.ID;
+        start(SNAPSHOT);
+        seed.snapshots.clear();
+        assertNothingRequested(attempt(), SNAPSHOT);
+    }
+
+    @Test
+    void aRequestedRecoveryCompletesAfterARestart() throws IOException {
+        becomeVoter();
+        start(SNAPSHOT);
+        attempt();
+
+        assertThat(recoveries.view(attempt(steps("next boot"))).status()).isEqualTo(Operation.Status.COMPLETED);
+    }
+
+    @Test
+    void aRecoveryFromAnotherNodeIsNeverOverwritten() throws IOException {
+        becomeVoter();
+        RecoveryRequests other = new RecoveryRequests(cluster.group);
+        start(SNAPSHOT);
+        other.commit(TestCluster.ID, SNAPSHOT, Actor.SYSTEM);
+        assertThat(attempt().progress().failure()).contains("Another recovery");
+        assertThat(requests.latest(TestCluster.ID).map(Recovery::seed)).contains(FIRST.host());
+
+        start(SNAPSHOT);
+        attempt();
+        other.commit(TestCluster.ID, SNAPSHOT, Actor.SYSTEM);
+        assertThat(attempt().progress().failure()).contains("Another recovery");
+    }
+}

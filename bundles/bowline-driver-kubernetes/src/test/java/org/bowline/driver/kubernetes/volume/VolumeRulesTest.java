@@ -1,0 +1,56 @@
+package org.bowline.driver.kubernetes.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.driver.kubernetes.volume.VolumeRules.State;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.junit.jupiter.api.Test;
+
+class VolumeRulesTest {
+    private static final Volumes.HostVolume OLDER =
+            new Volumes.HostVolume("older", "default/db", "c1", FIRST.host(), 1);
+    private static final Volumes.HostVolume NEWER =
+            new Volumes.HostVolume("newer", "default/db", "c1", SECOND.host(), 1);
+
+    private static Optional<String> refusal(State state, String confirmation) {
+        return VolumeRules.cannotErase(OLDER, state, confirmation).map(Reason::code);
+    }
+
+    @Test
+    void onlyAnUnusedVolumeIsErasedAndOnlyByNamingItsClaim() {
+        assertThat(refusal(State.RELEASED, "default/db")).isEmpty();
+        assertThat(refusal(State.DETACHED, "default/db")).isEmpty();
+        assertThat(refusal(State.BOUND, "default/db")).contains("volume-in-use");
+        assertThat(refusal(State.UNKNOWN, "default/db")).contains("kubernetes-unavailable");
+        assertThat(refusal(State.RELEASED, "db")).contains("not-confirmed");
+    }
+
+    @Test
+    void aVolumeCountsAsBoundUnlessKubernetesReportsThatItIsUnused() {
+        assertThat(List.of("Bound", "Pending", "Failed", "Released", "Available"))
+                .map(phase -> VolumeRules.stateOf(TestObjects.volume("pv", "db", phase, 2020)))
+                .containsExactly(State.BOUND, State.BOUND, State.BOUND, State.RELEASED, State.RELEASED);
+        assertThat(VolumeRules.stateOf(null)).isEqualTo(State.RELEASED);
+    }
+
+    @Test
+    void theCurrentVolumeIsTheBoundOneOrElseTheNewest() {
+        assertThat(current("Bound")).containsExactly(OLDER);
+        assertThat(current("Released")).containsExactly(NEWER);
+        assertThat(VolumeRules.current(List.of(OLDER, NEWER), ClusterState.of()))
+                .containsExactly(OLDER, NEWER);
+    }
+
+    private static List<Volumes.HostVolume> current(String phaseOfOlder) {
+        ClusterState state = ClusterState.of(
+                TestObjects.volume("newer", "db", "Released", 2021),
+                TestObjects.volume("older", "db", phaseOfOlder, 2020));
+        return VolumeRules.current(List.of(OLDER, NEWER), state);
+    }
+}
