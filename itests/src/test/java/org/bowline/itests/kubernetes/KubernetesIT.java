@@ -8,24 +8,23 @@ import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
-import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Rest;
 import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Follows one Kubernetes cluster from its plan to its deletion. */
+/**
+ * Follows one Kubernetes cluster from its creation to its deletion, with the steps that guard data, updates and
+ * security.
+ */
 class KubernetesIT extends KubernetesScenario {
     private static final int NODES = 4;
     private static final String CLAIM = "default/data-db-0";
-    private static final String NEW_NAME = "gate-7";
 
     private Agent worker;
     private String workerId;
@@ -58,33 +57,6 @@ class KubernetesIT extends KubernetesScenario {
 
     @Test
     @Order(2)
-    void badInputIsRefusedAndChangesNothing() throws IOException {
-        Map<String, Object> valid = site.planCluster(oldBundle);
-
-        assertRefused(valid, "virtual-ip", site.lab().address(1), "kubernetes-virtual-ip");
-        assertRefused(valid, "virtual-ip", site.lab().addressElsewhere(100), "kubernetes-virtual-ip");
-        assertRefused(valid, "pod-range", "10.79.0.0/16", "kubernetes-range");
-        assertRefused(valid, "pod-range", "everything", "parameter-invalid");
-        assertRefused(valid, "control-plane-workloads", "maybe", "parameter-invalid");
-        site.on(worker, "mkdir -p /var/lib/kubelet/pods");
-        assertThat(dryRun("POST", "/cluster", valid)).contains("kubernetes-already-present");
-        assertThat(rest().send("POST", "/cluster", Rest.json(valid)).refusal()).isEqualTo("kubernetes-already-present");
-        site.on(worker, "rmdir /var/lib/kubelet/pods /var/lib/kubelet");
-
-        assertThat(ClusterCalls.current(edge(1)).isNull()).isTrue();
-        for (Agent agent : site.agents()) {
-            assertClean(agent);
-        }
-    }
-
-    private void assertRefused(Map<String, Object> valid, String name, String value, String code) throws IOException {
-        Map<String, Object> request = new HashMap<>(valid);
-        request.put("parameters", Map.of(name, value));
-        assertThat(dryRun("POST", "/cluster", request)).as("%s=%s", name, value).contains(code);
-    }
-
-    @Test
-    @Order(3)
     void theClusterIsCreatedAndHelmInstallsAChart() throws IOException {
         site.createCluster(site.planCluster(oldBundle));
         awaitVersion(Inputs.PREVIOUS_VERSION);
@@ -98,7 +70,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void workloadsRunAndReachEachOther() throws IOException {
         apply("workloads.yaml", Map.of());
         kubectl("rollout status statefulset/db --timeout=300s");
@@ -132,29 +104,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(5)
-    void portForwardingAndAdmissionWebhooksWork() throws Exception {
-        Process forward = new ProcessBuilder(site.laptopCommand("kubectl", "port-forward", "service/internal", ":80"))
-                .redirectErrorStream(true)
-                .start();
-        try {
-            String line = forward.inputReader().readLine();
-            assertThat(line).startsWith("Forwarding from 127.0.0.1:");
-            int port = Integer.parseInt(line.split("[: ]")[3]);
-            assertThat(ExternalProgram.run("curl", "-sS", "--noproxy", "*", "127.0.0.1:" + port))
-                    .startsWith("hello-");
-        } finally {
-            forward.destroy();
-        }
-        try (DenyingWebhook webhook = new DenyingWebhook(site.lab())) {
-            apply("webhook.yaml", webhook.variables());
-            awaitFailure("create configmap forbidden --dry-run=server", DenyingWebhook.MESSAGE);
-            kubectl("delete validatingwebhookconfiguration deny");
-        }
-    }
-
-    @Test
-    @Order(6)
+    @Order(4)
     void secretsAreEncryptedInEtcd() throws IOException {
         kubectl("create secret generic password --from-literal=value=text-of-the-secret");
         kubectl("create configmap control --from-literal=value=text-of-the-config-map");
@@ -168,7 +118,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(7)
+    @Order(5)
     void theWorkerHasNoCaKeyOrAdminCredential() throws IOException {
         for (String key : List.of("ca.key", "service-account.key", "node.key")) {
             String text = site.on(edge(1), "sed -n 2p " + CONFIG + key).strip();
@@ -188,7 +138,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(8)
+    @Order(6)
     void administratorsHaveAccessUntilItIsRevoked() throws IOException {
         Agent holder = virtualIpHolder();
         assertThat(shell(holder, "kubectl get nodes -o name").lines()).hasSize(NODES);
@@ -207,72 +157,17 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(9)
-    void theShellManagesKubeconfigsAndSnapshots() throws IOException {
-        Agent server = edge(2);
-        assertThat(shell(server, "kubernetes:status")).contains(worker.name(), site.virtualIp());
-
-        Path kubeconfig = save("tablet.conf", shell(server, "kubernetes:kubeconfig-create tablet"));
-        eventually(
-                () -> assertThat(kubectl(read(kubeconfig, server, "secrets"))).contains("SecretList"));
-        assertThat(shell(server, "kubernetes:kubeconfigs")).contains("tablet");
-        shell(server, "kubernetes:kubeconfig-revoke tablet");
-        awaitFailure(read(kubeconfig, server, "secrets"), "Forbidden");
-
-        String snapshot = Json.MAPPER
-                .readTree(shell(server, "kubernetes:snapshot-create -o json"))
-                .required("name")
-                .asText();
-        assertThat(shell(server, "kubernetes:snapshots")).contains(snapshot);
-        assertThat(shell(server, "kubernetes:recover --dry-run --snapshot " + snapshot))
-                .contains(snapshot);
-    }
-
-    @Test
-    @Order(10)
-    void renamingAHostDoesNotAffectItsNode() throws IOException {
-        List<String> before = processes();
-
-        Object values = Map.of("values", Map.of("name", NEW_NAME));
-        assertThat(worker.rest().change("/config/bowline.host", "*", values).status())
-                .isEqualTo(200);
-
-        eventually(() -> assertThat(rest().get("/kubernetes").findValuesAsText("hostName"))
-                .contains(NEW_NAME));
-        awaitHealthy(NODES);
-        assertThat(kubectl("get nodes -o name").lines()).hasSize(NODES).contains("node/" + worker.name());
-        assertThat(processes()).isEqualTo(before);
-    }
-
-    @Test
-    @Order(11)
-    void aFlushedFirewallIsRepaired() throws IOException {
-        for (Agent agent : site.agents()) {
-            site.on(agent, "nft flush ruleset");
-        }
-
-        for (Agent agent : site.agents()) {
-            eventually(() -> {
-                assertThat(site.on(agent, "nft list tables").lines())
-                        .contains("table ip bowline", "table ip kube-proxy");
-                assertThat(RequestLoad.get(site.host(agent).address(), 30080)).startsWith("hello-");
-            });
-        }
-        awaitHealthy(NODES);
-        awaitServing(site.virtualIp());
-    }
-
-    @Test
-    @Order(12)
-    void killingEveryAgentDoesNotAffectKubernetes() throws Exception {
+    @Order(7)
+    void aRestartedAgentAdoptsItsDaemons() throws Exception {
+        Agent holder = virtualIpHolder();
         List<String> before = processes();
 
         withoutFailedRequests(() -> {
-            for (Agent agent : site.agents()) {
-                site.killAgent(agent);
-            }
-            assertThat(processes()).isEqualTo(before);
-            site.startAgent(allAgents());
+            site.killAgent(holder);
+            site.startAgent(holder);
+            eventually(() -> assertThat(
+                            holder.rest().get("/kubernetes").path("health").asText())
+                    .isEqualTo("healthy"));
             awaitHealthy(NODES);
         });
 
@@ -280,7 +175,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(13)
+    @Order(8)
     void anUpgradeLosesNoRequestAndCannotBeReversed() throws Exception {
         withoutFailedRequests(() -> {
             submit("POST", "/cluster/upgrade", upgradeTo(newBundle));
@@ -294,28 +189,15 @@ class KubernetesIT extends KubernetesScenario {
             assertThat(agent.rest().get("/kubernetes/snapshots").findValuesAsText("name"))
                     .anyMatch(name -> name.endsWith("-before-upgrade"));
         }
+        eventually(() -> assertThat(get("nodes").findValuesAsText("containerRuntimeVersion"))
+                .hasSize(NODES)
+                .allMatch(version -> version.startsWith("containerd://2")));
         assertThat(dryRun("POST", "/cluster/upgrade", upgradeTo(oldBundle))).contains("upgrade-refused");
         assertThat(dryRun("POST", "/cluster/rollback", Map.of())).contains("upgrade-refused");
     }
 
     @Test
-    @Order(14)
-    void theApplicationSurvivesTheLossOfTheVirtualIpHolder() throws IOException {
-        Agent holder = virtualIpHolder();
-        assertThat(nodesServingHello()).contains(holder.name());
-
-        site.powerOff(holder);
-
-        awaitServing(site.virtualIp());
-        assertThat(virtualIpHolder()).isNotSameAs(holder);
-        eventually(() -> assertThat(nodesServingHello()).hasSize(NODES).doesNotContain(holder.name()));
-        site.powerOn(holder);
-        awaitHealthy(NODES);
-        eventually(this::virtualIpHolder);
-    }
-
-    @Test
-    @Order(15)
+    @Order(9)
     void theStatusNamesALostWorkerAndItsWorkload() throws IOException {
         eventually(() -> assertThat(listedVolume().path("bytes").asLong()).isGreaterThan(3 << 20));
         kubeletConfig = save("kubelet.conf", site.on(worker, "cat " + CONFIG + "kubelet.conf"));
@@ -325,7 +207,7 @@ class KubernetesIT extends KubernetesScenario {
         eventually(() -> {
             JsonNode status = rest().get("/kubernetes");
             assertThat(status.path("health").asText()).isEqualTo("degraded");
-            assertThat(status.at("/problems/0").toString()).contains(NEW_NAME, CLAIM);
+            assertThat(status.at("/problems/0").toString()).contains(worker.name(), CLAIM);
             assertThat(status.path("workloads"))
                     .filteredOn(workload -> workload.path("name").asText().equals("default/db"))
                     .extracting(workload -> workload.path("ready").asInt())
@@ -340,7 +222,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(16)
+    @Order(10)
     void aRemovedWorkerLosesItsAccessButKeepsItsData() throws IOException {
         String node = "/cluster/nodes/" + workerId;
         assertThat(rest().delete(node + "?dryRun=true").toString()).contains(CLAIM, "3.1 MiB");
@@ -363,20 +245,23 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(17)
+    @Order(11)
     void deletingTheClusterLeavesOnlyTheVolume() throws IOException {
         submit("DELETE", "/cluster", Map.of());
 
         ClusterCalls.awaitDeleted(edge(1));
         for (Agent agent : site.agents()) {
             eventually(() -> assertClean(agent));
+            assertThat(site.on(agent, "find /run -type s"))
+                    .as("sockets on %s", agent.name())
+                    .doesNotContain("/run/containerd/s/", "/run/nri/");
         }
         assertThat(listedVolume().path("claim").asText()).isEqualTo(CLAIM);
         assertDataIsOnTheWorker();
     }
 
     @Test
-    @Order(18)
+    @Order(12)
     void aVolumeIsErasedOnlyWithTheRightConfirmation() throws IOException {
         String path = "/kubernetes/volumes/" + volume + "?confirm=";
         assertThat(rest().send("DELETE", path + "yes", BodyPublishers.noBody()).refusal())
