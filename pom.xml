@@ -646,6 +646,8 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
+                    <!-- NullAway reads other modules' package-info, whose annotations may not be on the class path. -->
+                    <arg>-Xlint:-classfile</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-Xplugin:ErrorProne ${analysis.disabled} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=${analysis.injected}</arg>
