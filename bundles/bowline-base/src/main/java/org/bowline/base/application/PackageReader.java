@@ -50,7 +50,7 @@ public final class PackageReader {
         while (paths.size() < PackageHeader.MEMBERS) {
             TarReader.Member member = member();
             if (member.size() > MAX_HEADER - size
-                    || paths.size() == 3 && !member.path().equals(PackageHeader.CONTENTS)) {
+                    || (paths.size() == 3 && !member.path().equals(PackageHeader.CONTENTS))) {
                 throw notAPackage();
             }
             paths.add(member.path());
@@ -126,7 +126,7 @@ public final class PackageReader {
                     valid = count == blob.size()
                             && Sha256.hex(hash).equals(blob.digest().hex());
                 }
-                if (count > blob.size() || read < 0 && !valid) {
+                if (count > blob.size() || (read < 0 && !valid)) {
                     throw new PackageException(CORRUPT, "has data that does not match the digest " + blob.digest());
                 }
                 return read;
