@@ -8,6 +8,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.base.io.BulkInputStream;
 import org.bowline.spi.rest.Route;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one request may use while its handler runs: memory, and a thread that waits for the client. A handler can reach
@@ -57,7 +58,7 @@ final class Admission implements AutoCloseable {
         if (!route.streamsBody()) {
             throw new IllegalStateException(route.method() + " " + route.path() + " does not declare a non-JSON body");
         }
-        return new AdmittedBody(new RequestBody(request));
+        return new AdmittedBody(request);
     }
 
     @Override
@@ -68,18 +69,19 @@ final class Admission implements AutoCloseable {
 
     /** Checks leadership at the first read rather than before the handler, so that the module audits the refusal. */
     private final class AdmittedBody extends BulkInputStream {
-        private final InputStream body;
-        private boolean accepted = route.anyHost();
+        private final HttpServletRequest request;
+        private @Nullable InputStream body; // opened late, because opening it sends 100 Continue
 
-        AdmittedBody(InputStream body) {
-            this.body = body;
+        AdmittedBody(HttpServletRequest request) throws IOException {
+            this.request = request;
+            body = route.anyHost() ? new RequestBody(request) : null;
         }
 
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
-            if (!accepted) {
+            if (body == null) {
                 leader.require();
-                accepted = true;
+                body = new RequestBody(request);
             }
             return body.read(buffer, offset, length);
         }
@@ -96,7 +98,7 @@ final class Admission implements AutoCloseable {
 
         @Override
         public int available() throws IOException {
-            return body.available();
+            return body == null ? 0 : body.available();
         }
     }
 }
