@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterView.ProviderOption;
@@ -38,7 +40,8 @@ final class WorkloadChoices {
     private static final Duration TIME_BUDGET = Duration.ofSeconds(1);
 
     /** Refusals that depend on this host's state rather than on the content. */
-    private static final Set<Refusal> TEMPORARY = Set.of(Refusal.CONTENT_NOT_HERE, Refusal.CONTENT_QUARANTINED);
+    private static final Set<RefusalType> TEMPORARY =
+            Set.of(Refusal.CONTENT_NOT_HERE, Refusal.CONTENT_QUARANTINED, MemoryBudget.BUSY);
 
     private final Supplier<List<RoleDriver>> drivers;
     private final Supplier<List<CatalogItem>> catalog;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.bowline.api.ConditionWait;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.content.CatalogItem;
@@ -82,6 +83,9 @@ final class BlobLookup {
         try {
             return images.blobs(archive);
         } catch (RefusedException e) {
+            if (e.refusal().equals(MemoryBudget.BUSY)) { // engines retry after 429, but not after 404
+                throw new RegistryException(429, "TOOMANYREQUESTS", e.detail() + ".");
+            }
             LOG.debug("Cannot read blobs from {}", archive.name(), e);
             return Map.of();
         }

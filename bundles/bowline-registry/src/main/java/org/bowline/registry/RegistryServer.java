@@ -8,6 +8,7 @@ import javax.net.ssl.TrustManager;
 import org.bowline.api.identity.Identity;
 import org.bowline.base.connection.HostKeyManagers;
 import org.bowline.base.jetty.ConnectionLimiter;
+import org.bowline.base.jetty.StalledReaders;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -60,6 +61,7 @@ final class RegistryServer {
             connector.setPort(port);
             connector.setIdleTimeout(IDLE);
             connector.addEventListener(connections);
+            connector.addEventListener(new StalledReaders(connector));
             connector.getSelectorManager().addEventListener(connections);
             server.addConnector(connector);
         }

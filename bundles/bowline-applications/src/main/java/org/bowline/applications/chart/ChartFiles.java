@@ -35,7 +35,7 @@ public record ChartFiles(byte[] archive, String values, String schema) {
                 TarReader.Entry entry = next.get();
                 String name = entry.path().substring(entry.path().indexOf('/') + 1);
                 boolean wanted = name.equals("values.yaml") || name.equals("values.schema.json");
-                if (entry.offset() + entry.size() > MAX_UNPACKED || wanted && entry.size() > MAX_FILE) {
+                if (entry.offset() + entry.size() > MAX_UNPACKED || (wanted && entry.size() > MAX_FILE)) {
                     throw new IOException("it is too large when unpacked");
                 }
                 if (wanted) {

@@ -31,7 +31,7 @@ final class MeteredParser implements Parser, AutoCloseable {
     private static final int NODE_COST = 400;
 
     /** Bytes for a character. Marks retain the text as 4-byte code points, and scalars hold another copy. */
-    private static final int CHARACTER_COST = 8;
+    static final int CHARACTER_COST = 8;
 
     /** @param start the value of {@code expanded} before the list or mapping */
     private record OpenCollection(@Nullable String anchor, long start) {}
@@ -76,7 +76,7 @@ final class MeteredParser implements Parser, AutoCloseable {
         } else if (event instanceof CollectionStartEvent start) {
             costByAnchor.remove(start.getAnchor());
             open.push(new OpenCollection(start.getAnchor(), expanded));
-            addValue(nodeCost(start.getTag()));
+            addValue(nodeCost(start));
         } else if (event instanceof CollectionEndEvent) {
             OpenCollection ended = open.pop();
             if (ended.anchor() != null) { // if an inner value has reused the name, aliases refer to that value
@@ -88,7 +88,7 @@ final class MeteredParser implements Parser, AutoCloseable {
 
     private void onScalar(ScalarEvent scalar) {
         long start = expanded;
-        addValue(nodeCost(scalar.getTag()));
+        addValue(nodeCost(scalar));
         expanded += (long) CHARACTER_COST * scalar.getValue().length(); // the reader has charged the text
         if (scalar.getAnchor() != null) {
             costByAnchor.put(scalar.getAnchor(), expanded - start);
@@ -103,8 +103,16 @@ final class MeteredParser implements Parser, AutoCloseable {
         addValue(cost);
     }
 
-    /** A {@code %TAG} directive can make a tag much longer than its text. */
-    private static long nodeCost(@Nullable String tag) {
+    /**
+     * Returns the cost of a node without its text. A {@code %TAG} directive can make a tag much longer than its text.
+     */
+    static long nodeCost(Event event) {
+        String tag = null;
+        if (event instanceof ScalarEvent scalar) {
+            tag = scalar.getTag();
+        } else if (event instanceof CollectionStartEvent start) {
+            tag = start.getTag();
+        }
         return NODE_COST + (tag == null ? 0 : (long) CHARACTER_COST * tag.length());
     }
 

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -18,7 +20,10 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Parses untrusted YAML into SnakeYAML nodes, which retain their line numbers. Memory use is bounded for any input. */
+/**
+ * Parses untrusted YAML into SnakeYAML nodes, which retain their line numbers. For small configuration files; see also
+ * {@link YamlDocuments}.
+ */
 public final class YamlParser {
     private static final int MAX_EVENTS = 5000; // parser events; the largest example provider has a few hundred
     private static final int MAX_EXPANDED = 1 << 20; // characters, with aliases replaced by their values
@@ -29,14 +34,16 @@ public final class YamlParser {
      * Parses one UTF-8 document. Returns empty if the document has no content.
      *
      * @throws YamlException if the document is malformed, is too large, or contains an alias to a list or mapping
+     * @throws RefusedException if the budget is exhausted
      */
-    public static Optional<Node> parse(byte[] bytes) {
+    public static Optional<Node> parse(byte[] bytes, MemoryBudget budget) throws RefusedException {
+        budget.charge((long) MeteredParser.CHARACTER_COST * bytes.length);
         String text = decode(bytes);
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(0);
         Yaml yaml = new Yaml(new SafeConstructor(options));
         try {
-            requireSmall(yaml.parse(new StringReader(text)));
+            requireSmall(yaml.parse(new StringReader(text)), budget);
             return Optional.ofNullable(yaml.compose(new StringReader(text))).filter(root -> !isNull(root));
         } catch (MarkedYAMLException e) { // omit the cause: it quotes the file, which may contain secrets
             String hint = e.getProblem().endsWith("got {")
@@ -67,7 +74,7 @@ public final class YamlParser {
     }
 
     /** Checks the document's size before loading it into memory. */
-    private static void requireSmall(Iterable<Event> events) {
+    private static void requireSmall(Iterable<Event> events, MemoryBudget budget) throws RefusedException {
         Map<String, Integer> anchors = new HashMap<>();
         int count = 0;
         int characters = 0;
@@ -78,6 +85,7 @@ public final class YamlParser {
             } else if (event instanceof AliasEvent alias) {
                 characters += anchors.getOrDefault(alias.getAnchor(), 0);
             }
+            budget.charge(MeteredParser.nodeCost(event));
             if (++count > MAX_EVENTS) {
                 throw new YamlException(event.getStartMark().getLine(), "more than " + MAX_EVENTS + " keys and values");
             }

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
@@ -30,7 +31,7 @@ import org.bowline.base.archive.TarReader;
 import org.bowline.content.chunk.Digests;
 
 /**
- * The files in one image archive, and the budget for reading them. The budget counts every use of a file, because
+ * The files in one image archive, and the limits for reading them. The limits count every use of a file, because
  * manifests can refer to the same file any number of times. Not thread-safe; calls block on disk I/O.
  */
 final class ArchiveFiles {
@@ -54,6 +55,10 @@ final class ArchiveFiles {
     private static final int MAX_REFERENCES = 30_000; // each reference retains up to 400 bytes of heap
     private static final int MAX_NAMES = 1 << 20; // bytes of heap for names and platforms
     private static final int ENTRY_OVERHEAD = 80; // bytes for a string or an array, and its map entry
+    private static final int MEMBER_COST = 250; // bytes of heap for a file, its digest and their map entries
+    private static final int REFERENCE_COST = 400; // bytes of heap
+    private static final int JSON_COST = 16; // bytes of heap per byte of a document while it is parsed
+    private static final int MAX_JSON_COST = 8 << 20; // bytes; see ImageJson for why a document needs no more
 
     /**
      * @param path the normalised path
@@ -78,6 +83,7 @@ final class ArchiveFiles {
 
     private final String name;
     private final ImageArchive.Source source;
+    private final MemoryBudget budget;
     private final Map<String, File> files = new HashMap<>();
     private final SortedSet<String> lists = new TreeSet<>();
     private final Map<File, Digest> hashed = new HashMap<>();
@@ -89,13 +95,16 @@ final class ArchiveFiles {
     private int documents;
     private int references;
     private int nameBytes;
+    private long parserBytes;
 
     /**
      * Indexes an archive. A compressed file is a single Helm chart, because other archives are stored decompressed.
      *
      * @param name the name of the archive, for error messages
+     * @param budget is charged for the index, and for everything that is counted later
      */
-    ArchiveFiles(String name, long size, ImageArchive.Source source) throws IOException {
+    ArchiveFiles(String name, long size, ImageArchive.Source source, MemoryBudget budget) throws IOException {
+        this.budget = budget;
         this.name = name;
         this.source = source;
         try (PushbackInputStream in = new PushbackInputStream(new LimitedInput(source.open(0), size), Integer.BYTES)) {
@@ -152,6 +161,8 @@ final class ArchiveFiles {
             if (Math.max(entry.path().length(), entry.link().length()) > MAX_PATH) {
                 continue;
             }
+            budget.charge(
+                    MEMBER_COST + 2L * (entry.path().length() + entry.link().length()));
             String path = normalize(entry.path());
             switch (entry.type()) {
                 case FILE -> add(path, entry, tar.content());
@@ -171,6 +182,7 @@ final class ArchiveFiles {
         File file = new File(path, entry.offset(), entry.size(), head);
         files.put(path, file);
         if (head.length == file.size() && head.length > 0 && head[0] == '{' && cachedBytes < MAX_CACHED) {
+            budget.charge(ENTRY_OVERHEAD + head.length);
             cached.put(file, head);
             cachedBytes += ENTRY_OVERHEAD + head.length;
         }
@@ -234,6 +246,7 @@ final class ArchiveFiles {
         if (++references > MAX_REFERENCES) {
             throw invalid("has more than " + MAX_REFERENCES + " references to manifests and layers");
         }
+        budget.charge(REFERENCE_COST);
     }
 
     /** Counts image names or platforms as they are collected. {@code ImageBudget} checks the final list. */
@@ -271,11 +284,25 @@ final class ArchiveFiles {
             throw invalid("refers to more than %d manifests and configurations, or to more than %d MiB of them"
                     .formatted(MAX_DOCUMENTS, MAX_TOTAL_JSON >> 20));
         }
+        reserveForParser(Math.min(JSON_COST * file.size(), MAX_JSON_COST));
         try (InputStream in = open(file)) {
             return new ImageJson(in);
         } catch (JsonProcessingException e) {
             throw invalid("contains invalid or oversized JSON in " + shown(file));
         }
+    }
+
+    /** Documents are parsed one after another, so only the most expensive one is charged. */
+    private void reserveForParser(long bytes) throws RefusedException {
+        if (bytes > parserBytes) {
+            budget.charge(bytes - parserBytes);
+            parserBytes = bytes;
+        }
+    }
+
+    /** Returns the memory budget for reading this archive. */
+    MemoryBudget budget() {
+        return budget;
     }
 
     /** Hashes files in one pass over the archive, so that {@link #hash} need not seek to each of them. */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
@@ -78,6 +79,7 @@ public final class HelmCharts {
             config =
                     Json.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(metadata);
             countMetadata(chart, config.length());
+            files.budget().charge(config.length());
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.IMAGE_INVALID) {
                 throw e;
@@ -99,7 +101,8 @@ public final class HelmCharts {
     private JsonNode metadata(ArchiveFiles.File chart) throws IOException {
         require(OuterCompression.isGzip(chart.head()), chart, "is not compressed with gzip");
         require(chart.size() <= MAX_CHART, chart, "is larger than 100 MiB");
-        try (InputStream in = files.open(chart);
+        try (MemoryBudget budget = files.budget().part();
+                InputStream in = files.open(chart);
                 InputStream plain =
                         OuterCompression.open(ArchiveFiles.shown(chart), chart.head(), in, Long.MAX_VALUE)) {
             TarReader tar = new TarReader(new LimitedInput(plain, MAX_SEARCH), problem -> invalid(chart, problem));
@@ -107,7 +110,7 @@ public final class HelmCharts {
                 if (CHART_YAML.matcher(next.get().path()).matches()) {
                     require(next.get().size() <= MAX_YAML, chart, "has a Chart.yaml larger than 512 KiB");
                     countMetadata(chart, next.get().size());
-                    return YamlParser.parse(tar.content().readAllBytes())
+                    return YamlParser.parse(budget.read(tar.content(), MAX_YAML), budget)
                             .map(root -> json(root, ""))
                             .orElse(NODES.missingNode());
                 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
@@ -50,29 +51,34 @@ public final class ImageArchive {
      * @param name the file name, used to derive a name for any image that lacks one
      * @param skipped receives the reason for each chart that cannot be served
      * @return the images; empty if the archive lists none
-     * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}
+     * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}, or a refusal of the {@link MemoryBudget}
      */
     public static List<Image> verify(String name, long size, Source source, Consumer<String> skipped)
             throws IOException {
-        ArchiveFiles files = new ArchiveFiles(name, size, source);
-        ImageArchive archive = new ImageArchive(name, files, source, skipped);
-        files.hashAll(archive.parts.values().stream()
-                .map(ImageParts.Part::file)
-                .filter(Objects::nonNull)
-                .toList());
-        for (ImageParts.Part part : archive.parts.values()) {
-            ArchiveFiles.File file = part.file();
-            if (file != null && !part.blob().digest().equals(files.hash(file))) {
-                throw files.invalid("is corrupt: %s does not match the digest %s"
-                        .formatted(ArchiveFiles.shown(file), part.blob().digest()));
+        try (MemoryBudget budget = MemoryBudget.open(name)) {
+            ArchiveFiles files = new ArchiveFiles(name, size, source, budget);
+            ImageArchive archive = new ImageArchive(name, files, source, skipped);
+            files.hashAll(archive.parts.values().stream()
+                    .map(ImageParts.Part::file)
+                    .filter(Objects::nonNull)
+                    .toList());
+            for (ImageParts.Part part : archive.parts.values()) {
+                ArchiveFiles.File file = part.file();
+                if (file != null && !part.blob().digest().equals(files.hash(file))) {
+                    throw files.invalid("is corrupt: %s does not match the digest %s"
+                            .formatted(ArchiveFiles.shown(file), part.blob().digest()));
+                }
             }
+            return List.copyOf(archive.images);
         }
-        return List.copyOf(archive.images);
     }
 
     /** Reads a previously verified archive. Blocks on disk I/O. */
     static ImageArchive open(String name, long size, Source source) throws IOException {
-        return new ImageArchive(name, new ArchiveFiles(name, size, source), source, reason -> {}); // reported at upload
+        try (MemoryBudget budget = MemoryBudget.open(name)) {
+            Consumer<String> reportedAtUpload = reason -> {};
+            return new ImageArchive(name, new ArchiveFiles(name, size, source, budget), source, reportedAtUpload);
+        }
     }
 
     private ImageArchive(String name, ArchiveFiles files, Source source, Consumer<String> skipped) throws IOException {

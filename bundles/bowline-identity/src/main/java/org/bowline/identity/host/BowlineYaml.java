@@ -11,12 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
 import org.bowline.api.identity.DeploymentMode;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.identity.JoinConfig;
+import org.bowline.base.yaml.YamlException;
 import org.bowline.base.yaml.YamlParser;
 import org.bowline.base.yaml.YamlSection;
 import org.bowline.identity.password.Argon2idPasswords;
@@ -54,10 +57,13 @@ final class BowlineYaml {
      */
     BowlineYaml(byte[] bytes, boolean managed) {
         this.managed = managed;
-        Node root = YamlParser.parse(bytes)
-                .or(() -> YamlParser.parse(new byte[] {'{', '}'}))
-                .orElseThrow();
-        file = YamlSection.dotted("the file", root);
+        try (MemoryBudget budget = MemoryBudget.open("the file")) {
+            Node empty = YamlParser.parse(new byte[] {'{', '}'}, budget).orElseThrow();
+            file = YamlSection.dotted(
+                    "the file", YamlParser.parse(bytes, budget).orElse(empty));
+        } catch (RefusedException e) {
+            throw new YamlException(0, e.detail());
+        }
     }
 
     /** Returns the file's keys, one per line. Values that might be secret are hidden. */

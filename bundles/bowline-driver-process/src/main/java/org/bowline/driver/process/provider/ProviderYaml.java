@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.yaml.YamlException;
@@ -33,16 +34,19 @@ final class ProviderYaml {
     private static final String EVERY_NODE = "every-node";
     private static final Pattern ROLE = Pattern.compile(EVERY_NODE + "|control-plane|worker");
 
+    private static final int TEMPLATE_COST = 100; // bytes of heap per byte of a file that consists of variables
+
     private ProviderYaml() {}
 
     /**
      * Parses and validates the file.
      *
-     * @throws RefusedException {@code PROVIDER_INVALID}
+     * @throws RefusedException {@code PROVIDER_INVALID}, or a refusal of the {@link MemoryBudget}
      */
     static Provider parse(byte[] bytes) throws RefusedException {
-        try {
-            Node root = YamlParser.parse(bytes)
+        try (MemoryBudget budget = MemoryBudget.open("The provider")) {
+            budget.charge((long) TEMPLATE_COST * bytes.length);
+            Node root = YamlParser.parse(bytes, budget)
                     .orElseThrow(() -> ProviderStore.invalid("The archive has an empty provider.yaml"));
             return provider(new YamlSection("provider.yaml", root));
         } catch (YamlException e) {
