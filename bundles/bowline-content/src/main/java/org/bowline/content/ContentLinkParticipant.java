@@ -97,6 +97,11 @@ public final class ContentLinkParticipant implements LinkParticipant {
         return lines;
     }
 
+    @Override
+    public void onUnlink() throws IOException {
+        contentSlice.addAll(held(), Actor.SYSTEM);
+    }
+
     /** Returns all local content except set-aside items, which are visible to users but never merged. */
     private List<CatalogItem> held() {
         Set<Digest> aside = contentSlice.setAside().items().keySet();

@@ -71,7 +71,8 @@ public final class GroupCatalog implements Catalog {
                 .get(digest)
                 .map(Entry::value)
                 .or(() -> Optional.ofNullable(contentSlice.setAside().items().get(digest))
-                        .map(SetAsideContent.Item::item));
+                        .map(SetAsideContent.Item::item))
+                .or(() -> sync.keptItem(digest));
     }
 
     @Override

@@ -133,7 +133,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
         admission = new MemberAdmission(services.group(), eligibility.usage(), () -> participants);
         leaderRole = new TokenIssuingMode(services, eligibility, tokens, admission, incoming);
         Path folder = services.host().data().resolve("pairing");
-        groupLeave = new GroupLeave(services, new PendingLeaveNotices(folder));
+        groupLeave = new GroupLeave(services, new PendingLeaveNotices(folder), () -> participants);
         linkClient = new LinkClient(
                 services,
                 groupLeave,

@@ -89,7 +89,7 @@ class EndpointDiallerTest {
                 leaders.stream()
                         .map(id -> new LeaveNotice.Target(id, THREE.subList(0, 1)))
                         .toList()));
-        GroupLeave leaving = new GroupLeave(services(new UnresponsivePeers()), notices);
+        GroupLeave leaving = new GroupLeave(services(new UnresponsivePeers()), notices, List::of);
 
         for (int i = 0; i < 4; i++) {
             leaving.round();

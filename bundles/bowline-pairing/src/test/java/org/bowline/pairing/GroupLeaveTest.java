@@ -5,12 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.group.MembershipStatus;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.transport.Channel;
@@ -245,5 +250,38 @@ class GroupLeaveTest extends TwoHosts {
                 stream.send(PairingMessages.MEMBERSHIP, response);
             }
         };
+    }
+
+    @Test
+    void anUnlinkWaitsForEveryModuleEvenIfOneFails() throws IOException {
+        List<Boolean> standalone = new CopyOnWriteArrayList<>();
+        LinkParticipant failing = new LinkParticipant() {
+            @Override
+            public String module() {
+                return "content";
+            }
+
+            @Override
+            public List<String> contributions() {
+                return List.of();
+            }
+
+            @Override
+            public void accept(HostId host, byte[] offer, Actor actor) {
+                throw new AssertionError("no host is joining");
+            }
+
+            @Override
+            public void onUnlink() throws IOException {
+                standalone.add(b.group.view().hasSingleMember());
+                throw new IOException("the disk is full");
+            }
+        };
+        b.pairing().participants = List.of(failing, failing);
+
+        b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
+
+        assertThat(standalone).containsExactly(true, true);
+        assertThat(notices().open()).isEmpty();
     }
 }

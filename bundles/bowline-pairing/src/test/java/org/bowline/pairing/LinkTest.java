@@ -116,7 +116,11 @@ class LinkTest extends TwoHosts {
     void aLinkFailsCleanlyIfItsThreadCannotBeStarted() throws IOException {
         String token = a.lead();
         LinkClient joining = new LinkClient(
-                b.services(), new GroupLeave(b.services(), new PendingLeaveNotices(data)), List::of, () -> {}, work -> {
+                b.services(),
+                new GroupLeave(b.services(), new PendingLeaveNotices(data), List::of),
+                List::of,
+                () -> {},
+                work -> {
                     throw new OutOfMemoryError("unable to create native thread");
                 });
 

@@ -25,7 +25,8 @@ public interface Catalog {
     /**
      * Returns the item with the given digest. This also finds an item that is not in {@link #items} because it was
      * {@linkplain org.bowline.api.group.Group#setAsideChanges set aside} after a takeover. The data of such an item is
-     * kept until the set-aside changes are deleted.
+     * kept until the set-aside changes are deleted. While this host is being unlinked, this method also finds the items
+     * that the host keeps.
      */
     Optional<CatalogItem> item(Digest digest);
 

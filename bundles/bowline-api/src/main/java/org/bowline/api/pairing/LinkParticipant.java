@@ -52,4 +52,14 @@ public interface LinkParticipant {
      * @throws IOException if the offer cannot be merged; the link then fails and the host is removed from the group
      */
     void accept(HostId host, byte[] offer, Actor actor) throws IOException;
+
+    /**
+     * Called on a host that has just left its group, to add the data that it keeps to its new, empty group. The unlink
+     * completes when this method returns. Must not call other hosts.
+     *
+     * <p>The call is not repeated after a failure or a crash, so the module must also reconcile in the background.
+     *
+     * @throws IOException if the data cannot be added; the host stays unlinked
+     */
+    default void onUnlink() throws IOException {}
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -156,6 +157,11 @@ public final class ContentSync {
         held = store.digests();
         itemsChanged |= !held.equals(before); // for example after corruption, or a re-upload of a catalog item
         return compared;
+    }
+
+    /** Returns an item that this host has kept from a group that it left, even before it is listed again. */
+    public Optional<CatalogItem> keptItem(Digest digest) {
+        return reconciler.keptItem(digest);
     }
 
     /**

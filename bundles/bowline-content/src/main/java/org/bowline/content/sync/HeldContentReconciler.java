@@ -59,6 +59,21 @@ final class HeldContentReconciler {
         }
     }
 
+    /** See {@link ContentSync#keptItem}. */
+    Optional<CatalogItem> keptItem(Digest digest) {
+        // Read the reference first, because a concurrent run lists the item and then updates the reference.
+        Optional<ContentReference> held = store.refs()
+                .get(digest)
+                .filter(ref -> !ref.group().isEmpty() && ref.aside().isEmpty());
+        if (held.isEmpty()) {
+            return Optional.empty();
+        }
+        DesiredContent desired = contentSlice.desired();
+        boolean willBeListed = desired.view().voter() && isForeign(held.get(), desired);
+        boolean isListed = desired.entries().containsKey(digest);
+        return willBeListed || isListed ? held.map(ContentReference::item) : Optional.empty();
+    }
+
     /** Returns whether the store has detected corruption since the last run. */
     boolean hasAlarm() {
         return store.alarms() != seenAlarms;

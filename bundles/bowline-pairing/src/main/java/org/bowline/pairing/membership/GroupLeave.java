@@ -9,11 +9,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.pairing.state.PairingServices;
@@ -44,14 +46,17 @@ public final class GroupLeave {
 
     private final PairingServices services;
     private final PendingLeaveNotices notices;
+    private final Supplier<List<LinkParticipant>> participants;
     private final Map<LeaveNotice, Backoff> retries = new HashMap<>(); // accessed only by the reconcile thread
 
     /** Held while this host is leaving, so that an unlink cannot race with a removal by the leader. */
     private final Object leaving = new Object();
 
-    public GroupLeave(PairingServices services, PendingLeaveNotices notices) {
+    public GroupLeave(
+            PairingServices services, PendingLeaveNotices notices, Supplier<List<LinkParticipant>> participants) {
         this.services = services;
         this.notices = notices;
+        this.participants = participants;
     }
 
     /**
@@ -80,12 +85,24 @@ public final class GroupLeave {
                 throw e;
             }
             if (notice.appliesTo(services.group().view())) {
-                services.group().leave();
+                becomeStandalone();
             }
             if (delivered) {
                 notices.remove(notice);
             } else {
                 LOG.warn("No leader of group {} is reachable; the leave notice will be sent later", notice.group());
+            }
+        }
+    }
+
+    /** Moves this host to a group of its own, and waits until the modules have added their data to it. */
+    private void becomeStandalone() throws IOException {
+        services.group().leave();
+        for (LinkParticipant participant : participants.get()) {
+            try {
+                participant.onUnlink();
+            } catch (IOException | RuntimeException e) { // the unlink cannot be reverted at this point
+                LOG.warn("The {} module cannot add its data after the unlink, and will retry", participant.module(), e);
             }
         }
     }
@@ -185,7 +202,7 @@ public final class GroupLeave {
                 return;
             }
             try {
-                services.group().leave();
+                becomeStandalone();
                 LOG.info("This host was removed from group {} and is now standalone", view.id());
                 String detail = "Removed from group " + view.id();
                 services.audit().record(AuditEvent.done(Actor.SYSTEM, "link.out", "", detail));
