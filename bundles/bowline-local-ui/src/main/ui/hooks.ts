@@ -1,45 +1,37 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Problem } from './api';
-import { get, poll, problem } from './http';
+import { problem } from './http';
+import { reload as reloadPath, subscribe } from './resources';
 import { useStore } from './store';
 
 /**
  * Fetches a REST path when the component mounts or the path changes. Returns the response (null until it arrives), the
- * error of the last request, and a function that fetches the path again.
+ * error of the last request, and a function that fetches the path again. Components that read the same path share
+ * the response, so they must not modify it.
  *
- * @param everyMs the polling interval, if any; polling does not keep the session alive
+ * @param everyMs the pause between polls, if any; polling does not keep the session alive
  */
 export function useGet<T>(path: string, everyMs?: number): [T | null, Problem | null, () => Promise<void>] {
   const [value, show] = useState<T | null>(null);
   const [failed, fail] = useState<Problem | null>(null);
-  const newest = useRef(0); // responses may arrive out of order
-  const applied = useRef(0);
-  const read = async (request = get<T>) => {
-    const number = ++newest.current;
-    const response = await request(path).then(
-      (body) => ({ body }),
-      (error) => ({ failed: problem(error) }),
-    );
-    if (number < applied.current) return;
-    applied.current = number;
-    if ('body' in response) show(response.body);
-    fail('failed' in response ? response.failed : null);
-  };
   useEffect(() => {
-    applied.current = newest.current + 1; // ignore responses for the previous path
     show(null);
     fail(null);
-    void read();
-    const timer = everyMs ? setInterval(() => void read(poll<T>), everyMs) : undefined;
-    return () => clearInterval(timer);
+    return subscribe(path, {
+      everyMs,
+      onResult: (result) => {
+        if ('body' in result) show(result.body as T);
+        fail('failed' in result ? result.failed : null);
+      },
+    });
   }, [path]);
-  return [value, failed, () => read()];
+  return [value, failed, () => reloadPath(path)];
 }
 
 /** Calls {@link useGet} every five seconds, for data that has no event topic. */
 export const usePolled = <T>(path: string) => useGet<T>(path, 5000);
 
-/** A request can block on a lost host, so a status expires after three polls without a response. */
+/** A request can block on a lost host, so a status expires after three polling intervals without a response. */
 const MAX_AGE_MS = 15_000;
 
 /** Polls a status. If `stale` is true, the value is only the last known one, and must not be shown in green. */

@@ -61,8 +61,9 @@ export function call<T>(
   path: string,
   body?: unknown,
   more: Record<string, string> = {},
+  signal?: AbortSignal,
 ): Promise<T> {
-  const action = () => send<T>(method, path, body, more);
+  const action = () => send<T>(method, path, body, more, signal);
   return method === 'GET' ? action() : withCsrfRetry(action);
 }
 
@@ -102,7 +103,7 @@ async function send<T>(
 
 export const get = <T>(path: string) => call<T>('GET', path);
 /** Sends a background GET request. */
-export const poll = <T>(path: string) => call<T>('GET', path, undefined, UNATTENDED);
+export const poll = <T>(path: string, signal?: AbortSignal) => call<T>('GET', path, undefined, UNATTENDED, signal);
 /** Sends a background GET request with a timeout, because a host that has lost power never responds. */
 export async function pollWithTimeout<T>(path: string, milliseconds: number): Promise<T> {
   const stop = new AbortController();

@@ -130,9 +130,9 @@ export async function leave() {
  * Reloads the topics affected by an action, without waiting for their events. A response is ignored if an event arrived
  * in the meantime, because the event may be more recent.
  */
-export async function refresh(subjects: Subject[]) {
+export async function refresh(subjects: Subject[], signal?: AbortSignal) {
   const before = subjects.map((subject) => events[subject]);
-  const values = await Promise.all(subjects.map((subject) => poll(route(subject))));
+  const values = await Promise.all(subjects.map((subject) => poll(route(subject), signal)));
   subjects.forEach((subject, index) => {
     if (events[subject] === before[index]) storeTopic(subject, values[index]);
   });

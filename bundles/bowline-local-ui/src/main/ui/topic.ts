@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Problem } from './api';
-import { problem } from './http';
 import { refresh, type Subject } from './live';
+import { pollWhile } from './polling';
 
 const POLL_MS = 3000;
 
@@ -10,10 +10,14 @@ export function useSubject(subject: Subject, loaded: boolean): Problem | null {
   const [failed, fail] = useState<Problem | null>(null);
   useEffect(() => {
     if (loaded) return;
-    const load = () => refresh([subject]).then(() => fail(null), (error) => fail(problem(error)));
-    void load();
-    const timer = setInterval(() => void load(), POLL_MS);
-    return () => clearInterval(timer);
+    return pollWhile(
+      (_, signal) => refresh([subject], signal).then(() => ({ failed: null })),
+      (result) => {
+        fail(result.failed);
+        return true;
+      },
+      POLL_MS,
+    );
   }, [subject, loaded]);
   return failed;
 }

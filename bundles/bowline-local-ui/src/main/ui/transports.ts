@@ -15,7 +15,7 @@ export function useTransports(): [Transports | null, (now: Transports) => void] 
   useEffect(
     () =>
       pollWhile(
-        () => poll<Transports>('/link/transport'),
+        (_, signal) => poll<Transports>('/link/transport', signal),
         (now) => {
           if (!('failed' in now)) setKnown(now); // on failure, keep the last known status
           return true;

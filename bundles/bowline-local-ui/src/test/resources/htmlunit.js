@@ -69,3 +69,12 @@ window.EventSource = function (url) {
 };
 EventSource.CLOSED = 2;
 EventSource.open = 0;
+
+// Records an abort in the signal. A request that was already sent still completes.
+window.AbortController = function () {
+  var signal = { aborted: false, addEventListener: function () {}, removeEventListener: function () {} };
+  this.signal = signal;
+  this.abort = function () {
+    signal.aborted = true;
+  };
+};

@@ -35,7 +35,7 @@ function useLog(path: string): [string[] | null, Problem | null] {
       }
       return true;
     };
-    return pollWhile((more) => call<LogPage>('GET', next(), undefined, more), take, PAUSE_MS);
+    return pollWhile((more, signal) => call<LogPage>('GET', next(), undefined, more, signal), take, PAUSE_MS);
   }, [path]);
   return [lines, failed];
 }

@@ -43,7 +43,7 @@ export function usePlan({ method, path, body, dryRunBody = body, headers, open, 
     if (open) return;
     const load = () =>
       pollWhile(
-        (more) => call<Plan>(method, withQuery('dryRun=true'), dryRunBody, { ...headers, ...more }),
+        (more, signal) => call<Plan>(method, withQuery('dryRun=true'), dryRunBody, { ...headers, ...more }, signal),
         (found) => {
           setResult({ key, planned: found });
           return !manual && Boolean(whyNot(found));

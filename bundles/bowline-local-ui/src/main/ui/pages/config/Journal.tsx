@@ -87,7 +87,7 @@ function useJournal(config: Setting[]): [SettingChange[], Problem | null] {
   useEffect(
     () =>
       pollWhile(
-        (more) => call<Items<SettingChange>>('GET', '/config/journal', undefined, more),
+        (more, signal) => call<Items<SettingChange>>('GET', '/config/journal', undefined, more, signal),
         (found) => {
           const refused = 'failed' in found;
           if (!refused) show(found.items);

@@ -1,31 +1,25 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { OpenUpload } from '../../api';
 import { bytes } from '../../format';
-import { poll, remove } from '../../http';
+import { usePolled } from '../../hooks';
+import { remove } from '../../http';
 import { Chip } from '../../parts/Chip';
 import { Confirm } from '../../parts/Dialog';
 import { Icon } from '../../parts/Icon';
 import { useStore } from '../../store';
 import { isOwn } from '../../uploads';
 
-const POLL_MS = 5000;
-
 /** Lists other clients' unfinished uploads to this host. An admin can discard them. */
 export function OtherUploads() {
-  const admin = useStore().session?.role === 'admin';
-  const [uploads, show] = useState<OpenUpload[]>([]);
+  return useStore().session?.role === 'admin' ? <UploadList /> : null;
+}
+
+function UploadList() {
+  const [found, failed, load] = usePolled<{ items: OpenUpload[] }>('/uploads');
   const [dropped, drop] = useState<OpenUpload | null>(null);
-  const load = () =>
-    poll<{ items: OpenUpload[] }>('/uploads').then(
-      ({ items }) => show(items.filter(({ id }) => !isOwn(id))),
-      () => show([]), // the top bar already reports an unreachable agent
-    );
-  useEffect(() => {
-    if (!admin) return;
-    void load();
-    const timer = setInterval(() => void load(), POLL_MS);
-    return () => clearInterval(timer);
-  }, [admin]);
+  // Filter when the response arrives, because this browser's upload may have finished by a later render.
+  const others = useMemo(() => found?.items.filter(({ id }) => !isOwn(id)) ?? [], [found]);
+  const uploads = failed ? [] : others; // the top bar already reports an unreachable agent
   if (uploads.length === 0 && !dropped) return null;
   return (
     <section class="card uploads" aria-labelledby="other-uploads-title">
