@@ -54,7 +54,7 @@ export function DeployDialog({
         {...{ page, title, verb, body }}
         path={upgraded ? `${restPath(upgraded)}/upgrade` : '/applications'}
         onBack={() => setReviewing(false)}
-        onStarted={(plan) => go(pagePath(upgraded?.id ?? qualifiedName(plan)))}
+        onStarted={(started) => go(pagePath(upgraded?.id ?? qualifiedName(started)))}
       />
     );
   }

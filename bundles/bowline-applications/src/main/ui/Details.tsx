@@ -77,6 +77,8 @@ export function Details({ page, application, notices }: Props & { notices: Compo
           <dd>{application.namespace}</dd>
           <dt>Pods</dt>
           <dd>{readiness({ application, stale: page.stale })}</dd>
+          <dt>Status age</dt>
+          <dd>{page.stale || application.ageSeconds == null ? 'Unknown' : `${application.ageSeconds} s`}</dd>
           <dt>Links</dt>
           <dd>
             <Links application={application} />
@@ -99,14 +101,14 @@ export function Details({ page, application, notices }: Props & { notices: Compo
         </Card>
       )}
       <History {...props} />
-      <Events {...props} />
+      <Warnings {...props} />
     </>
   );
 }
 
 function Running({ page, application }: Props) {
   const [operation, failed] = usePolled<Operation>(`/operations/${encodeURIComponent(application.operation)}`);
-  const step = operation?.steps.find((one) => one.status === 'in-progress');
+  const step = operation?.steps[0];
   return (
     <Notice kind="info">
       <strong>{application.activity}</strong>
@@ -115,6 +117,7 @@ function Running({ page, application }: Props) {
           ? `The progress is unknown. ${sentence(failed.title)}`
           : step && `${sentence(step.title)} ${step.message}`}
       </p>
+      {operation?.reason && <p style={{ marginBottom: '8px' }}>{sentence(operation.reason.detail)}</p>}
       {operation?.cancelling && <CancelOperation operation={operation} after={page.reload} />}
     </Notice>
   );
@@ -245,18 +248,18 @@ function History({ page, application }: Props) {
   );
 }
 
-function Events({ application }: Props) {
-  const [events, failed] = usePolled<Items<ApplicationEvent>>(`${restPath(application)}/events`);
+function Warnings({ application }: Props) {
+  const [events, failed] = usePolled<Items<ApplicationEvent>>(`${restPath(application)}/warnings`);
   return (
     <Card
-      title="Events"
-      hint={!failed && events?.items.length === 0 && 'Kubernetes has no recent events for this application.'}
+      title="Warnings"
+      hint={!failed && events?.items.length === 0 && 'Kubernetes has no recent warnings for this application.'}
     >
       <ProblemNotice problem={failed} />
-      {!events && !failed && <Loading text="Reading the events" />}
+      {!events && !failed && <Loading text="Reading the warnings" />}
       {events && events.items.length > 0 && (
-        <Table label="Kubernetes events" columns={['Object', 'Reason', 'Message']}>
-          {events.items.map(({ time, warning, object, reason, message, count }) => (
+        <Table label="Kubernetes warnings" columns={['Object', 'Reason', 'Message']}>
+          {events.items.map(({ time, object, reason, message, count }) => (
             <tr>
               <th scope="row">
                 {object}
@@ -266,7 +269,7 @@ function Events({ application }: Props) {
                 </small>
               </th>
               <td>
-                <Chip tone={warning ? 'warn' : 'calm'} icon={warning ? 'warn' : undefined} text={reason} />
+                <Chip tone="warn" icon="warn" text={reason} />
               </td>
               <td style={{ overflowWrap: 'anywhere' }}>{message}</td>
             </tr>

@@ -1,37 +1,6 @@
-import {
-  Button,
-  bytes,
-  Choice,
-  Dialog,
-  Field,
-  Loading,
-  Notice,
-  post,
-  ProblemNotice,
-  sentence,
-  useAction,
-  useEffect,
-  useState,
-  whyNot,
-  type ComponentChildren,
-} from 'bowline';
-import type { ApplicationPlan as Plan, ApplicationStatus as Application, Problem } from 'rest';
+import { Choice, Field, Notice, PlanConfirm, useState, type ComponentChildren } from 'bowline';
+import type { ApplicationStatus as Application, StartedChange } from 'rest';
 import { isInstalled, restPath, type Context } from './context';
-
-/** Loads a plan once. Unlike `useDryRun`, it repeats a refused request only on demand, because a dry run runs Helm. */
-function usePlan(path: string, body: object) {
-  const [plan, setPlan] = useState<Plan | { failed: Problem } | null>(null);
-  const [attempt, setAttempt] = useState(0);
-  useEffect(() => {
-    let current = true;
-    setPlan(null);
-    void post<Plan>(`${path}?dryRun=true`, body)
-      .catch((error) => ({ failed: error.problem ?? { title: String(error) } }))
-      .then((result) => current && setPlan(result));
-    return () => void (current = false);
-  }, [path, JSON.stringify(body), attempt]);
-  return [plan, () => setAttempt(attempt + 1)] as const;
-}
 
 interface Props {
   page: Context;
@@ -44,111 +13,17 @@ interface Props {
   /** Why the operation cannot be started yet, even if the plan allows it. */
   reason?: string | null;
   onBack?: () => void;
-  onStarted?: (plan: Plan) => void;
+  onStarted?: (started: StartedChange) => void;
   children?: ComponentChildren;
 }
 
-/** Shows the plan of an operation, and starts the operation when the user confirms it. */
-export function PlanDialog({ page, title, verb, path, body, danger, reason, onBack, onStarted, children }: Props) {
-  const [plan, retry] = usePlan(path, body);
-  const [busy, failed, start] = useAction(async () => {
-    const started = await post<Plan>(path, body);
+/** Shows the plan of an operation, and starts it. A refused plan is not polled, because a dry run runs Helm. */
+export function PlanDialog({ page, onStarted, ...props }: Props) {
+  const after = async (started: StartedChange) => {
     await page.reload();
     onStarted?.(started);
-  }, page.close);
-  const actions = (
-    <>
-      <Button reason={busy ? 'The operation is starting.' : null} onClick={onBack ?? page.close}>
-        {onBack ? 'Back' : 'Cancel'}
-      </Button>
-      {plan && whyNot(plan) && (
-        <Button icon="sync" onClick={retry}>
-          Check again
-        </Button>
-      )}
-      <Button kind={danger ? 'danger' : 'primary'} busy={busy} reason={whyNot(plan, reason)} onClick={start}>
-        {verb}
-      </Button>
-    </>
-  );
-  return (
-    <Dialog wide title={title} busy={busy} onClose={page.close} actions={actions}>
-      <ProblemNotice problem={failed} />
-      {!plan && <Loading text="Calculating the changes" />}
-      {plan && ('failed' in plan ? <ProblemNotice problem={plan.failed} /> : <PlanView plan={plan} />)}
-      {children}
-    </Dialog>
-  );
-}
-
-function PlanView({ plan }: { plan: Plan }) {
-  const { fromVersion: from, toVersion: to } = plan;
-  const difference = (one: Plan['values'][number]) => (
-    <>
-      <b>{one.name}</b>:{' '}
-      {one.from && (
-        <>
-          <code>{one.from}</code> →{' '}
-        </>
-      )}
-      {one.to ? <code>{one.to}</code> : 'removed'}
-    </>
-  );
-  const volume = (one: Plan['volumes'][number]) => (
-    <>
-      {one.claim} ({bytes(one.bytes)} on {one.hostName}) is <b>{one.effect}</b>.
-    </>
-  );
-  return (
-    <>
-      <ProblemNotice problem={plan.refused} />
-      {plan.warnings.map((warning) => (
-        <Notice kind="warn">{sentence(warning)}</Notice>
-      ))}
-      <dl class="facts">
-        <dt>Application</dt>
-        <dd>
-          {plan.name} in namespace {plan.namespace}
-        </dd>
-        <dt>Version</dt>
-        <dd>{from && to && from !== to ? `${from} → ${to}` : to || from || 'None'}</dd>
-        {plan.signature && (
-          <>
-            <dt>Signature</dt>
-            <dd>{plan.signature}</dd>
-          </>
-        )}
-        {from && to && !plan.refused && (
-          <>
-            <dt>Restarts</dt>
-            <dd>{plan.restarts.join(', ') || 'Nothing restarts'}</dd>
-          </>
-        )}
-      </dl>
-      <Section title="Missing images" lines={plan.missingImages} />
-      <Section title="Volumes" lines={plan.volumes.map(volume)} />
-      <Section title="Values" lines={plan.values.map(difference)} />
-      <Section title="Images" lines={plan.images.map(difference)} />
-      <Section title="Deleted objects" lines={plan.removed} />
-      <Section title="New objects" lines={plan.added} />
-    </>
-  );
-}
-
-function Section({ title, lines }: { title: string; lines: ComponentChildren[] }) {
-  if (lines.length === 0) return null;
-  return (
-    <details open={lines.length <= 12}>
-      <summary style={{ cursor: 'pointer', marginBottom: '4px' }}>
-        <b>{title}</b> <span class="count">{lines.length}</span>
-      </summary>
-      <ul class="lines" style={{ overflowWrap: 'anywhere' }}>
-        {lines.map((line) => (
-          <li>{line}</li>
-        ))}
-      </ul>
-    </details>
-  );
+  };
+  return <PlanConfirm {...props} manual method="POST" after={after} onClose={page.close} />;
 }
 
 export function RollbackDialog(props: { page: Context; application: Application; revision: number }) {

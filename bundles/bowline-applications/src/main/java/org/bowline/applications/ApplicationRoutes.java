@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.applications.model.ApplicationEvent;
-import org.bowline.applications.model.ApplicationPlan;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.model.StartedChange;
 import org.bowline.applications.status.PodLogs;
 import org.bowline.applications.status.StatusMonitor;
 import org.bowline.spi.rest.Exchange;
@@ -35,7 +35,7 @@ public final class ApplicationRoutes implements Routes {
     private record UninstallRequest(Optional<List<String>> deleteVolumes) {}
 
     private interface Change {
-        ApplicationPlan apply(Exchange exchange) throws IOException;
+        Applications.Proposal apply(Exchange exchange) throws IOException;
     }
 
     private final Applications applications;
@@ -78,6 +78,13 @@ public final class ApplicationRoutes implements Routes {
                                 exchange -> exchange.respond(new ItemList<>(logs.events(status(exchange)))))
                         .describedAs("Lists an application's Kubernetes events, newest first.")
                         .returnsList(ApplicationEvent.class),
+                Route.of(
+                                "GET",
+                                ONE + "/warnings",
+                                Role.VIEWER,
+                                exchange -> exchange.respond(new ItemList<>(logs.warnings(status(exchange)))))
+                        .describedAs("Lists only the warning events. They come from a cache, so you can poll them.")
+                        .returnsList(ApplicationEvent.class),
                 log(CONTAINER + "/log", "Returns a container's log.", exchange -> containerLog(exchange, false)),
                 log(
                         CONTAINER + "/previous-log",
@@ -91,17 +98,13 @@ public final class ApplicationRoutes implements Routes {
                         "/applications",
                         "Installs an application.",
                         DeployRequest.class,
-                        exchange -> applications.install(
-                                exchange.body(DeployRequest.class), exchange.dryRun(), exchange.actor())),
+                        exchange -> applications.install(exchange.body(DeployRequest.class), exchange.actor())),
                 change(
                         ONE + "/upgrade",
                         "Changes an application's version or values. A failed upgrade is rolled back.",
                         DeployRequest.class,
                         exchange -> applications.upgrade(
-                                release(exchange),
-                                exchange.body(DeployRequest.class),
-                                exchange.dryRun(),
-                                exchange.actor())),
+                                release(exchange), exchange.body(DeployRequest.class), exchange.actor())),
                 change(
                         ONE + "/rollback",
                         "Restores an earlier revision of an application, and optionally its data.",
@@ -124,33 +127,35 @@ public final class ApplicationRoutes implements Routes {
 
     private static Route change(String path, String summary, Class<?> body, Change change) {
         return Route.of("POST", path, Role.DEPLOYER, exchange -> {
-                    ApplicationPlan plan = change.apply(exchange);
-                    if (!exchange.dryRun()) {
-                        exchange.locateOperation(plan.operation());
+                    Applications.Proposal proposal = change.apply(exchange);
+                    if (exchange.dryRun()) {
+                        exchange.respond(proposal.plan());
+                    } else {
+                        StartedChange started = proposal.start(exchange.approval());
+                        exchange.locateOperation(started.operation());
+                        exchange.respond(202, started);
                     }
-                    exchange.respond(exchange.dryRun() ? 200 : 202, plan);
                 })
                 .describedAs(summary)
                 .withBody(body)
-                .withDryRun(ApplicationPlan.class)
-                .returns(202, ApplicationPlan.class);
+                .withPlan()
+                .returns(202, StartedChange.class);
     }
 
-    private ApplicationPlan rollback(Exchange exchange) throws IOException {
+    private Applications.Proposal rollback(Exchange exchange) throws IOException {
         RollbackRequest request = exchange.body(RollbackRequest.class);
         return applications.rollback(
                 release(exchange),
                 request.revision(),
                 request.withData().orElse(false),
                 request.timeoutSeconds(),
-                exchange.dryRun(),
                 exchange.actor());
     }
 
-    private ApplicationPlan uninstall(Exchange exchange) throws IOException {
+    private Applications.Proposal uninstall(Exchange exchange) throws IOException {
         List<String> volumes =
                 exchange.body(UninstallRequest.class).deleteVolumes().orElse(List.of());
-        return applications.uninstall(release(exchange), volumes, exchange.dryRun(), exchange.actor());
+        return applications.uninstall(release(exchange), volumes, exchange.actor());
     }
 
     private void containerLog(Exchange exchange, boolean previous) throws IOException {

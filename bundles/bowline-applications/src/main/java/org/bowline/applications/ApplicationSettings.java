@@ -2,6 +2,7 @@ package org.bowline.applications;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.SettingsForm;
@@ -49,8 +50,9 @@ public final class ApplicationSettings implements SettingsForm {
         public static Policy read(Settings settings) throws RefusedException {
             Map<String, List<String>> values = settings.effective(PID);
             return new Policy(
-                    values.get("requireSignature").contains("true"),
-                    Integer.parseInt(values.get("keepVersions").get(0)));
+                    Objects.requireNonNull(values.get("requireSignature")).contains("true"),
+                    Integer.parseInt(
+                            Objects.requireNonNull(values.get("keepVersions")).get(0)));
         }
     }
 }

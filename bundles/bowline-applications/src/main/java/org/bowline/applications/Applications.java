@@ -14,24 +14,28 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.group.Group;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.applications.chart.ChartFiles;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.model.Action;
-import org.bowline.applications.model.ApplicationPlan;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.model.StartedChange;
 import org.bowline.applications.model.ValuesForm;
 import org.bowline.applications.plan.Planned;
 import org.bowline.applications.plan.Planner;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
+import org.bowline.applications.state.Task;
 import org.bowline.applications.values.SchemaSecrets;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
@@ -50,6 +54,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class Applications {
     private final KubernetesAccess kubernetes;
     private final ApplicationSlice slice;
+    private final ApplicationOperations operations;
     private final Group group;
     private final Packages packages;
     private final Releases releases;
@@ -57,13 +62,14 @@ public final class Applications {
     private final Audit audit;
 
     private interface Planning {
-        Planned plan() throws IOException;
+        Planned plan(ReleaseState state) throws IOException;
     }
 
     @Activate
     public Applications(
             @Reference KubernetesAccess kubernetes,
             @Reference ApplicationSlice slice,
+            @Reference ApplicationOperations operations,
             @Reference Group group,
             @Reference Packages packages,
             @Reference Releases releases,
@@ -71,6 +77,7 @@ public final class Applications {
             @Reference Audit audit) {
         this.kubernetes = kubernetes;
         this.slice = slice;
+        this.operations = operations;
         this.group = group;
         this.packages = packages;
         this.releases = releases;
@@ -78,7 +85,7 @@ public final class Applications {
         this.audit = audit;
     }
 
-    public ApplicationPlan install(DeployRequest request, boolean dryRun, Actor actor) throws IOException {
+    public Proposal install(DeployRequest request, Actor actor) throws IOException {
         ChartPackage source = packages.find(request.source());
         String name = request.name().orElse(source.name());
         ReleaseName release;
@@ -87,79 +94,92 @@ public final class Applications {
         } catch (IllegalArgumentException e) {
             throw new RefusedException(Refusal.REQUEST_INVALID, String.valueOf(e.getMessage()), e);
         }
-        return start(
-                Action.INSTALL,
-                release,
-                dryRun,
-                actor,
-                () -> planner.deploy(Action.INSTALL, state(release), source, request, actor));
+        return new Proposal(
+                Action.INSTALL, release, actor, state -> planner.deploy(Action.INSTALL, state, source, request, actor));
     }
 
-    public ApplicationPlan upgrade(ReleaseName release, DeployRequest request, boolean dryRun, Actor actor)
-            throws IOException {
+    public Proposal upgrade(ReleaseName release, DeployRequest request, Actor actor) throws IOException {
         if (!request.name().orElse(release.name()).equals(release.name())
                 || !request.namespace().orElse(release.namespace()).equals(release.namespace())) {
             throw new RefusedException(Refusal.REQUEST_INVALID, "An upgrade cannot change the name or the namespace");
         }
         ChartPackage source = packages.find(request.source());
-        return start(
-                Action.UPGRADE,
-                release,
-                dryRun,
-                actor,
-                () -> planner.deploy(Action.UPGRADE, state(release), source, request, actor));
+        return new Proposal(
+                Action.UPGRADE, release, actor, state -> planner.deploy(Action.UPGRADE, state, source, request, actor));
     }
 
     /**
+     * Proposes a rollback.
+     *
      * @param revision the Helm revision to restore; empty for the previous successful one
      * @param withData whether to restore the volumes as they were when that revision was replaced
      */
-    public ApplicationPlan rollback(
+    public Proposal rollback(
             ReleaseName release,
             Optional<Integer> revision,
             boolean withData,
             Optional<Integer> timeoutSeconds,
-            boolean dryRun,
             Actor actor)
             throws IOException {
-        return start(
+        return new Proposal(
                 Action.ROLLBACK,
                 release,
-                dryRun,
                 actor,
-                () -> planner.rollback(state(release), revision, withData, timeoutSeconds, actor));
+                state -> planner.rollback(state, revision, withData, timeoutSeconds, actor));
     }
 
-    /** @param deleteVolumes the names of the claims whose data is erased; all other volumes are kept */
-    public ApplicationPlan uninstall(ReleaseName release, List<String> deleteVolumes, boolean dryRun, Actor actor)
-            throws IOException {
-        return start(
-                Action.UNINSTALL,
-                release,
-                dryRun,
-                actor,
-                () -> planner.uninstall(state(release), deleteVolumes, actor));
+    /** Proposes an uninstallation that erases the data of the named claims, and keeps all other volumes. */
+    public Proposal uninstall(ReleaseName release, List<String> deleteVolumes, Actor actor) throws IOException {
+        return new Proposal(Action.UNINSTALL, release, actor, state -> planner.uninstall(state, deleteVolumes, actor));
     }
 
-    private ApplicationPlan start(Action action, ReleaseName release, boolean dryRun, Actor actor, Planning planning)
-            throws IOException {
-        if (dryRun) {
-            return planning.plan().plan();
+    /** A requested change, which can be planned any number of times and then started. */
+    public final class Proposal {
+        private final Action action;
+        private final ReleaseName release;
+        private final Actor actor;
+        private final Planning planning;
+
+        private Proposal(Action action, ReleaseName release, Actor actor, Planning planning) {
+            this.action = action;
+            this.release = release;
+            this.actor = actor;
+            this.planning = planning;
         }
-        try {
-            RefusedException.throwIf(group.view().cannotChange(Instant.now()));
-            Planned planned = planning.plan();
-            RefusedException.throwIf(planned.plan().refused());
-            Request request = planned.request();
-            planned.data().write(kubernetes.client(), request.id());
-            Application next = planned.before()
-                    .withClaims(planned.data().claims().keySet())
-                    .with(new Application.Running(request, group.view().self(), 0, ""));
-            slice.replace(planned.before(), next, actor);
-            return planned.plan().started(request.id());
-        } catch (IOException e) {
-            audit.record(AuditEvent.failed(actor, "application." + action.label(), release.name(), e));
-            throw e;
+
+        /** Returns what the change would do now. */
+        public Plan plan() throws IOException {
+            return decide().plan();
+        }
+
+        /** Plans again, and starts the operation. Refuses with {@code PLAN_CHANGED} unless that plan was approved. */
+        public StartedChange start(Approval approval) throws IOException {
+            try {
+                RefusedException.throwIf(group.view().cannotChange(Instant.now()));
+                Planned planned = decide();
+                approval.check(planned.plan());
+                Request request = planned.request();
+                planned.data().write(kubernetes.api(), request.id());
+                Application next =
+                        planned.before().withClaims(planned.data().claims().keySet());
+                operations.submit(Task.of(release, request), slice.replacement(planned.before(), next, actor));
+                return new StartedChange(request.id(), release.name(), release.namespace());
+            } catch (IOException e) {
+                audit.record(AuditEvent.failed(actor, "application." + action.label(), release.name(), e));
+                throw e;
+            }
+        }
+
+        private Planned decide() throws IOException {
+            ReleaseState state = state(release);
+            Optional<Task> running = operations.task(release);
+            if (running.isPresent()) {
+                String user = running.get().request().actor().name();
+                throw new RefusedException(
+                        ApplicationRefusals.BUSY,
+                        user + " started \"" + running.get().title() + "\"");
+            }
+            return planning.plan(state);
         }
     }
 
@@ -185,7 +205,8 @@ public final class Applications {
 
     /** Returns the finished operations, newest first. */
     public List<HistoryEntry> history(ReleaseName release) throws IOException {
-        return state(release).history(releases);
+        Task running = operations.task(release).orElse(null);
+        return new ReleaseState(slice.get(release), releases.cached(release)).history(releases, running);
     }
 
     /** Returns the saved output of the pods that made the last operation fail. */
@@ -193,7 +214,7 @@ public final class Applications {
         Optional<Application.Finished> last = slice.get(release).last();
         return last.isEmpty()
                 ? LogPage.EMPTY
-                : OperationData.read(kubernetes.client(), last.get().request().id())
+                : OperationData.read(kubernetes.api(), last.get().request().id())
                         .map(data -> new LogPage(data.log(), "end"))
                         .orElse(LogPage.EMPTY);
     }

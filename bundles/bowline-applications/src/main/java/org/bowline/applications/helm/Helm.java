@@ -1,5 +1,7 @@
 package org.bowline.applications.helm;
 
+import io.fabric8.kubernetes.api.model.GroupVersionForDiscovery;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,25 +12,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.Host;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Redactor;
 import org.bowline.applications.values.Values;
-import org.bowline.base.json.Json;
+import org.bowline.base.operation.Attempt;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.yaml.YamlException;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ApiCalls;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
  * Runs the Helm 4 of the Kubernetes bundle. Thread-safe. Calls block until Helm exits, and throw a
- * {@link HelmException} if it fails.
+ * {@link HelmException} if it fails. An {@link Attempt} is checked every second, and Helm is killed if that throws.
  */
 @Component(service = Helm.class)
 public final class Helm {
@@ -37,17 +38,12 @@ public final class Helm {
 
     /**
      * Helm 4's default wait gives up as soon as a pod of a StatefulSet is crashing, even if that is the pod that the
-     * operation replaces, or one that is only waiting for its database.
+     * operation replaces, or one that is only waiting for its database. When uninstalling, it sometimes fails at once
+     * because an object is still terminating.
      */
     private static final String APPLY = "--server-side=true --force-conflicts --wait=legacy --wait-for-jobs";
 
     private static final String REPLACE = APPLY + " --history-max=" + MAX_HISTORY;
-    private static final Pattern IMAGE = Pattern.compile("[\\w./:-]+");
-
-    /** Called every second while Helm runs. If it throws, Helm is killed. */
-    public interface Watcher {
-        void check() throws IOException;
-    }
 
     /**
      * What to install.
@@ -82,6 +78,7 @@ public final class Helm {
                 }
                 output = renderOffline(arguments, input, e);
             }
+            budget.charge(output.length);
             return Rendered.parse(
                     new InputStreamReader(new ByteArrayInputStream(output), StandardCharsets.UTF_8),
                     input.release().namespace(),
@@ -95,8 +92,12 @@ public final class Helm {
 
     /** The server cannot validate a custom resource whose definition is in the chart's own {@code crds} directory. */
     private byte[] renderOffline(String arguments, Input input, HelmException original) throws IOException {
-        String version = kubernetes.client().get("/version").path("gitVersion").asText();
-        List<String> groups = kubernetes.client().get("/apis").findValuesAsText("groupVersion");
+        KubernetesClient api = kubernetes.api();
+        String version = ApiCalls.get(api::getKubernetesVersion).getGitVersion();
+        List<String> groups = ApiCalls.get(api::getApiGroups).getGroups().stream()
+                .flatMap(group -> group.getVersions().stream())
+                .map(GroupVersionForDiscovery::getGroupVersion)
+                .toList();
         byte[] output = run(
                 arguments + " --include-crds --kube-version=" + version + " --api-versions=" + String.join(",", groups),
                 input,
@@ -109,18 +110,18 @@ public final class Helm {
     }
 
     /** Installs a release, and waits for its hooks and until its resources are ready. A failed attempt is replaced. */
-    public void install(Input input, Duration timeout, Watcher watcher) throws IOException {
-        run("install --replace --create-namespace " + APPLY + timeout(timeout), input, limit(timeout), watcher);
+    public void install(Input input, Duration timeout, Attempt attempt) throws IOException {
+        run("install --replace --create-namespace " + APPLY + timeout(timeout), input, limit(timeout), attempt);
     }
 
     /** Like {@link #install}, but for an existing release. */
-    public void upgrade(Input input, Duration timeout, Watcher watcher) throws IOException {
-        run("upgrade --reset-values " + REPLACE + timeout(timeout), input, limit(timeout), watcher);
+    public void upgrade(Input input, Duration timeout, Attempt attempt) throws IOException {
+        run("upgrade --reset-values " + REPLACE + timeout(timeout), input, limit(timeout), attempt);
     }
 
     /** Like {@link #upgrade}, but applies an earlier revision. */
     public void rollback(
-            ReleaseName release, int revision, boolean hooks, Values values, Duration timeout, Watcher watcher)
+            ReleaseName release, int revision, boolean hooks, Values values, Duration timeout, Attempt attempt)
             throws IOException {
         run(
                 "rollback " + release.name() + " " + revision + " --no-hooks=" + !hooks + " " + REPLACE
@@ -128,48 +129,57 @@ public final class Helm {
                 release,
                 values,
                 limit(timeout),
-                watcher);
+                attempt);
     }
 
     /** Deletes a release and its resources. Has no effect if there is no such release. */
-    public void uninstall(ReleaseName release, boolean hooks, Values values, Duration timeout, Watcher watcher)
+    public void uninstall(ReleaseName release, boolean hooks, Values values, Duration timeout, Attempt attempt)
             throws IOException {
-        String arguments =
-                "uninstall " + release.name() + " --ignore-not-found --wait --cascade=foreground --no-hooks=" + !hooks;
-        run(arguments + timeout(timeout), release, values, limit(timeout), watcher);
+        String arguments = "uninstall " + release.name()
+                + " --ignore-not-found --wait=legacy --cascade=foreground --no-hooks=" + !hooks;
+        run(arguments + timeout(timeout), release, values, limit(timeout), attempt);
     }
 
     private static String timeout(Duration timeout) {
         return " --timeout=" + timeout.toSeconds() + "s";
     }
 
-    /** Helm applies its timeout separately to the hooks before, the resources, and the hooks after. */
-    private static Duration limit(Duration timeout) {
+    /**
+     * Returns how long Helm may run. It applies its timeout separately to the hooks before, the resources, and the
+     * hooks after.
+     */
+    public static Duration limit(Duration timeout) {
         return timeout.multipliedBy(3).plus(RENDER_LIMIT);
     }
 
-    private byte[] run(String arguments, Input input, Duration limit, Watcher watcher) throws IOException {
+    private byte[] run(String arguments, Input input, Duration limit, Attempt attempt) throws IOException {
         Path work = Files.createTempDirectory(Files.createDirectories(directory), "run");
         try {
             Path chart = Files.write(work.resolve("chart.tgz"), input.chart());
             ProcessBuilder helm = command(arguments, input.release(), work);
             helm.command().addAll(List.of(input.release().name(), chart.toString(), "--values=-"));
-            if (!input.digests().isEmpty()) {
-                writePostRenderer(Files.createDirectories(work.resolve("pin")), input.digests());
-                helm.command().add("--post-renderer=pin");
-            }
             // Jackson's byte output escapes surrogate pairs, which Helm's YAML parser rejects.
             byte[] values = input.values().unmasked().toString().getBytes(StandardCharsets.UTF_8);
-            return HelmProcess.run(helm, values, limit, watcher, redactor(input.values()));
+            if (input.digests().isEmpty()) {
+                return HelmProcess.run(helm, values, limit, attempt, redactor(input.values()));
+            }
+            helm.command().add("--post-renderer=" + PostRenderer.NAME);
+            try (PostRenderer pinning = new PostRenderer(work, input.digests())) {
+                Attempt both = () -> {
+                    pinning.check();
+                    attempt.check();
+                };
+                return HelmProcess.run(helm, values, limit, both, redactor(input.values()));
+            }
         } finally {
             FileTree.delete(work);
         }
     }
 
-    private void run(String arguments, ReleaseName release, Values values, Duration limit, Watcher watcher)
+    private void run(String arguments, ReleaseName release, Values values, Duration limit, Attempt attempt)
             throws IOException {
         Path work = Files.createDirectories(directory.resolve("no-plugins"));
-        HelmProcess.run(command(arguments, release, work), new byte[0], limit, watcher, redactor(values));
+        HelmProcess.run(command(arguments, release, work), new byte[0], limit, attempt, redactor(values));
     }
 
     private static Redactor redactor(Values values) {
@@ -180,6 +190,9 @@ public final class Helm {
         ProcessBuilder helm = new ProcessBuilder(kubernetes.helm().toString()).directory(work.toFile());
         helm.command().addAll(List.of(arguments.split(" ")));
         helm.command().add("--namespace=" + release.namespace());
+        if (!arguments.startsWith("template")) {
+            helm.redirectOutput(ProcessBuilder.Redirect.DISCARD); // the chart's notes
+        }
         helm.environment().clear();
         helm.environment()
                 .putAll(Map.of(
@@ -198,31 +211,5 @@ public final class Helm {
                         "HTTPS_PROXY",
                         "http://127.0.0.1:1"));
         return helm;
-    }
-
-    /**
-     * Writes a plugin that appends a digest to each image. A tag could be overridden by a later upload, which would
-     * bypass the signature, and make a rollback run the new image.
-     */
-    private static void writePostRenderer(Path plugin, Map<String, Digest> digests) throws IOException {
-        Path script = Files.writeString(plugin.resolve("pin.sed"), sedScript(digests));
-        Map<String, Object> sed = Map.of("command", "sed", "args", List.of("-E", "-f", script.toString()));
-        Files.write(
-                plugin.resolve("plugin.yaml"),
-                Json.bytes(Map.of(
-                        "apiVersion", "v1",
-                        "type", "postrenderer/v1",
-                        "name", "pin",
-                        "version", "1.0.0",
-                        "runtime", "subprocess",
-                        "runtimeConfig", Map.of("platformCommand", List.of(sed)))));
-    }
-
-    private static String sedScript(Map<String, Digest> digests) {
-        return digests.entrySet().stream()
-                .filter(image -> IMAGE.matcher(image.getKey()).matches())
-                .map(image -> "s#(\\bimage[\"']?: *[\"']?%s)([\"', }]|$)#\\1@%s\\2#g\n"
-                        .formatted(image.getKey().replace(".", "\\."), image.getValue()))
-                .collect(Collectors.joining());
     }
 }

@@ -1,6 +1,7 @@
 package org.bowline.applications.helm;
 
 import java.io.IOException;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Helm failed, or exceeded one of its limits. The message contains no known secret. */
@@ -11,6 +12,11 @@ public final class HelmException extends IOException {
 
     public HelmException(String message) {
         super(message);
+    }
+
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNull(super.getMessage());
     }
 
     /** Returns whether Helm failed only because the API server or etcd was briefly unavailable. */

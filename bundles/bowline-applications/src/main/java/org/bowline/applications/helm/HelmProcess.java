@@ -15,6 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.DisplayName;
 import org.bowline.applications.values.Redactor;
+import org.bowline.base.operation.Attempt;
 import org.bowline.base.thread.NamedThreads;
 
 /**
@@ -23,7 +24,7 @@ import org.bowline.base.thread.NamedThreads;
  */
 final class HelmProcess {
     private static final long MAX_MEMORY = 1L << 30; // bytes; large public charts need about 200 MiB
-    private static final int MAX_OUTPUT = 8 << 20; // bytes
+    static final int MAX_OUTPUT = 8 << 20; // bytes
     private static final int MAX_ERRORS = 64 << 10; // bytes
     private static final int MAX_MESSAGE = 1000; // characters
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -35,13 +36,14 @@ final class HelmProcess {
     /**
      * @param input the standard input, which keeps secrets out of the arguments and off the disk
      * @return the standard output
-     * @throws HelmException if Helm fails; other exceptions come from the watcher
+     * @throws HelmException if Helm fails; other exceptions come from the attempt
      */
-    static byte[] run(ProcessBuilder helm, byte[] input, Duration limit, Helm.Watcher watcher, Redactor redactor)
+    static byte[] run(ProcessBuilder helm, byte[] input, Duration limit, Attempt attempt, Redactor redactor)
             throws IOException {
         // The signal is sent when the starting thread exits, so this thread must wait for the process.
         helm.command().addAll(0, List.of("prlimit", "--data=" + MAX_MEMORY, "setpriv", "--pdeathsig", "KILL"));
         long deadline = System.nanoTime() + limit.toNanos();
+        attempt.check();
         Process process = helm.start();
         try {
             Future<byte[]> output = read(process, process.getInputStream(), MAX_OUTPUT);
@@ -56,10 +58,10 @@ final class HelmProcess {
                 if (System.nanoTime() - deadline > 0) {
                     throw new HelmException("Helm did not finish within " + limit.toSeconds() + " s");
                 }
-                watcher.check();
+                attempt.check();
             }
             if (output.get().length > MAX_OUTPUT) {
-                throw new HelmException("The chart produces more than " + (MAX_OUTPUT >> 20) + " MiB");
+                throw tooMuchOutput();
             }
             if (process.exitValue() != 0) {
                 throw new HelmException(message(redactor.apply(new String(errors.get(), StandardCharsets.UTF_8))));
@@ -74,6 +76,10 @@ final class HelmProcess {
         } finally {
             process.destroyForcibly().onExit().join();
         }
+    }
+
+    static HelmException tooMuchOutput() {
+        return new HelmException("The chart produces more than " + (MAX_OUTPUT >> 20) + " MiB");
     }
 
     /** Reads one byte more than the limit at most. Excess errors are discarded, and excess output kills Helm. */

@@ -1,89 +1,100 @@
 package org.bowline.applications.helm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.model.ReleaseName;
-import org.bowline.applications.values.SchemaSecrets;
-import org.bowline.applications.values.Values;
-import org.bowline.base.json.Json;
-import org.bowline.base.yaml.YamlException;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ApiCalls;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Reads Helm's release storage: one Secret of type {@code helm.sh/release.v1} for each revision, whose labels give the
- * name, number and status, and whose data is gzip-compressed JSON in base64. Polling these labels is much cheaper than
- * running {@code helm list}.
+ * Reads Helm's release storage: one Secret for each revision, whose labels give the name, number and status.
  *
- * <p>Thread-safe. Calls block on the API server.
+ * <p>Thread-safe. Instance methods block on the API server unless they state otherwise.
  */
 @Component(service = Releases.class)
 public final class Releases {
-    private static final String SELECTOR = "/secrets?labelSelector=owner%3Dhelm";
-    private static final int MAX_RELEASE = 20 << 20; // bytes of JSON
-    private static final int MAX_CACHED = 300; // revisions
+    private static final Pattern SECRET_NAME = Pattern.compile("sh\\.helm\\.release\\.v1\\.(.+)\\.v([1-9]\\d{0,8})");
+    private static final String DATA = "release";
+    private static final long MAX_CACHED = 8 << 20; // bytes
 
     /**
-     * The labels of one revision.
+     * The metadata of one revision.
      *
      * @param status such as {@code deployed}, {@code superseded}, {@code failed} or {@code pending-upgrade}
+     * @param uid the Secret's uid, which identifies the revision's contents. Numbers are reused after uninstalling
      * @param version the Secret's resourceVersion
      */
-    public record Stored(ReleaseName release, int number, String status, Instant createdAt, String version) {
+    public record Stored(
+            ReleaseName release, int number, String status, Instant createdAt, String uid, String version) {
         public boolean isDeployed() {
             return status.equals("deployed");
+        }
+
+        /** Returns whether Helm considers this revision successful, even if it has been replaced since. */
+        public boolean wasDeployed() {
+            return isDeployed() || status.equals("superseded");
         }
 
         /** Returns whether a Helm client is working on this revision, or was interrupted while doing so. */
         public boolean isPending() {
             return status.startsWith("pending-") || status.equals("uninstalling");
         }
-
-        private String path() {
-            return "/api/v1/namespaces/%s/secrets/sh.helm.release.v1.%s.v%d"
-                    .formatted(release.namespace(), release.name(), number);
-        }
     }
 
     private final KubernetesAccess kubernetes;
-    private final Map<Stored, Revision> cache = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
+    private final Object decoding = new Object(); // one at a time, because each may need tens of megabytes of heap
+
+    // Guarded by this.
+    private final Map<String, Revision> byUid = new LinkedHashMap<>(16, 0.75f, true);
+    private long cachedBytes;
 
     @Activate
     public Releases(@Reference KubernetesAccess kubernetes) {
         this.kubernetes = kubernetes;
     }
 
-    /** Returns the revisions of each release, newest first. Uninstalled releases are omitted. */
-    public Map<ReleaseName, List<Stored>> all() throws IOException {
-        return list("/api/v1" + SELECTOR);
+    /** Returns the revisions of each release, newest first. Uninstalled releases and other Secrets are omitted. */
+    public static Map<ReleaseName, List<Stored>> byRelease(Collection<? extends HasMetadata> secrets) {
+        Map<ReleaseName, List<Stored>> releases = secrets.stream()
+                .flatMap(secret -> parse(secret.getMetadata()).stream())
+                .sorted(Comparator.comparing(Stored::number).reversed())
+                .collect(Collectors.groupingBy(Stored::release, HashMap::new, Collectors.toList()));
+        releases.values().removeIf(revisions -> revisions.get(0).status().equals("uninstalled"));
+        return releases;
     }
 
-    /** Returns the revisions of a release, newest first. The list is empty if it is not installed. */
-    public List<Stored> of(ReleaseName release) throws IOException {
-        return list("/api/v1/namespaces/" + release.namespace() + SELECTOR + ",name%3D" + release.name())
-                .getOrDefault(release, List.of());
+    private static Optional<Stored> parse(ObjectMeta secret) {
+        Matcher name = SECRET_NAME.matcher(secret.getName());
+        if (!name.matches() || !ReleaseName.isName(name.group(1))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Stored(
+                new ReleaseName(secret.getNamespace(), name.group(1)),
+                Integer.parseInt(name.group(2)),
+                secret.getLabels().getOrDefault("status", "unknown"),
+                Instant.parse(secret.getCreationTimestamp()),
+                secret.getUid(),
+                secret.getResourceVersion()));
     }
 
     /** Returns the deployed revision, or the newest one if none is deployed. */
@@ -94,72 +105,50 @@ public final class Releases {
                 .or(() -> revisions.stream().findFirst());
     }
 
-    private Map<ReleaseName, List<Stored>> list(String path) throws IOException {
-        Map<ReleaseName, List<Stored>> releases = new HashMap<>();
-        kubernetes.client().forEachMetadata(path, secret -> {
-            JsonNode metadata = secret.path("metadata");
-            String name = metadata.at("/labels/name").asText();
-            int number = metadata.at("/labels/version").asInt();
-            if (ReleaseName.isName(name)
-                    && metadata.path("name").asText().equals("sh.helm.release.v1." + name + ".v" + number)) {
-                ReleaseName release = new ReleaseName(metadata.path("namespace").asText(), name);
-                releases.computeIfAbsent(release, first -> new ArrayList<>())
-                        .add(new Stored(
-                                release,
-                                number,
-                                metadata.at("/labels/status").asText(),
-                                Instant.parse(metadata.path("creationTimestamp").asText()),
-                                metadata.path("resourceVersion").asText()));
-            }
-        });
-        releases.values()
-                .forEach(revisions ->
-                        revisions.sort(Comparator.comparing(Stored::number).reversed()));
-        releases.values().removeIf(revisions -> revisions.get(0).status().equals("uninstalled"));
-        return releases;
+    /** Returns the revisions of a release, newest first. The list is empty if it is not installed. */
+    public List<Stored> of(ReleaseName release) throws IOException {
+        List<Secret> secrets =
+                SecretMetadata.list(kubernetes.api(), release.namespace(), "owner=helm,name=" + release.name());
+        return byRelease(secrets).getOrDefault(release, List.of());
     }
 
-    /** Reads a revision. Calls are serialised, because each may need tens of megabytes of heap. */
-    public synchronized Revision read(Stored stored) throws IOException {
-        Revision revision = cache.get(stored);
-        if (revision == null) {
-            revision = revision(stored, decode(stored));
-            if (cache.size() == MAX_CACHED) {
-                cache.remove(cache.keySet().iterator().next());
-            }
-            cache.put(stored, revision);
+    /** Like {@link #of}, but from the informer cache, which may lag. Does not block. */
+    public List<Stored> cached(ReleaseName release) throws IOException {
+        return byRelease(kubernetes.state().helmReleases().in(release.namespace()))
+                .getOrDefault(release, List.of());
+    }
+
+    /** Returns the contents of a revision. Does not block if they were read recently. */
+    public Revision read(Stored stored) throws IOException {
+        Optional<Revision> known = recall(stored);
+        if (known.isPresent()) {
+            return known.get();
         }
-        return revision;
+        synchronized (decoding) {
+            known = recall(stored);
+            return known.isPresent() ? known.get() : load(stored);
+        }
     }
 
-    private static Revision revision(Stored stored, JsonNode release) throws IOException {
-        String hooks = release.path("hooks")
-                .valueStream()
-                .filter(hook -> hook.path("events")
-                        .valueStream()
-                        .anyMatch(event -> !event.asText().equals("test")))
-                .map(hook -> "\n---\n" + hook.path("manifest").asText())
-                .collect(Collectors.joining());
-        String schema = new String(
-                Base64.getDecoder().decode(release.at("/chart/schema").asText("")), StandardCharsets.UTF_8);
-        JsonNode chart = release.at("/chart/metadata");
+    private Revision load(Stored stored) throws IOException {
         try (MemoryBudget budget = MemoryBudget.open("The Helm release")) {
-            return new Revision(
-                    stored.number(),
-                    chart.path("name").asText(),
-                    chart.path("version").asText(),
-                    chart.path("appVersion").asText(),
-                    release.at("/info/description").asText(),
-                    release.path("config") instanceof ObjectNode config
-                            ? new Values(
-                                    config, SchemaSecrets.of(schema, budget).all())
-                            : Values.NONE,
-                    Rendered.parse(
-                            new StringReader(release.path("manifest").asText() + hooks),
-                            stored.release().namespace(),
-                            budget));
-        } catch (YamlException e) {
-            throw new IOException("The manifest of the Helm release cannot be read: " + e.getMessage(), e);
+            Revision revision = ReleaseCodec.toRevision(stored, decode(fetch(stored), budget), budget);
+            remember(stored, revision);
+            return revision;
+        }
+    }
+
+    private synchronized Optional<Revision> recall(Stored stored) {
+        return Optional.ofNullable(byUid.get(stored.uid()));
+    }
+
+    private synchronized void remember(Stored stored, Revision revision) {
+        byUid.put(stored.uid(), revision);
+        cachedBytes += revision.heapBytes();
+        Iterator<Revision> leastRecent = byUid.values().iterator();
+        while (cachedBytes > MAX_CACHED) {
+            cachedBytes -= leastRecent.next().heapBytes();
+            leastRecent.remove();
         }
     }
 
@@ -167,37 +156,33 @@ public final class Releases {
      * Marks an interrupted revision as failed. Helm refuses to upgrade a pending release, and has no command that
      * unlocks one; Flux's Helm controller does the same. Fails if the revision has changed in the meantime.
      */
-    public synchronized void markInterrupted(Stored stored) throws IOException {
-        JsonNode release = decode(stored);
-        release.withObject("/info").put("status", "failed").put("description", "Interrupted");
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(packed)) {
-            Json.MAPPER.writeValue(out, release);
+    public void markInterrupted(Stored stored) throws IOException {
+        Secret secret = fetch(stored);
+        try (MemoryBudget budget = MemoryBudget.open("The Helm release")) {
+            ObjectNode release = decode(secret, budget);
+            release.withObject("/info").put("status", "failed").put("description", "Interrupted");
+            secret.getData().put(DATA, ReleaseCodec.encode(release));
         }
-        kubernetes
-                .client()
-                .patch(
-                        stored.path(),
-                        Map.of(
-                                "metadata",
-                                        Map.of(
-                                                "resourceVersion",
-                                                stored.version(),
-                                                "labels",
-                                                Map.of("status", "failed")),
-                                "data", Map.of("release", Base64.getEncoder().encode(packed.toByteArray()))));
+        secret.getMetadata().getLabels().put("status", "failed");
+        secret.getMetadata().setResourceVersion(stored.version());
+        KubernetesClient api = kubernetes.api();
+        ApiCalls.run(() -> api.resource(secret).update());
     }
 
-    private JsonNode decode(Stored stored) throws IOException {
-        JsonNode data = kubernetes.client().get(stored.path()).at("/data/release");
-        if (!data.isTextual()) {
-            throw new IOException("Revision " + stored.number() + " of the Helm release no longer exists");
-        }
-        try (InputStream in =
-                new GZIPInputStream(Base64.getDecoder().wrap(new ByteArrayInputStream(data.binaryValue())))) {
-            return Json.read(in.readNBytes(MAX_RELEASE), JsonNode.class);
-        } catch (IOException e) {
-            throw new IOException("Revision " + stored.number() + " of the Helm release is corrupt or too large", e);
-        }
+    private Secret fetch(Stored stored) throws IOException {
+        KubernetesClient api = kubernetes.api();
+        ReleaseName release = stored.release();
+        String name = "sh.helm.release.v1." + release.name() + ".v" + stored.number();
+        return ApiCalls.get(() -> Optional.ofNullable(api.secrets()
+                        .inNamespace(release.namespace())
+                        .withName(name)
+                        .get()))
+                .filter(secret -> stored.uid().equals(secret.getMetadata().getUid()))
+                .orElseThrow(
+                        () -> new IOException("Revision " + stored.number() + " of the Helm release no longer exists"));
+    }
+
+    private static ObjectNode decode(Secret secret, MemoryBudget budget) throws IOException {
+        return ReleaseCodec.decode(secret.getData().getOrDefault(DATA, ""), budget);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.values.Values;
@@ -21,7 +22,8 @@ import org.bowline.base.application.Manifests;
 import org.bowline.base.yaml.YamlException;
 
 /**
- * A summary of the objects in a rendered chart.
+ * A summary of the objects in a rendered chart. They are read as trees, because they are untrusted, not validated yet,
+ * and may be of any kind.
  *
  * @param secrets the credentials in its Secrets, which the chart may have generated itself
  */
@@ -30,6 +32,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
 
     private static final Set<String> WORKLOADS = Set.of("Deployment", "StatefulSet", "DaemonSet");
     private static final String SIZE = "/spec/resources/requests/storage";
+    private static final Pattern ORDINAL = Pattern.compile("-\\d+$");
+    private static final int STRING_OVERHEAD = 100; // bytes, including its entry in a collection
     private static final int MAX_RESOURCES = 5000;
 
     /**
@@ -54,9 +58,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
             return WORKLOADS.contains(kind) && !hook;
         }
 
-        /** Returns {@code Kind namespace/name}, which is unique in a cluster. */
-        public String key() {
-            return kind + " " + namespace + "/" + name;
+        public ObjectKey key() {
+            return new ObjectKey(kind, namespace, name);
         }
     }
 
@@ -68,45 +71,65 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
             if (resources.size() == MAX_RESOURCES) {
                 throw new YamlException(0, "more than " + MAX_RESOURCES + " objects");
             }
-            resources.add(resource(object, namespace));
+            resources.add(resource(object, namespace, budget));
             if (object.path("kind").asText().equals("Secret")) {
-                addSecrets(object.path("stringData"), UnaryOperator.identity(), secrets);
-                addSecrets(object.path("data"), Rendered::decode, secrets);
+                addSecrets(object.path("stringData"), UnaryOperator.identity(), secrets, budget);
+                addSecrets(object.path("data"), Rendered::decode, secrets, budget);
             }
         });
         return new Rendered(List.copyOf(resources), Set.copyOf(secrets));
     }
 
-    private static Resource resource(JsonNode object, String defaultNamespace) {
+    private static Resource resource(JsonNode object, String defaultNamespace, MemoryBudget budget) throws IOException {
         String kind = object.path("kind").asText();
         String name = object.at("/metadata/name").asText();
         String own = object.at("/metadata/namespace").asText("");
         String namespace = own.isEmpty() ? defaultNamespace : own;
+        List<String> images = Manifests.images(object);
+        charge(budget, images);
+        charge(budget, List.of(kind, namespace, name));
         Map<String, String> claims = new HashMap<>();
         if (kind.equals("PersistentVolumeClaim")) {
-            claims.put(namespace + "/" + name, object.at(SIZE).asText());
+            addClaim(namespace + "/" + name, object, claims, budget);
         }
-        object.at("/spec/volumeClaimTemplates")
-                .forEach(claim -> claims.put(
-                        "%s/%s-%s-#"
-                                .formatted(namespace, claim.at("/metadata/name").asText(), name),
-                        claim.at(SIZE).asText()));
+        for (JsonNode template : object.at("/spec/volumeClaimTemplates")) {
+            String pattern = "%s/%s-%s-#"
+                    .formatted(namespace, template.at("/metadata/name").asText(), name);
+            addClaim(pattern, template, claims, budget);
+        }
         return new Resource(
                 kind,
                 namespace,
                 name,
                 object.at("/metadata/annotations").has("helm.sh/hook"),
                 object.at("/spec/template").hashCode(),
-                Manifests.images(object),
+                images,
                 claims);
     }
 
-    private static void addSecrets(JsonNode data, UnaryOperator<String> decode, Set<String> secrets) {
-        data.forEachEntry((key, value) -> {
-            if (Values.isSecretName(key)) {
-                secrets.add(decode.apply(value.asText()));
+    private static void addClaim(String name, JsonNode claim, Map<String, String> claims, MemoryBudget budget)
+            throws IOException {
+        String size = claim.at(SIZE).asText();
+        charge(budget, List.of(name, size));
+        claims.put(name, size);
+    }
+
+    private static void addSecrets(
+            JsonNode data, UnaryOperator<String> decode, Set<String> secrets, MemoryBudget budget) throws IOException {
+        for (Map.Entry<String, JsonNode> entry : data.properties()) {
+            if (Values.isSecretName(entry.getKey())) {
+                String secret = decode.apply(entry.getValue().asText());
+                charge(budget, List.of(secret));
+                secrets.add(secret);
             }
-        });
+        }
+    }
+
+    /** Charges four bytes per character, because a plan or a status copies the texts. */
+    private static void charge(MemoryBudget budget, List<String> retained) throws IOException {
+        budget.charge(retained.stream()
+                .mapToLong(text -> STRING_OVERHEAD + 4L * text.length())
+                .sum());
     }
 
     private static String decode(String base64) {
@@ -114,6 +137,20 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
         return digits.length() % 4 == 1
                 ? base64
                 : new String(Base64.getDecoder().decode(digits), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the Deployments, StatefulSets and DaemonSets, except for hooks. */
+    public List<Resource> workloads() {
+        return resources.stream().filter(Resource::isWorkload).toList();
+    }
+
+    public List<Resource> ofKind(String kind) {
+        return resources.stream().filter(one -> one.kind().equals(kind)).toList();
+    }
+
+    /** Returns whether the chart has the object, other than as a hook. */
+    public boolean declares(ObjectKey key) {
+        return resources.stream().anyMatch(one -> !one.hook() && one.key().equals(key));
     }
 
     /** Returns the images of all objects, including hooks. */
@@ -133,7 +170,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
 
     /** Returns the entry of the {@linkplain Resource#claims claims} that matches a claim's {@code namespace/name}. */
     public static Optional<String> match(Set<String> claims, String claim) {
-        return Stream.of(claim, claim.replaceFirst("-\\d+$", "-#"))
+        return Stream.of(claim, ORDINAL.matcher(claim).replaceFirst("-#"))
                 .filter(claims::contains)
                 .findFirst();
     }

@@ -23,6 +23,14 @@ public record Revision(
     /** Stands for the revision of an application that is not installed. */
     public static final Revision NONE = new Revision(0, "", "", "", "", Values.NONE, Rendered.NONE);
 
+    /** Roughly estimates the heap that this revision occupies, from the length of its text. */
+    public long heapBytes() {
+        long text = Stream.of(chart, version, appVersion, description, rendered.toString())
+                .mapToLong(String::length)
+                .sum();
+        return 1024 + 3 * text + 16L * values.unmasked().toString().length(); // a tree is much larger than its JSON
+    }
+
     /** Returns the credentials in the values and in the rendered Secrets. */
     public Stream<String> secrets() {
         return Stream.concat(values.secrets().values().stream(), rendered.secrets().stream());

@@ -14,6 +14,16 @@ public enum Action {
     @JsonProperty("uninstall")
     UNINSTALL;
 
+    /** Returns a title such as "Upgrade shop to 1.2.0". */
+    public String title(ReleaseName release, String version) {
+        return switch (this) {
+            case INSTALL -> "Install %s %s".formatted(release.name(), version);
+            case UPGRADE -> "Upgrade %s to %s".formatted(release.name(), version);
+            case ROLLBACK -> "Roll back %s to %s".formatted(release.name(), version);
+            case UNINSTALL -> "Uninstall " + release.name();
+        };
+    }
+
     /** Returns the name that is used in the API and the audit log, such as {@code install}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);

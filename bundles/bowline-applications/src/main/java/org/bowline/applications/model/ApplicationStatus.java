@@ -1,17 +1,20 @@
 package org.bowline.applications.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.bowline.api.Reason;
 
 /**
- * The state of an application, as of the last few seconds.
+ * The state of an application, according to this node's cache of the cluster.
  *
  * @param id identifies the application in paths and commands: its name, or {@code NAME@NAMESPACE} if that is ambiguous
  * @param chart the chart's name
  * @param version the chart version; empty if the application is not installed
  * @param revision the current Helm revision, or 0 if the application is not installed
+ * @param ageSeconds how long ago the cache was last known to be current; empty if the application has not been read
  * @param ready the number of ready pods
  * @param desired the number of pods that should be running
  * @param problems why the application is not healthy, root cause first
@@ -29,6 +32,7 @@ public record ApplicationStatus(
         String appVersion,
         int revision,
         Health health,
+        Optional<Long> ageSeconds,
         int ready,
         int desired,
         List<Reason> problems,
@@ -44,6 +48,29 @@ public record ApplicationStatus(
         return new ReleaseName(namespace, name);
     }
 
+    public ApplicationStatus withAge(Duration age) {
+        return new ApplicationStatus(
+                id,
+                name,
+                namespace,
+                chart,
+                version,
+                appVersion,
+                revision,
+                health,
+                Optional.of(age.toSeconds()),
+                ready,
+                desired,
+                problems,
+                operation,
+                activity,
+                lastFailure,
+                links,
+                workloads,
+                pods,
+                volumes);
+    }
+
     /** Returns a copy that no longer claims that anything is ready. */
     public ApplicationStatus unknown(String why) {
         if (health == Health.NOT_INSTALLED) {
@@ -57,8 +84,9 @@ public record ApplicationStatus(
                 chart,
                 version,
                 appVersion,
-                Math.max(0, revision),
+                revision,
                 Health.UNKNOWN,
+                ageSeconds,
                 0,
                 desired,
                 cause,

@@ -1,39 +1,37 @@
 package org.bowline.applications.operation;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
+import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
-import org.bowline.applications.helm.Helm;
-import org.bowline.applications.helm.HelmException;
 import org.bowline.applications.helm.Rendered;
-import org.bowline.applications.state.Application;
-import org.bowline.applications.state.Request;
-import org.bowline.base.json.Json;
+import org.bowline.base.operation.Attempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps an application's data while Helm deletes and creates its claims. Calls block on the API server. */
-record Claims(KubernetesAccess kubernetes, Application application) {
-    private static final String VOLUMES = "/api/v1/persistentvolumes";
-    private static final Duration RELEASE_POLL = Duration.ofMillis(500);
+/**
+ * Keeps an application's data while Helm deletes and creates its claims. Calls read from the API server, never from the
+ * cache, and fail if an object changes between reading and writing it.
+ */
+record Claims(KubernetesAccess kubernetes) {
+    private static final String RETAIN = "Retain";
 
     /** Prevents a storage class other than Bowline's from deleting a volume together with its claim. */
-    void retain() throws IOException {
-        for (JsonNode volume : volumes(application.claims())) {
-            if (!volume.at("/spec/persistentVolumeReclaimPolicy").asText().equals("Retain")) {
-                kubernetes
-                        .client()
-                        .patch(path(volume), Map.of("spec", Map.of("persistentVolumeReclaimPolicy", "Retain")));
+    void retain(Set<String> claims, Attempt attempt) throws IOException {
+        for (List<PersistentVolume> volumes : volumesByClaim(claims).values()) {
+            for (PersistentVolume volume : volumes) {
+                if (!RETAIN.equals(volume.getSpec().getPersistentVolumeReclaimPolicy())) {
+                    volume.getSpec().setPersistentVolumeReclaimPolicy(RETAIN);
+                    update(volume, attempt);
+                }
             }
         }
     }
@@ -44,77 +42,65 @@ record Claims(KubernetesAccess kubernetes, Application application) {
      *
      * @param sizes the claims that are about to be created; see {@link Rendered.Resource#claims}
      */
-    void rebind(Map<String, String> sizes) throws IOException {
-        Map<String, List<JsonNode>> byClaim =
-                volumes(sizes.keySet()).stream().collect(Collectors.groupingBy(Claims::claim));
-        for (Map.Entry<String, List<JsonNode>> claim : byClaim.entrySet()) {
-            if (claim.getValue().stream()
-                    .allMatch(volume -> volume.at("/status/phase").asText().equals("Released"))) {
-                JsonNode volume = Collections.max(
-                        claim.getValue(),
-                        Comparator.comparing(
-                                one -> one.at("/metadata/creationTimestamp").asText()));
-                ObjectNode patch = Json.MAPPER.createObjectNode();
-                patch.withObject("/spec/claimRef").putNull("uid").putNull("resourceVersion");
-                if (volume.path("spec")
-                        .has("local")) { // its capacity is nominal, but a smaller volume would not be bound
-                    patch.withObject("/spec/capacity")
-                            .put(
-                                    "storage",
-                                    sizes.get(Rendered.match(sizes.keySet(), claim.getKey())
-                                            .orElseThrow()));
-                }
-                kubernetes.client().patch(path(volume), patch);
+    void rebind(Map<String, String> sizes, Attempt attempt) throws IOException {
+        for (Map.Entry<String, List<PersistentVolume>> entry :
+                volumesByClaim(sizes.keySet()).entrySet()) {
+            String uid = readClaim(entry.getKey())
+                    .map(claim -> claim.getMetadata().getUid())
+                    .orElse(null);
+            Optional<PersistentVolume> kept = ClaimRules.toReuse(entry.getValue(), uid);
+            if (kept.isPresent()) {
+                String size = Rendered.match(sizes.keySet(), entry.getKey())
+                        .map(sizes::get)
+                        .orElseThrow();
+                update(ClaimRules.reserved(kept.get(), size), attempt);
             }
         }
     }
 
-    /**
-     * Deletes the claims of the volumes that the user named, and erases each volume once Kubernetes has released it.
-     */
-    void erase(Request request, Helm.Watcher watcher) throws IOException {
-        long deadline =
-                System.nanoTime() + Duration.ofSeconds(request.timeoutSeconds()).toNanos();
-        for (Volume volume : kubernetes.volumes()) {
-            if (request.erase().contains(volume.name())) {
-                kubernetes
-                        .client()
-                        .delete("/api/v1/namespaces/" + volume.claim().replace("/", "/persistentvolumeclaims/"));
-                while (kubernetes
-                                .client()
-                                .get(VOLUMES + "/" + volume.name())
-                                .at("/status/phase")
-                                .asText()
-                                .equals("Bound")
-                        && System.nanoTime() - deadline < 0
-                        && !Thread.currentThread().isInterrupted()) {
-                    watcher.check();
-                    LockSupport.parkNanos(RELEASE_POLL.toNanos());
-                }
-                try {
-                    kubernetes.eraseVolume(volume, request.actor());
-                } catch (RefusedException e) {
-                    throw new HelmException("The volume " + volume.claimName() + " was not erased: " + e.detail());
-                }
-            }
+    /** Deletes a volume's claim unless that has another volume now, and erases the volume once it is released. */
+    void erase(Volume volume, Actor actor, Attempt attempt) throws IOException {
+        KubernetesClient api = kubernetes.api();
+        Optional<PersistentVolumeClaim> claim = readClaim(volume.claim());
+        if (claim.isPresent() && volume.name().equals(claim.get().getSpec().getVolumeName())) {
+            String version = claim.get().getMetadata().getResourceVersion();
+            attempt.check();
+            ApiCalls.run(
+                    () -> api.resource(claim.get()).lockResourceVersion(version).delete());
+        }
+        attempt.await(() -> ApiCalls.get(
+                () -> !isBound(api.persistentVolumes().withName(volume.name()).get())));
+        try {
+            kubernetes.eraseVolume(volume, actor);
+        } catch (RefusedException e) {
+            throw new IOException(
+                    "The release was deleted, but the volume " + volume.claimName() + " was not erased: " + e.detail(),
+                    e);
         }
     }
 
-    private List<JsonNode> volumes(Set<String> claims) throws IOException {
-        List<JsonNode> found = new ArrayList<>();
-        kubernetes
-                .client()
-                .forEach(
-                        VOLUMES, volume -> Rendered.match(claims, claim(volume)).ifPresent(match -> found.add(volume)));
-        return found;
+    private static boolean isBound(@Nullable PersistentVolume volume) {
+        return volume != null && "Bound".equals(volume.getStatus().getPhase());
     }
 
-    private static String claim(JsonNode volume) {
-        return volume.at("/spec/claimRef/namespace").asText() + "/"
-                + volume.at("/spec/claimRef/name").asText();
+    private Map<String, List<PersistentVolume>> volumesByClaim(Set<String> claims) throws IOException {
+        KubernetesClient api = kubernetes.api();
+        return ClaimRules.byClaim(
+                ApiCalls.get(() -> api.persistentVolumes().list().getItems()), claims);
     }
 
-    private static String path(JsonNode volume) {
-        return VOLUMES + "/" + volume.at("/metadata/name").asText();
+    private Optional<PersistentVolumeClaim> readClaim(String claim) throws IOException {
+        KubernetesClient api = kubernetes.api();
+        String[] parts = claim.split("/", 2);
+        return ApiCalls.get(() -> Optional.ofNullable(api.persistentVolumeClaims()
+                .inNamespace(parts[0])
+                .withName(parts[1])
+                .get()));
+    }
+
+    private void update(PersistentVolume volume, Attempt attempt) throws IOException {
+        KubernetesClient api = kubernetes.api();
+        attempt.check();
+        ApiCalls.run(() -> api.resource(volume).update());
     }
 }

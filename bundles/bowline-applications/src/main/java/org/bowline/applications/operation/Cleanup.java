@@ -3,27 +3,25 @@ package org.bowline.applications.operation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.ApplicationSettings;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
-import org.bowline.applications.helm.Releases;
-import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
-import org.bowline.applications.state.OperationData;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.osgi.service.component.annotations.Activate;
@@ -35,90 +33,141 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes the packages of old versions, and the records and Secrets that are no longer needed. It runs on the group's
- * leader, and owns the thread {@code bowline-applications-cleanup}.
+ * leader after something has changed, and owns the thread {@code bowline-applications-cleanup}.
  */
 @Component(
         immediate = true,
         service = {})
-public final class Cleanup {
+public final class Cleanup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Cleanup.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
-
-    /** Lets a new operation be committed after its Secret is written, and lets clients see that one has finished. */
-    private static final Duration GRACE = Duration.ofMinutes(5);
+    private static final Duration RETRY = Duration.ofSeconds(30);
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(5);
 
     private final KubernetesAccess kubernetes;
     private final ApplicationSlice slice;
+    private final ApplicationOperations operations;
     private final Group group;
     private final Packages packages;
-    private final Releases releases;
     private final Catalog catalog;
     private final Settings settings;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-applications-cleanup", this::round);
+    private final AtomicBoolean sweepWanted = new AtomicBoolean(true);
+    private final List<Subscription> watches;
 
     // Confined to the loop's thread.
-    private Set<Object> unusedBefore = Set.of();
+    private final Sweeper sweeper;
     private long sweptAt = System.nanoTime();
+    private long prunedAt;
+    private long prunedRevision = -1;
+    private boolean pruned;
 
     @Activate
     public Cleanup(
             @Reference KubernetesAccess kubernetes,
             @Reference ApplicationSlice slice,
+            @Reference ApplicationOperations operations,
             @Reference Group group,
             @Reference Packages packages,
-            @Reference Releases releases,
             @Reference Catalog catalog,
             @Reference Settings settings) {
         this.kubernetes = kubernetes;
         this.slice = slice;
+        this.operations = operations;
         this.group = group;
         this.packages = packages;
-        this.releases = releases;
         this.catalog = catalog;
         this.settings = settings;
+        sweeper = new Sweeper(kubernetes, slice);
+        watches = List.of(group.watch(loop::wake), kubernetes.watch(this::requestSweep));
         loop.start();
     }
 
     @Deactivate
-    void close() {
+    @Override
+    public void close() {
+        watches.forEach(Subscription::close);
         loop.close();
     }
 
-    private Duration round() {
-        try {
-            if (group.view().leads()) {
-                for (Application orphan : slice.orphans()) {
-                    slice.replace(orphan, null, Actor.SYSTEM);
-                }
-                removeOldPackages();
-                sweep();
-            }
-        } catch (IOException e) {
-            LOG.debug("Cannot clean up yet: {}", e.toString());
+    private void requestSweep() {
+        if (!sweepWanted.getAndSet(true)) {
+            loop.wake();
         }
-        return INTERVAL;
     }
 
-    private void removeOldPackages() throws IOException {
-        List<Application> all = slice.all();
-        int kept = all.isEmpty() ? 0 : ApplicationSettings.Policy.read(settings).keepVersions() + 1;
-        Set<Digest> needed =
-                all.stream().flatMap(one -> one.packages().stream().limit(kept)).collect(Collectors.toSet());
-        for (Application application : all) {
-            if (application.running() == null && application.packages().size() > kept) {
-                List<Digest> remaining = new ArrayList<>(application.packages().subList(0, kept));
-                for (Digest old : application
-                        .packages()
-                        .subList(kept, application.packages().size())) {
-                    if (!needed.contains(old) && !remove(old)) {
-                        remaining.add(old);
-                    }
-                }
-                if (!remaining.equals(application.packages())) {
-                    slice.replace(application, application.withPackages(remaining), Actor.SYSTEM);
-                }
+    private Duration round() {
+        GroupView view = group.view();
+        if (!view.leads()) {
+            return ReconcileLoop.IDLE;
+        }
+        try {
+            pruneIfDue(view.revision());
+            sweepIfDue();
+        } catch (IOException e) {
+            LOG.debug("Cannot clean up yet: {}", e.toString());
+            requestSweep();
+        }
+        if (!pruned) {
+            return RETRY;
+        }
+        return sweepWanted.get() ? SWEEP_INTERVAL : ReconcileLoop.IDLE;
+    }
+
+    private void pruneIfDue(long revision) throws IOException {
+        boolean retryDue = !pruned && System.nanoTime() - prunedAt >= RETRY.toNanos();
+        if (revision == prunedRevision && !retryDue) {
+            return;
+        }
+        prunedRevision = revision;
+        prunedAt = System.nanoTime();
+        pruned = false;
+        requestSweep();
+        for (Application orphan : slice.orphans()) {
+            slice.replaceIdle(orphan, null);
+        }
+        pruned = removeOldPackages(retention());
+    }
+
+    private void sweepIfDue() throws IOException {
+        if (!sweepWanted.get() || System.nanoTime() - sweptAt < SWEEP_INTERVAL.toNanos()) {
+            return;
+        }
+        sweepWanted.set(false);
+        sweptAt = System.nanoTime();
+        if (kubernetes.clusterId().isPresent()) {
+            boolean more = sweeper.sweep(retention());
+            if (more) {
+                requestSweep();
             }
         }
+    }
+
+    /** Reads the operations first, so that one that ends in the meantime is found in its application's history. */
+    private Retention retention() {
+        return new Retention(operations.tasks(), slice.all());
+    }
+
+    /** Returns false if pods still use a package that should be removed. */
+    private boolean removeOldPackages(Retention retention) throws IOException {
+        if (retention.applications().isEmpty()) {
+            return true;
+        }
+        int previousVersions = ApplicationSettings.Policy.read(settings).keepVersions();
+        boolean complete = true;
+        for (Application application : retention.applications()) {
+            List<Digest> remaining = new ArrayList<>(application.packages());
+            for (Digest expired : retention.expiredPackages(application, previousVersions)) {
+                boolean settled = retention.keepsPackage(expired, previousVersions) || remove(expired);
+                if (settled) {
+                    remaining.remove(expired);
+                }
+                complete &= settled;
+            }
+            if (!remaining.equals(application.packages())) {
+                slice.replaceIdle(application, application.withPackages(remaining));
+            }
+        }
+        return complete;
     }
 
     /**
@@ -142,35 +191,5 @@ public final class Cleanup {
             }
             return false;
         }
-    }
-
-    /** Deletes what has been unused in two consecutive sweeps. */
-    private void sweep() throws IOException {
-        if (System.nanoTime() - sweptAt < GRACE.toNanos()
-                || kubernetes.clusterId().isEmpty()) {
-            return;
-        }
-        sweptAt = System.nanoTime();
-        Set<ReleaseName> installed = releases.all().keySet();
-        Set<String> secrets = new HashSet<>(OperationData.list(kubernetes.client()));
-        Set<Object> unused = new HashSet<>();
-        for (Application application : slice.all()) {
-            Optional.ofNullable(application.running())
-                    .ifPresent(running -> secrets.remove(running.request().id()));
-            application.last().ifPresent(last -> secrets.remove(last.request().id()));
-            if (!installed.contains(application.release()) && application.isGone(kubernetes.volumes())) {
-                unused.add(application);
-                if (unusedBefore.contains(application)) {
-                    slice.replace(application, null, Actor.SYSTEM);
-                }
-            }
-        }
-        for (String operation : secrets) {
-            unused.add(operation);
-            if (unusedBefore.contains(operation)) {
-                OperationData.delete(kubernetes.client(), operation);
-            }
-        }
-        unusedBefore = unused;
     }
 }

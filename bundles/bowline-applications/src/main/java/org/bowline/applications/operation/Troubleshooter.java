@@ -1,14 +1,21 @@
 package org.bowline.applications.operation;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.applications.helm.Releases;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.ApplicationStatus;
-import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.OperationData;
+import org.bowline.applications.state.Task;
 import org.bowline.applications.status.PodLogs;
 import org.bowline.applications.status.StatusMonitor;
+import org.bowline.applications.status.StuckPods;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ApiCalls;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -24,62 +31,74 @@ public final class Troubleshooter {
     private static final int LINES = 40; // for each container
 
     private final KubernetesAccess kubernetes;
+    private final Releases releases;
     private final StatusMonitor monitor;
     private final PodLogs logs;
 
     @Activate
     public Troubleshooter(
-            @Reference KubernetesAccess kubernetes, @Reference StatusMonitor monitor, @Reference PodLogs logs) {
+            @Reference KubernetesAccess kubernetes,
+            @Reference Releases releases,
+            @Reference StatusMonitor monitor,
+            @Reference PodLogs logs) {
         this.kubernetes = kubernetes;
+        this.releases = releases;
         this.monitor = monitor;
         this.logs = logs;
     }
 
     /** Saves the output of the failing pods, which the rollback will delete, and returns the root cause. */
-    String explain(ReleaseName release, String operation, OperationData data, String helmMessage) {
+    String explain(Task task, String helmMessage) {
         try {
-            return examine(release, operation, data, helmMessage);
+            ApplicationStatus status = monitor.find(task.release().toString());
+            saveLogs(task, status);
+            return rootCause(status, helmMessage);
         } catch (IOException e) { // the rollback matters more
-            LOG.warn("Cannot save the logs of the failed operation on {}: {}", release, e.toString());
+            LOG.warn("Cannot save the logs of the failed operation on {}: {}", task.release(), e.toString());
             return helmMessage;
         }
     }
 
-    private String examine(ReleaseName release, String operation, OperationData data, String helmMessage)
-            throws IOException {
-        Optional<ApplicationStatus> status = monitor.refresh().stream()
-                .filter(one -> one.release().equals(release))
-                .findFirst();
-        if (status.isEmpty()) {
-            return helmMessage;
+    private void saveLogs(Task task, ApplicationStatus status) throws IOException {
+        List<ApplicationStatus.Pod> failing = status.pods().stream()
+                .filter(pod -> !pod.ready() && !pod.status().equals("Completed"))
+                .limit(MAX_PODS)
+                .toList();
+        List<String> lines = logs.summary(task.release(), failing, LINES).stream()
+                .limit(MAX_LINES)
+                .toList();
+        String operation = task.request().id();
+        Optional<OperationData> data = OperationData.read(kubernetes.api(), operation);
+        if (data.isPresent()) {
+            data.get().withLog(lines).write(kubernetes.api(), operation);
         }
-        List<String> lines = logs.summary(
-                release,
-                status.get().pods().stream()
-                        .filter(pod -> !pod.ready() && !pod.status().equals("Completed"))
-                        .limit(MAX_PODS)
-                        .toList(),
-                LINES);
-        data.withLog(lines.stream().limit(MAX_LINES).toList()).write(kubernetes.client(), operation);
-        boolean timedOut = helmMessage.contains("context deadline");
-        return status.get().problems().stream()
-                .findFirst()
-                .filter(problem -> timedOut && !helmMessage.contains("hook"))
-                .map(problem -> "The application did not become ready in time. " + problem.detail())
-                .orElse(helmMessage);
     }
 
-    /**
-     * Deletes the broken pods of a StatefulSet whose template has changed. Kubernetes waits forever for such a pod to
-     * become ready before it replaces it (kubernetes/kubernetes#67250), which would block every rollback.
-     */
-    void replaceStuckPods(ReleaseName release) {
+    private static String rootCause(ApplicationStatus status, String helmMessage) {
+        boolean podsTimedOut = helmMessage.contains("context deadline") && !helmMessage.contains("hook");
+        if (!podsTimedOut || status.problems().isEmpty()) {
+            return helmMessage;
+        }
+        return "The application did not become ready in time. "
+                + status.problems().get(0).detail();
+    }
+
+    /** Deletes the {@link StuckPods}. The precondition protects a pod that has recovered or been replaced. */
+    void replaceStuckPods(Task task) {
         try {
-            for (String pod : monitor.takeStuckPods(release)) {
-                kubernetes.client().delete(pod);
+            List<Stored> revisions = releases.cached(task.release());
+            if (revisions.isEmpty()) {
+                return;
+            }
+            KubernetesClient api = kubernetes.api();
+            Rendered chart = releases.read(revisions.get(0)).rendered();
+            for (Pod pod : StuckPods.find(kubernetes.state(), kubernetes.nodes(), chart)) {
+                String version = pod.getMetadata().getResourceVersion();
+                ApiCalls.run(
+                        () -> api.resource(pod).lockResourceVersion(version).delete());
             }
         } catch (IOException e) {
-            LOG.debug("Cannot delete a stuck pod of {}; will retry: {}", release, e.toString());
+            LOG.debug("Cannot delete a stuck pod of {}; will retry: {}", task.release(), e.toString());
         }
     }
 }

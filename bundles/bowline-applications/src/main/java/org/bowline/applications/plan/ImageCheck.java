@@ -100,7 +100,10 @@ public final class ImageCheck {
             }
             image.ifPresent(added::add);
         }
-        plan.addMissingImages(missing);
+        if (!missing.isEmpty()) {
+            plan.refuse(
+                    ApplicationRefusals.IMAGES_MISSING, "The content does not include " + String.join(", ", missing));
+        }
         List<Node> eligible = nodes.stream()
                 .filter(node -> node.runsWorkloads() && !node.lost())
                 .toList();
@@ -110,12 +113,18 @@ public final class ImageCheck {
             images.find(reference).ifPresent(current::add);
         }
         added.removeAll(current);
+        checkSpace(plan, newBytes(added, current), freeBytesByHost(eligible), occupied);
+    }
+
+    private Map<String, Long> freeBytesByHost(List<Node> nodes) {
         Map<String, Long> free = new TreeMap<>();
-        eligible.forEach(node -> Optional.ofNullable(presence.reports().get(node.host()))
-                .flatMap(report -> report.text(HostResources.KEY))
-                .flatMap(json -> Json.parse(json, HostResources.class))
-                .ifPresent(resources -> free.put(node.hostName(), resources.diskFreeBytes())));
-        checkSpace(plan, newBytes(added, current), free, occupied);
+        for (Node node : nodes) {
+            Optional.ofNullable(presence.reports().get(node.host()))
+                    .flatMap(report -> report.text(HostResources.KEY))
+                    .flatMap(json -> Json.parse(json, HostResources.class))
+                    .ifPresent(resources -> free.put(node.hostName(), resources.diskFreeBytes()));
+        }
+        return free;
     }
 
     private Set<CatalogItem> archives(Set<Image> wanted) {
@@ -173,9 +182,10 @@ public final class ImageCheck {
                                 CommandOutput.size(free),
                                 CommandOutput.size(EXPANSION * newBytes),
                                 CommandOutput.size(RESERVE));
-                plan.warn(detail);
                 if (noneFits || occupied.contains(host)) {
                     plan.refuse(ApplicationRefusals.DISK_FULL, detail);
+                } else {
+                    plan.warn(detail);
                 }
             }
         });

@@ -1,47 +1,57 @@
 package org.bowline.applications.plan;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bowline.api.DisplayName;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.content.Image;
+import org.bowline.api.plan.Plan;
+import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
-import org.bowline.applications.model.ApplicationPlan;
-import org.bowline.applications.model.ApplicationPlan.Difference;
-import org.bowline.applications.model.ApplicationPlan.VolumeEffect;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.Difference;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.spi.shell.CommandOutput;
 
-/** Collects the findings of one plan, and compares the two versions. Not thread-safe. */
+/** Collects the findings of one plan, and compares the two versions. Performs no I/O. Not thread-safe. */
 final class PlanBuilder {
     private static final int SHORT_DIGEST = 12; // hex digits
 
     private final Action action;
     private final ReleaseName release;
     private final Revision from;
-    private final List<VolumeEffect> volumes = new ArrayList<>();
-    private final List<String> missingImages = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
-    private Optional<Reason> refused = Optional.empty();
 
-    /** @param from the current revision, or {@link Revision#NONE} */
-    PlanBuilder(Action action, ReleaseName release, Revision from) {
+    /** The volumes, warnings and refusals, which are collected before the version and thus the title are known. */
+    private final Plan.Builder findings = Plan.titled("Findings").section("Volumes");
+
+    /** Starts a plan that replaces the given revision, which is {@link Revision#NONE} if nothing is installed. */
+    PlanBuilder(Action action, ReleaseState state, Revision from) {
         this.action = action;
-        this.release = release;
         this.from = from;
+        release = state.application().release();
+        // These two stand for the current values, whose secrets must not enter the fingerprint.
+        state.revisions().stream().findFirst().ifPresent(newest -> basedOn(newest.uid()));
+        state.application().last().ifPresent(last -> basedOn(last.request().id()));
+        if (state.revisions().stream().anyMatch(Stored::isPending)) {
+            warn(
+                    "Another Helm client is changing this release, or was interrupted. Its change will be marked as failed");
+        }
     }
 
     Revision from() {
@@ -50,63 +60,135 @@ final class PlanBuilder {
 
     /** Refuses the plan. The first reason is the one that is reported. */
     void refuse(RefusalType type, String detail) {
-        refused = refused.or(() -> Optional.of(new Reason(type, detail)));
+        findings.refuse(new Reason(type, detail));
     }
 
     void warn(String warning) {
-        warnings.add(warning);
+        findings.warning(warning);
     }
 
-    void addMissingImages(List<String> images) {
-        missingImages.addAll(images);
-        if (!images.isEmpty()) {
-            refuse(ApplicationRefusals.IMAGES_MISSING, "The content does not include " + String.join(", ", images));
+    /** See {@link Plan.Builder#basedOn}. */
+    void basedOn(String value) {
+        findings.basedOn(value);
+    }
+
+    /** Lists volumes with their effect: reused, snapshotted, kept or erased. */
+    void addVolumes(List<Volume> volumes, String effect) {
+        for (Volume volume :
+                volumes.stream().sorted(Comparator.comparing(Volume::name)).toList()) {
+            findings.change(
+                    volume.claimName(), effect, CommandOutput.size(volume.bytes()) + " on " + volume.hostName());
+            basedOn(volume.name());
         }
     }
 
-    void addVolume(Volume volume, String effect) {
-        volumes.add(new VolumeEffect(volume.claimName(), volume.hostName(), volume.bytes(), effect));
+    /** Lists the existing volumes that the next revision starts or stops using. */
+    void compareVolumes(List<Volume> volumes, Rendered to) {
+        List<Volume> before = usedBy(from.rendered(), volumes);
+        List<Volume> after = usedBy(to, volumes);
+        List<Volume> dropped =
+                before.stream().filter(volume -> !after.contains(volume)).toList();
+        addVolumes(after.stream().filter(volume -> !before.contains(volume)).toList(), "reused");
+        addVolumes(dropped, "kept");
+        for (Volume volume : dropped) {
+            warn("The application will no longer use the data in " + volume.claimName()
+                    + ", and will start without it");
+        }
     }
 
-    ApplicationPlan build(String version, String signature, Values values, Rendered to) {
-        Map<String, Resource> before = byKey(from.rendered());
-        Map<String, Resource> after = byKey(to);
-        return new ApplicationPlan(
-                action,
-                release.name(),
-                release.namespace(),
-                from.version(),
-                version,
-                signature,
-                action == Action.UNINSTALL
-                        ? List.of()
-                        : imageChanges(from.rendered().images(), to.images()),
-                action == Action.UNINSTALL ? List.of() : from.values().changesTo(values),
-                titles(
-                        after,
-                        one -> one.isWorkload()
-                                && before.containsKey(one.key())
-                                && before.get(one.key()).template() != one.template()),
-                titles(after, one -> !before.containsKey(one.key())),
-                titles(before, one -> !after.containsKey(one.key())),
-                volumes,
-                missingImages,
-                warnings,
-                refused,
-                "");
-    }
-
-    private static Map<String, Resource> byKey(Rendered rendered) {
-        Map<String, Resource> resources = new TreeMap<>();
-        rendered.resources().stream().filter(one -> !one.hook()).forEach(one -> resources.put(one.key(), one));
-        return resources;
-    }
-
-    private List<String> titles(Map<String, Resource> resources, Predicate<Resource> filter) {
-        return resources.values().stream()
-                .filter(filter)
-                .map(one -> one.namespace().equals(release.namespace()) ? one.kind() + " " + one.name() : one.key())
+    private static List<Volume> usedBy(Rendered chart, List<Volume> volumes) {
+        Set<String> claims = chart.claims().keySet();
+        return volumes.stream()
+                .filter(volume -> Rendered.match(claims, volume.claim()).isPresent())
                 .toList();
+    }
+
+    /** Lists the volumes of the named claims as erased and all others as kept, and returns the former. */
+    List<Volume> eraseVolumes(List<Volume> volumes, List<String> claims) {
+        for (String claim : claims) {
+            if (volumes.stream().map(Volume::claimName).noneMatch(claim::equals)) {
+                refuse(
+                        ApplicationRefusals.VOLUME_UNKNOWN,
+                        "The application has no volume named " + DisplayName.sanitise(claim, 100));
+            }
+        }
+        List<Volume> erased = volumes.stream()
+                .filter(volume -> claims.contains(volume.claimName()))
+                .toList();
+        addVolumes(erased, "erased");
+        addVolumes(volumes.stream().filter(volume -> !erased.contains(volume)).toList(), "kept");
+        if (!erased.isEmpty()) {
+            warn("Any snapshots of the erased volumes are kept until you delete them");
+        }
+        return erased;
+    }
+
+    Plan buildUninstall() {
+        Plan.Builder plan = header(from.version()).include(findings.build());
+        compareObjects(plan, Rendered.NONE);
+        return plan.build();
+    }
+
+    Plan build(String version, String signature, Values values, Rendered to) {
+        Plan.Builder plan = header(version);
+        plan.change(
+                "Version",
+                version.equals(from.version()) ? version : new Difference("", from.version(), version).describe());
+        plan.change("Signature", signature);
+        plan.include(findings.build());
+        plan.section("Values");
+        from.values().changesTo(values).forEach(one -> plan.change(one.name(), one.describe()));
+        plan.section("Images");
+        imageChanges(from.rendered().images(), to.images()).forEach(one -> plan.change(one.name(), one.describe()));
+        new TreeSet<>(to.images()).forEach(plan::basedOn); // with their full digests
+        listRestarts(plan, to);
+        compareObjects(plan, to);
+        return plan.build();
+    }
+
+    private Plan.Builder header(String version) {
+        return Plan.titled(action.title(release, version))
+                .change("Application", release.name() + " in the namespace " + release.namespace());
+    }
+
+    private void listRestarts(Plan.Builder plan, Rendered to) {
+        Map<ObjectKey, Integer> templates = new HashMap<>();
+        from.rendered().workloads().forEach(one -> templates.put(one.key(), one.template()));
+        List<Resource> restarted = to.workloads().stream()
+                .filter(one -> templates.getOrDefault(one.key(), one.template()) != one.template())
+                .toList();
+        plan.section("Restarts");
+        restarted.forEach(one -> plan.change("", one.kind() + " " + name(one)));
+        if (restarted.isEmpty() && !templates.isEmpty()) {
+            plan.stays("No pod template changes.");
+        }
+    }
+
+    private void compareObjects(Plan.Builder plan, Rendered to) {
+        plan.section("Deleted objects");
+        onlyIn(from.rendered(), to).forEach(one -> plan.change("", one.kind() + " " + name(one)));
+        // The names of new objects are only notes, because a chart may generate them randomly in each rendering.
+        Map<String, List<String>> namesByKind = onlyIn(to, from.rendered()).stream()
+                .collect(Collectors.groupingBy(
+                        Resource::kind, TreeMap::new, Collectors.mapping(this::name, Collectors.toList())));
+        plan.section("New objects");
+        namesByKind.forEach((kind, names) -> plan.change(kind, names.size() + " new", String.join(", ", names)));
+    }
+
+    private static List<Resource> onlyIn(Rendered chart, Rendered other) {
+        Set<ObjectKey> shared = other.resources().stream()
+                .filter(one -> !one.hook())
+                .map(Resource::key)
+                .collect(Collectors.toSet());
+        return chart.resources().stream()
+                .filter(one -> !one.hook() && !shared.contains(one.key()))
+                .toList();
+    }
+
+    private String name(Resource object) {
+        return object.namespace().equals(release.namespace())
+                ? object.name()
+                : object.namespace() + "/" + object.name();
     }
 
     private static List<Difference> imageChanges(List<String> from, List<String> to) {

@@ -1,6 +1,6 @@
 package org.bowline.applications.plan;
 
-import org.bowline.applications.model.ApplicationPlan;
+import org.bowline.api.plan.Plan;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Request;
@@ -10,4 +10,4 @@ import org.bowline.applications.state.Request;
  *
  * @param before the application's record, which must be unchanged when the operation starts
  */
-public record Planned(ApplicationPlan plan, Application before, Request request, OperationData data) {}
+public record Planned(Plan plan, Application before, Request request, OperationData data) {}

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
-import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.ApplicationSettings;
 import org.bowline.applications.chart.ChartFiles;
@@ -27,7 +27,6 @@ import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
-import org.bowline.applications.model.ApplicationPlan;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.DeployRequest;
@@ -50,14 +49,10 @@ import org.osgi.service.component.annotations.Reference;
 
 /**
  * Plans operations without changing anything. A problem that the rest of the plan helps to understand is reported in
- * {@link ApplicationPlan#refused}; other problems are thrown. Thread-safe. Calls block on Helm and the API server.
+ * {@link Plan#refused}; other problems are thrown. Thread-safe. Calls block on Helm and the API server.
  */
 @Component(service = Planner.class)
 public final class Planner {
-    private static final int DEFAULT_TIMEOUT = 300; // seconds; Helm's default
-    private static final int MIN_TIMEOUT = 10;
-    private static final int MAX_TIMEOUT = 7200;
-
     private final KubernetesAccess kubernetes;
     private final Packages packages;
     private final Helm helm;
@@ -120,14 +115,9 @@ public final class Planner {
                     .formatted(release.name(), plan.from().chart(), source.name()));
         }
         Signature signature = packages.row(source).signature();
-        if (signature.status() == Signature.Status.INVALID) {
-            throw new RefusedException(ApplicationRefusals.TAMPERED, signature.text());
-        }
+        Preconditions.checkSignature(source.item().name(), signature, requiresSignature());
         boolean trusted = signature.status() == Signature.Status.TRUSTED;
-        if (!trusted && requiresSignature()) { // before rendering, because a chart can read the whole cluster
-            throw new RefusedException(
-                    ApplicationRefusals.UNTRUSTED, source.item().name() + ": " + signature.text());
-        }
+        plan.basedOn(source.id().value());
         ChartFiles files = packages.files(source, budget);
         Values values = values(state, SchemaSecrets.of(files.schema(), budget), request, budget);
         boolean upgrade = state.deployed() > 0;
@@ -140,13 +130,7 @@ public final class Planner {
             reportUnsigned(plan, "The signature does not cover " + String.join(", ", unsigned));
         }
         check(plan, state, rendered);
-        String snapshot = "";
-        if (action == Action.UPGRADE && data.isCovered(release)) {
-            snapshot = "upgrade-" + randomId();
-            state.application()
-                    .volumes(kubernetes.currentVolumes())
-                    .forEach(volume -> plan.addVolume(volume, "snapshotted"));
-        }
+        String snapshot = action == Action.UPGRADE ? planSnapshot(plan, state) : "";
         Target target = new Target(
                 source.version(), source.id(), source.layer(), trusted && unsigned.isEmpty(), 0, List.of(), snapshot);
         return new Planned(
@@ -154,6 +138,15 @@ public final class Planner {
                 state.application(),
                 request(action, state, target, request.timeoutSeconds(), actor),
                 OperationData.of(values, digests, rendered.claims()));
+    }
+
+    /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */
+    private String planSnapshot(PlanBuilder plan, ReleaseState state) throws IOException {
+        if (!data.isCovered(state.application().release())) {
+            return "";
+        }
+        plan.addVolumes(state.application().volumes(kubernetes.currentVolumes()), "snapshotted");
+        return "upgrade-" + randomId();
     }
 
     private Values values(ReleaseState state, SchemaSecrets schema, DeployRequest request, MemoryBudget budget)
@@ -171,24 +164,22 @@ public final class Planner {
         try {
             return helm.render(input, upgrade);
         } catch (HelmException e) {
+            if (e.isTransient()) {
+                throw e;
+            }
             boolean schema = e.getMessage().contains("values don't meet the specifications");
             throw new RefusedException(
                     schema ? ApplicationRefusals.VALUES_INVALID : ApplicationRefusals.CHART_INVALID, e.getMessage(), e);
         }
     }
 
-    /** @param revision the revision to restore; empty for the previous successful one */
+    /** Plans a rollback to the given revision, or else to the previous successful one. */
     public Planned rollback(
             ReleaseState state, Optional<Integer> revision, boolean withData, Optional<Integer> timeout, Actor actor)
             throws IOException {
         PlanBuilder plan = begin(Action.ROLLBACK, state);
-        Revision to = releases.read(state.restorable().stream()
-                .filter(one -> revision.orElse(one.number()) == one.number())
-                .findFirst()
-                .orElseThrow(() -> new RefusedException(
-                        ApplicationRefusals.NO_REVISION,
-                        state.application().release().name() + " has no earlier successful revision"
-                                + revision.map(number -> " " + number).orElse(""))));
+        Revision to = releases.read(Preconditions.rollbackTarget(state, revision));
+        plan.basedOn("revision " + to.number());
         Optional<Request> original = state.application().creatorOf(to.number()).map(Application.Finished::request);
         Optional<Digest> id = original.map(Request::source);
         Optional<ChartPackage> source = packages.all().stream()
@@ -236,12 +227,17 @@ public final class Planner {
                         Refusal.NOT_FOUND,
                         "No snapshot was taken when revision " + revision
                                 + " was replaced. Roll back without data, and use volume:restore"));
+        plan.basedOn(snapshot);
+        application.volumes(kubernetes.currentVolumes()).stream()
+                .map(Volume::name)
+                .sorted()
+                .forEach(plan::basedOn);
         data.describeRestore(application, snapshot).forEach(plan::warn);
         plan.warn("The application is down during the rollback, and the chart's rollback hooks are skipped");
         return snapshot;
     }
 
-    /** @param erase the names of the claims whose volumes are erased */
+    /** Plans an uninstallation that erases the volumes of the named claims. */
     public Planned uninstall(ReleaseState state, List<String> erase, Actor actor) throws IOException {
         PlanBuilder plan = begin(Action.UNINSTALL, state);
         Map<String, String> claims = plan.from().rendered().claims();
@@ -249,23 +245,10 @@ public final class Planner {
         if (hasFailedToUninstall(state) && state.newest() > 0) {
             plan.warn("The last attempt to uninstall failed, so the chart's hooks are skipped");
         }
-        for (String claim : erase) {
-            if (volumes.stream().map(Volume::claimName).noneMatch(claim::equals)) {
-                plan.refuse(
-                        ApplicationRefusals.VOLUME_UNKNOWN,
-                        "The application has no volume named " + DisplayName.sanitise(claim, 100));
-            }
-        }
-        volumes.forEach(volume -> plan.addVolume(volume, erase.contains(volume.claimName()) ? "erased" : "kept"));
-        if (!erase.isEmpty()) {
-            plan.warn("Any snapshots of the erased volumes are kept until you delete them");
-        }
-        List<String> names = volumes.stream()
-                .filter(volume -> erase.contains(volume.claimName()))
-                .map(Volume::name)
-                .toList();
+        List<String> names =
+                plan.eraseVolumes(volumes, erase).stream().map(Volume::name).toList();
         return new Planned(
-                plan.build("", "", Values.NONE, Rendered.NONE),
+                plan.buildUninstall(),
                 state.application(),
                 request(
                         Action.UNINSTALL,
@@ -277,32 +260,8 @@ public final class Planner {
     }
 
     private PlanBuilder begin(Action action, ReleaseState state) throws IOException {
-        ReleaseName release = state.application().release();
-        Application.Running running = state.application().running();
-        if (running != null) {
-            throw new RefusedException(
-                    ApplicationRefusals.BUSY,
-                    "%s started \"%s\""
-                            .formatted(
-                                    running.request().actor().name(),
-                                    running.request().title(release)));
-        }
-        Optional<Releases.Stored> current = state.current();
-        if (action == Action.INSTALL && current.isPresent()) {
-            throw new RefusedException(
-                    ApplicationRefusals.EXISTS,
-                    "The namespace " + release.namespace() + " already has a release named " + release.name());
-        }
-        if (action != Action.INSTALL && action != Action.UNINSTALL && current.isEmpty()) {
-            throw new RefusedException(ApplicationRefusals.NOT_INSTALLED, release.name() + " is not installed");
-        }
-        PlanBuilder plan =
-                new PlanBuilder(action, release, current.isPresent() ? releases.read(current.get()) : Revision.NONE);
-        if (state.revisions().stream().anyMatch(Releases.Stored::isPending)) {
-            plan.warn(
-                    "Another Helm client is changing this release, or was interrupted. Its change will be marked as failed");
-        }
-        return plan;
+        Preconditions.checkInstalled(action, state);
+        return new PlanBuilder(action, state, state.currentRevision(releases));
     }
 
     private void check(PlanBuilder plan, ReleaseState state, Rendered rendered) throws IOException {
@@ -312,20 +271,11 @@ public final class Planner {
                 .flatMap(status -> status.pods().stream())
                 .map(ApplicationStatus.Pod::hostName)
                 .collect(Collectors.toSet());
-        images.check(plan, rendered.images(), kubernetes.nodes(), occupied);
-        for (Volume volume : kubernetes.currentVolumes()) {
-            boolean before = Rendered.match(plan.from().rendered().claims().keySet(), volume.claim())
-                    .isPresent();
-            boolean after =
-                    Rendered.match(rendered.claims().keySet(), volume.claim()).isPresent();
-            if (before != after) {
-                plan.addVolume(volume, after ? "reused" : "kept");
-            }
-            if (before && !after) {
-                plan.warn("The application will no longer use the data in " + volume.claimName()
-                        + ", and will start without it");
-            }
+        if (kubernetes.state().isStale()) {
+            plan.refuse(Refusal.STARTING, "This node's view of the cluster is out of date");
         }
+        images.check(plan, rendered.images(), kubernetes.nodes(), occupied);
+        plan.compareVolumes(kubernetes.currentVolumes(), rendered);
     }
 
     /** A hook that fails would otherwise prevent uninstalling forever. */
@@ -342,9 +292,10 @@ public final class Planner {
     }
 
     private void reportUnsigned(PlanBuilder plan, String detail) throws RefusedException {
-        plan.warn(detail);
         if (requiresSignature()) {
             plan.refuse(ApplicationRefusals.UNTRUSTED, detail);
+        } else {
+            plan.warn(detail);
         }
     }
 
@@ -355,12 +306,6 @@ public final class Planner {
     private static Request request(
             Action action, ReleaseState state, Target target, Optional<Integer> timeout, Actor actor)
             throws RefusedException {
-        int seconds = timeout.orElse(DEFAULT_TIMEOUT);
-        if (seconds < MIN_TIMEOUT || seconds > MAX_TIMEOUT) {
-            throw new RefusedException(
-                    Refusal.REQUEST_INVALID,
-                    "The timeout must be from %d to %d seconds".formatted(MIN_TIMEOUT, MAX_TIMEOUT));
-        }
         return new Request(
                 "app-" + randomId(),
                 action,
@@ -374,7 +319,7 @@ public final class Planner {
                 !hasFailedToUninstall(state),
                 target.erase(),
                 target.snapshot(),
-                seconds,
+                Preconditions.timeoutSeconds(timeout),
                 actor,
                 Instant.now());
     }

@@ -51,7 +51,7 @@ public final class ChangeCommands {
         protected int run(CommandOutput out) throws Exception {
             DeployRequest request = request(
                     out, required(words, "package"), Optional.ofNullable(name), Optional.ofNullable(namespace), false);
-            return execute(out, dryRun -> service(Applications.class).install(request, dryRun, out.actor()));
+            return execute(out, () -> service(Applications.class).install(request, out.actor()));
         }
     }
 
@@ -85,8 +85,7 @@ public final class ChangeCommands {
             String to = version != null ? version : installedPackage(status);
             DeployRequest request = request(
                     out, to.contains(":") ? to : status.chart() + ":" + to, Optional.empty(), Optional.empty(), reset);
-            return execute(
-                    out, dryRun -> service(Applications.class).upgrade(status.release(), request, dryRun, out.actor()));
+            return execute(out, () -> service(Applications.class).upgrade(status.release(), request, out.actor()));
         }
 
         /** Prefers the very package that was installed to a later upload of the same version. */
@@ -134,9 +133,7 @@ public final class ChangeCommands {
             Optional<Integer> seconds = Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE));
             ReleaseName release = application(required(words, "application"));
             return execute(
-                    out,
-                    dryRun -> service(Applications.class)
-                            .rollback(release, target, withData, seconds, dryRun, out.actor()));
+                    out, () -> service(Applications.class).rollback(release, target, withData, seconds, out.actor()));
         }
     }
 
@@ -164,8 +161,7 @@ public final class ChangeCommands {
             ReleaseName release = application(required(words, "application"));
             return execute(
                     out,
-                    dryRun -> service(Applications.class)
-                            .uninstall(release, DeployCommand.orNone(volumes), dryRun, out.actor()));
+                    () -> service(Applications.class).uninstall(release, DeployCommand.orNone(volumes), out.actor()));
         }
     }
 

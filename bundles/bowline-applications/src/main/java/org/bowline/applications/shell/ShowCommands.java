@@ -56,6 +56,9 @@ public final class ShowCommands {
                     .wide("namespace", ApplicationStatus::namespace)
                     .column("version", ApplicationStatus::version)
                     .column("health", ShowCommands::health)
+                    .wide(
+                            "status-age",
+                            one -> one.ageSeconds().map(age -> age + " s").orElse(""))
                     .column("ready", one -> one.ready() + "/" + one.desired())
                     .column(
                             "url",
@@ -116,6 +119,7 @@ public final class ShowCommands {
                     CommandOutput.text(status.health()),
                     status.ready(),
                     status.desired());
+            status.ageSeconds().ifPresent(age -> out.line("Kubernetes confirmed this status %d s ago.", age));
             status.problems()
                     .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.detail(), problem.fix())));
             if (!status.activity().isEmpty()) {

@@ -8,30 +8,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.content.Digest;
-import org.bowline.api.identity.HostId;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What Bowline has done to a Helm release. Helm's own storage remains the authority on what is installed.
  *
  * @param cluster the id of the cluster that contains the release
- * @param running the operation in progress, or null
  * @param history the finished operations, newest first
  * @param packages the packages that were installed successfully and have not been cleaned up, most recent first
  * @param claims the claims of all versions, as in {@link Rendered.Resource#claims}, so that their volumes can still be
  *     found after uninstalling
  */
 public record Application(
-        String cluster,
-        ReleaseName release,
-        @Nullable Running running,
-        List<Finished> history,
-        List<Digest> packages,
-        Set<String> claims) {
+        String cluster, ReleaseName release, List<Finished> history, List<Digest> packages, Set<String> claims) {
 
     private static final int MAX_HISTORY = 40;
 
@@ -42,38 +34,34 @@ public record Application(
     }
 
     /**
-     * An operation in progress.
-     *
-     * @param runner the node that runs Helm
-     * @param attempts how often Helm has been started in this phase
-     * @param failure why the operation is being rolled back; empty while it is being applied
-     */
-    public record Running(Request request, HostId runner, int attempts, String failure) {
-        /** Returns a description such as "Upgrading to 1.2.0". */
-        public String activity() {
-            if (!failure.isEmpty()) {
-                return "Rolling back after a failure";
-            }
-            return switch (request.action()) {
-                case INSTALL -> "Installing " + request.version();
-                case UPGRADE -> "Upgrading to " + request.version();
-                case ROLLBACK -> "Rolling back to " + request.version();
-                case UNINSTALL -> "Uninstalling";
-            };
-        }
-    }
-
-    /**
      * A finished operation.
      *
      * @param revisions the Helm revisions that it created, newest first. Emptied when the release is deleted, because
      *     Helm then reuses the numbers
      * @param failure empty if the operation succeeded
      */
-    public record Finished(Request request, List<Integer> revisions, Instant endedAt, String failure) {}
+    public record Finished(Request request, List<Integer> revisions, Instant endedAt, String failure) {
+        public boolean succeeded() {
+            return failure.isEmpty();
+        }
+
+        /**
+         * Returns the revision that the user requested, or 0. After a failure, the newest is the automatic rollback.
+         */
+        int requestedRevision() {
+            if (revisions.isEmpty()) {
+                return 0;
+            }
+            return revisions.get(succeeded() ? 0 : revisions.size() - 1);
+        }
+
+        private Finished withoutRevisions() {
+            return new Finished(request, List.of(), endedAt, failure);
+        }
+    }
 
     public static Application of(String cluster, ReleaseName release) {
-        return new Application(cluster, release, null, List.of(), List.of(), Set.of());
+        return new Application(cluster, release, List.of(), List.of(), Set.of());
     }
 
     /** Returns the most recently finished operation. */
@@ -91,7 +79,7 @@ public record Application(
     /** Returns the name of the snapshot that was taken when a successful upgrade replaced a revision. */
     public Optional<String> lastSnapshotOf(int revision) {
         return history.stream()
-                .filter(one -> one.failure().isEmpty() && !one.revisions().isEmpty())
+                .filter(one -> one.succeeded() && !one.revisions().isEmpty())
                 .map(Finished::request)
                 .filter(request -> request.base() >= revision)
                 .min(Comparator.comparing(Request::base))
@@ -100,12 +88,12 @@ public record Application(
                 .map(Request::snapshot);
     }
 
-    /** Returns the packages of the last successful operation and of the running one. */
-    public Stream<Digest> neededPackages() {
-        Stream<Request> succeeded =
-                history.stream().filter(one -> one.failure().isEmpty()).limit(1).map(Finished::request);
-        return Stream.concat(succeeded, Stream.ofNullable(running).map(Running::request))
-                .flatMap(request -> Stream.ofNullable(request.source()));
+    /** Returns the package of the last successful operation. */
+    public Optional<Digest> installedPackage() {
+        return history.stream()
+                .filter(Finished::succeeded)
+                .findFirst()
+                .map(one -> one.request().source());
     }
 
     /** Returns the volumes that were created for the application's claims. */
@@ -117,36 +105,28 @@ public record Application(
 
     /** Returns whether nothing is left of an application that has no Helm release: no data and no failure to report. */
     public boolean isGone(List<Volume> all) {
-        return running == null
-                && volumes(all).isEmpty()
-                && last().map(Finished::failure).orElse("").isEmpty();
-    }
-
-    public Application with(Running next) {
-        return new Application(cluster, release, next, history, packages, claims);
+        return volumes(all).isEmpty() && last().map(Finished::succeeded).orElse(true);
     }
 
     public Application withClaims(Set<String> more) {
         Set<String> all = Stream.concat(claims.stream(), more.stream()).collect(Collectors.toSet());
-        return new Application(cluster, release, running, history, packages, all);
+        return new Application(cluster, release, history, packages, all);
     }
 
     public Application withPackages(List<Digest> next) {
-        return new Application(cluster, release, running, history, next, claims);
+        return new Application(cluster, release, history, next, claims);
     }
 
-    /** Returns a copy without the running operation, which is added to the history. */
+    /** Returns a copy with one more operation in its history. */
     public Application finish(Finished finished) {
         Request request = finished.request();
-        boolean renumbered = request.base() == 0
-                || request.action() == Action.UNINSTALL && finished.failure().isEmpty();
-        Stream<Finished> earlier = history.stream()
-                .map(one -> renumbered ? new Finished(one.request(), List.of(), one.endedAt(), one.failure()) : one);
-        Stream<Digest> installed = Stream.ofNullable(finished.failure().isEmpty() ? request.source() : null);
+        boolean uninstalled = request.action() == Action.UNINSTALL && finished.succeeded();
+        boolean renumbered = uninstalled || request.base() == 0;
+        Stream<Finished> earlier = history.stream().map(one -> renumbered ? one.withoutRevisions() : one);
+        Stream<Digest> installed = finished.succeeded() ? Stream.ofNullable(request.source()) : Stream.empty();
         return new Application(
                 cluster,
                 release,
-                null,
                 Stream.concat(Stream.of(finished), earlier).limit(MAX_HISTORY).toList(),
                 Stream.concat(installed, packages.stream()).distinct().toList(),
                 claims);

@@ -1,19 +1,23 @@
 package org.bowline.applications.state;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.helm.SecretMetadata;
 import org.bowline.applications.values.Values;
 import org.bowline.base.json.Json;
-import org.bowline.driver.kubernetes.api.KubernetesClient;
+import org.bowline.kubernetes.client.api.ApiCalls;
 
 /**
  * The confidential part of an operation. It is stored in a Kubernetes Secret, which is encrypted in etcd and readable
@@ -32,7 +36,8 @@ public record OperationData(
         Map<String, Digest> digests,
         Map<String, String> claims,
         List<String> log) {
-    private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
+    private static final String NAMESPACE = "kube-system";
+    private static final String KEY = "operation";
     private static final String PREFIX = "bowline-operation-";
     private static final String LABEL = "bowline.io/operation";
 
@@ -49,31 +54,44 @@ public record OperationData(
     }
 
     public static Optional<OperationData> read(KubernetesClient api, String operation) throws IOException {
-        JsonNode data = api.get(SECRETS + "/" + PREFIX + operation).at("/data/operation");
-        return data.isTextual() ? Optional.of(Json.read(data.binaryValue(), OperationData.class)) : Optional.empty();
+        Optional<String> encoded = ApiCalls.get(() -> Optional.ofNullable(api.secrets()
+                        .inNamespace(NAMESPACE)
+                        .withName(PREFIX + operation)
+                        .get()))
+                .map(secret -> secret.getData().get(KEY));
+        if (encoded.isEmpty()) {
+            return Optional.empty();
+        }
+        try (MemoryBudget budget = MemoryBudget.open("The data of the operation " + operation)) {
+            return Optional.of(Json.read(Base64.getDecoder().decode(encoded.get()), OperationData.class, budget));
+        }
     }
 
     /** Creates or replaces the Secret. */
     public void write(KubernetesClient api, String operation) throws IOException {
-        Map<String, Object> secret = Map.of(
-                "metadata", Map.of("name", PREFIX + operation, "labels", Map.of(LABEL, operation)),
-                "data", Map.of("operation", Json.bytes(this)));
-        if (api.post(SECRETS, secret).isMissingNode()) {
-            api.patch(SECRETS + "/" + PREFIX + operation, secret);
-        }
+        Secret secret = new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(NAMESPACE)
+                .withName(PREFIX + operation)
+                .addToLabels(LABEL, operation)
+                .endMetadata()
+                .addToData(KEY, Base64.getEncoder().encodeToString(Json.bytes(this)))
+                .build();
+        ApiCalls.run(() -> api.resource(secret).forceConflicts().serverSideApply());
     }
 
     /** Returns the ids of the operations that have data. */
     public static List<String> list(KubernetesClient api) throws IOException {
-        List<String> ids = new ArrayList<>();
-        api.forEachMetadata(
-                SECRETS + "?labelSelector=" + LABEL,
-                secret -> ids.add(secret.at("/metadata/labels").path(LABEL).asText()));
-        return ids;
+        return SecretMetadata.list(api, NAMESPACE, LABEL).stream()
+                .map(secret -> secret.getMetadata().getLabels().get(LABEL))
+                .toList();
     }
 
     public static void delete(KubernetesClient api, String operation) throws IOException {
-        api.delete(SECRETS + "/" + PREFIX + operation);
+        ApiCalls.run(() -> api.secrets()
+                .inNamespace(NAMESPACE)
+                .withName(PREFIX + operation)
+                .delete());
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Helm's and Bowline's records of one release, read at the same time.
@@ -47,14 +48,21 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
      * rollback marks the failed revision as superseded.
      */
     public List<Releases.Stored> restorable() {
-        List<Releases.Stored> successful = revisions.stream()
-                .filter(one -> application
-                        .creatorOf(one.number())
-                        .map(creator -> creator.failure().isEmpty()
-                                && creator.revisions().get(0) == one.number())
-                        .orElse(one.isDeployed() || one.status().equals("superseded")))
-                .toList();
-        return successful.stream().skip(deployed() == 0 ? 0 : 1).toList();
+        int installed = deployed() == 0 ? 0 : 1; // the newest successful revision, or an automatic rollback to it
+        return revisions.stream().filter(this::wasSuccessful).skip(installed).toList();
+    }
+
+    private boolean wasSuccessful(Releases.Stored revision) {
+        return application
+                .creatorOf(revision.number())
+                .map(creator -> creator.succeeded() && creator.requestedRevision() == revision.number())
+                .orElseGet(revision::wasDeployed);
+    }
+
+    /** Reads the {@link #current} revision, or returns {@link Revision#NONE}. */
+    public Revision currentRevision(Releases releases) throws IOException {
+        Optional<Releases.Stored> current = current();
+        return current.isPresent() ? releases.read(current.get()) : Revision.NONE;
     }
 
     /**
@@ -68,23 +76,19 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
                 application.last().filter(one -> !application.isGone(kubernetes.volumes()));
         return last.isEmpty()
                 ? Values.NONE
-                : OperationData.read(kubernetes.client(), last.get().request().id())
+                : OperationData.read(kubernetes.api(), last.get().request().id())
                         .map(OperationData::toValues)
                         .orElse(Values.NONE);
     }
 
     /** Returns Bowline's operations and the revisions that other Helm clients created, newest first. */
-    public List<HistoryEntry> history(Releases releases) throws IOException {
+    public List<HistoryEntry> history(Releases releases, @Nullable Task running) throws IOException {
         List<Integer> restorable =
                 restorable().stream().map(Releases.Stored::number).toList();
         List<HistoryEntry> entries = new ArrayList<>();
         for (Application.Finished one : application.history()) {
             Request request = one.request();
-            // After a failure, the newest revision is that of the automatic rollback.
-            int revision = one.revisions().isEmpty()
-                    ? 0
-                    : one.revisions()
-                            .get(one.failure().isEmpty() ? 0 : one.revisions().size() - 1);
+            int revision = one.requestedRevision();
             entries.add(new HistoryEntry(
                     request.id(),
                     request.action(),
@@ -96,7 +100,6 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
                     one.failure(),
                     restorable.contains(revision)));
         }
-        Application.Running running = application.running();
         for (Releases.Stored stored : revisions) {
             if (application.creatorOf(stored.number()).isEmpty()
                     && (running == null || stored.number() <= running.request().base())) {
@@ -109,7 +112,6 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
 
     private static HistoryEntry external(Releases.Stored stored, Revision revision, boolean restorable) {
         Action action = revision.description().startsWith("Rollback") ? Action.ROLLBACK : Action.UPGRADE;
-        boolean succeeded = stored.isDeployed() || stored.status().equals("superseded");
         return new HistoryEntry(
                 "",
                 stored.number() == 1 ? Action.INSTALL : action,
@@ -118,7 +120,7 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
                 "helm",
                 stored.createdAt(),
                 stored.createdAt(),
-                succeeded ? "" : "Helm reports the status " + stored.status(),
+                stored.wasDeployed() ? "" : "Helm reports the status " + stored.status(),
                 restorable);
     }
 }

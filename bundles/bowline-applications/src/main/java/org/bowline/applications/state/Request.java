@@ -1,11 +1,11 @@
 package org.bowline.applications.state;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.bowline.api.Actor;
 import org.bowline.api.content.Digest;
 import org.bowline.applications.model.Action;
-import org.bowline.applications.model.ReleaseName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,13 +47,7 @@ public record Request(
         return action == Action.ROLLBACK && !snapshot.isEmpty();
     }
 
-    /** Returns a title such as "Upgrade shop to 1.2.0". */
-    public String title(ReleaseName release) {
-        return switch (action) {
-            case INSTALL -> "Install %s %s".formatted(release.name(), version);
-            case UPGRADE -> "Upgrade %s to %s".formatted(release.name(), version);
-            case ROLLBACK -> "Roll back %s to %s".formatted(release.name(), version);
-            case UNINSTALL -> "Uninstall " + release.name();
-        };
+    public Duration timeout() {
+        return Duration.ofSeconds(timeoutSeconds);
     }
 }

@@ -1,42 +1,65 @@
 package org.bowline.applications.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import org.bowline.applications.helm.Rendered;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import java.util.Optional;
+import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.status.Cause.Rank;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
-import org.bowline.driver.kubernetes.api.KubernetesClient;
+import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
- * The Kubernetes objects that the status of the applications is derived from, reduced to the fields that it needs.
+ * The cached Kubernetes objects, and what Bowline knows about the hosts.
  *
- * @param objects the workloads and Services, by {@link Rendered.Resource#key}
+ * @param volumes the volumes that no restore or move has replaced
  */
-record ClusterSnapshot(List<Node> nodes, List<Volume> volumes, Map<String, JsonNode> objects, List<PodState> pods) {
-    /** Blocks on the API server. */
-    static ClusterSnapshot read(KubernetesAccess kubernetes) throws IOException {
-        KubernetesClient api = kubernetes.client();
-        Map<String, JsonNode> objects = new HashMap<>();
-        for (String kind : List.of("Deployment", "StatefulSet", "DaemonSet", "Service")) {
-            String path =
-                    (kind.equals("Service") ? "/api/v1/" : "/apis/apps/v1/") + kind.toLowerCase(Locale.ROOT) + "s";
-            api.forEach(path, object -> {
-                object.withObject("/spec").remove("template");
-                String name = object.at("/metadata/namespace").asText() + "/"
-                        + object.at("/metadata/name").asText();
-                objects.put(kind + " " + name, ((ObjectNode) object).retain("spec", "status"));
-            });
+record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volumes) {
+    /** Returns how many pods a workload should have, or empty if it does not exist. */
+    Optional<Integer> desiredPods(ObjectKey workload) {
+        String namespace = workload.namespace();
+        String name = workload.name();
+        return switch (workload.kind()) {
+            case "Deployment" ->
+                objects.deployments()
+                        .get(namespace, name)
+                        .map(one -> one.getSpec().getReplicas());
+            case "StatefulSet" ->
+                objects.statefulSets()
+                        .get(namespace, name)
+                        .map(one -> one.getSpec().getReplicas());
+            case "DaemonSet" ->
+                objects.daemonSets()
+                        .get(namespace, name)
+                        .map(one -> one.getStatus().getDesiredNumberScheduled());
+            default -> throw new IllegalArgumentException(workload + " is not a workload");
+        };
+    }
+
+    /** Like {@link PodState#cause}, but blames the host that has the pod's data, because it cannot run elsewhere. */
+    Optional<Cause> rootCause(PodState pod) {
+        Optional<Cause> own = pod.cause();
+        boolean hasHost = !pod.lost() && !pod.hostName().isEmpty();
+        if (own.isEmpty() || hasHost) {
+            return own;
         }
-        List<Node> nodes = kubernetes.nodes();
-        List<PodState> pods = new ArrayList<>();
-        api.forEach("/api/v1/pods", pod -> pods.add(PodState.of(pod, nodes)));
-        return new ClusterSnapshot(nodes, kubernetes.currentVolumes(), objects, pods);
+        List<String> claims = pod.claims();
+        return volumes.stream()
+                .filter(volume -> claims.contains(volume.claim()))
+                .flatMap(volume -> missingHost(volume, pod).stream())
+                .findFirst()
+                .or(() -> own);
+    }
+
+    private Optional<Cause> missingHost(Volume volume, PodState pod) {
+        String consequence = ", and the data of " + pod.name() + " is on that host";
+        Optional<Node> node =
+                nodes.stream().filter(one -> one.host().equals(volume.host())).findFirst();
+        if (node.isEmpty()) {
+            return Optional.of(new Cause(
+                    Rank.HOST,
+                    volume.hostName() + " is not in the cluster" + consequence,
+                    "Add the host to the cluster again, or restore the volume on the Volumes page."));
+        }
+        return node.get().lost() ? Optional.of(Cause.hostLost(volume.hostName(), consequence)) : Optional.empty();
     }
 }

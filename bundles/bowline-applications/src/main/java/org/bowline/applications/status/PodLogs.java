@@ -1,17 +1,17 @@
 package org.bowline.applications.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -21,9 +21,12 @@ import org.bowline.applications.model.ApplicationEvent;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Pod;
+import org.bowline.applications.model.ApplicationStatus.Workload;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Redactor;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ObjectIndex;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -35,7 +38,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = PodLogs.class)
 public final class PodLogs {
     private static final int MAX_BYTES = 1 << 20;
-    private static final int MAX_EVENTS = 100;
+    private static final long MAX_READ_EVENTS = 2000; // per namespace
 
     private final KubernetesAccess kubernetes;
     private final Releases releases;
@@ -75,7 +78,12 @@ public final class PodLogs {
      * @throws RefusedException {@code application-log-unavailable}
      */
     public LogPage read(ReleaseName release, Source source, int lines, String after) throws IOException {
-        Optional<Instant> since = after.isEmpty() ? Optional.empty() : timestamp(after);
+        String text = fetch(source, lines, after);
+        return page(redactor(currentRevisions(release)).apply(text), after);
+    }
+
+    private String fetch(Source source, int lines, String after) throws RefusedException {
+        // The client's own method would first wait for the pod to become ready.
         String path =
                 "/api/v1/namespaces/%s/pods/%s/log?timestamps=true&container=%s&previous=%b&tailLines=%d&limitBytes=%d"
                         .formatted(
@@ -85,19 +93,25 @@ public final class PodLogs {
                                 source.previous(),
                                 lines,
                                 MAX_BYTES);
-        String text;
+        String since = timestamp(after)
+                .map(time -> "&sinceTime=" + time.truncatedTo(ChronoUnit.SECONDS))
+                .orElse("");
         try {
-            text = kubernetes
-                    .client()
-                    .text(path
-                            + since.map(time -> "&sinceTime=" + time.truncatedTo(ChronoUnit.SECONDS))
-                                    .orElse(""));
+            KubernetesClient api = kubernetes.api();
+            return ApiCalls.get(() -> Optional.ofNullable(api.raw(path + since)))
+                    .orElseThrow(
+                            () -> new IOException("The pod " + source.pod().name() + " or its log no longer exists"));
         } catch (IOException e) {
             throw new RefusedException(ApplicationRefusals.LOG_UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Removes the timestamps, and the lines up to the cursor. The API server filters only by whole seconds. */
+    static LogPage page(String text, String after) {
+        Optional<Instant> since = timestamp(after);
         List<String> found = new ArrayList<>();
         String cursor = after;
-        for (String line : redactor(release).apply(text).lines().toList()) {
+        for (String line : text.lines().toList()) {
             String[] parts = line.split(" ", 2);
             Optional<Instant> time = timestamp(parts[0]);
             if (time.isEmpty()) {
@@ -139,49 +153,59 @@ public final class PodLogs {
 
     /** Returns the recent events of the application's objects and pods, newest first. */
     public List<ApplicationEvent> events(ApplicationStatus status) throws IOException {
-        Set<String> names = new HashSet<>();
-        Set<String> namespaces = new TreeSet<>(Set.of(status.namespace()));
-        for (Releases.Stored stored :
-                releases.of(status.release()).stream().limit(2).toList()) {
-            releases.read(stored).rendered().resources().forEach(one -> names.add(one.name()));
+        KubernetesClient api = kubernetes.api();
+        List<Event> events = new ArrayList<>();
+        for (String namespace : namespaces(status)) {
+            events.addAll(ApiCalls.get(() -> api.v1()
+                    .events()
+                    .inNamespace(namespace)
+                    .list(new ListOptionsBuilder().withLimit(MAX_READ_EVENTS).build())
+                    .getItems()));
         }
-        status.workloads().forEach(one -> namespaces.add(one.namespace()));
-        status.volumes().forEach(one -> names.add(one.claim()));
-        Redactor redactor = redactor(status.release());
-        List<ApplicationEvent> events = new ArrayList<>();
-        for (String namespace : namespaces) {
-            kubernetes.client().forEach("/api/v1/namespaces/" + namespace + "/events", event -> {
-                String name = event.at("/involvedObject/name").asText();
-                if (namespace.equals(status.name())
-                        || names.stream().anyMatch(one -> (name + "-").startsWith(one + "-"))) {
-                    events.add(event(event, redactor));
-                }
-            });
-        }
-        return events.stream()
-                .sorted(Comparator.comparing(ApplicationEvent::time).reversed())
-                .limit(MAX_EVENTS)
+        return select(status, events, currentRevisions(status.release()));
+    }
+
+    /** Like {@link #events}, but returns only the warnings, which are in the informer cache. */
+    public List<ApplicationEvent> warnings(ApplicationStatus status) throws IOException {
+        ObjectIndex<Event> warnings = kubernetes.state().warnings();
+        return select(
+                status,
+                namespaces(status).stream()
+                        .flatMap(namespace -> warnings.in(namespace).stream())
+                        .toList(),
+                releases.cached(status.release()));
+    }
+
+    private static List<String> namespaces(ApplicationStatus status) {
+        return Stream.concat(
+                        Stream.of(status.namespace()),
+                        status.workloads().stream().map(Workload::namespace))
+                .distinct()
                 .toList();
     }
 
-    private static ApplicationEvent event(JsonNode event, Redactor redactor) {
-        return new ApplicationEvent(
-                Stream.of("/series/lastObservedTime", "/lastTimestamp", "/eventTime", "/metadata/creationTimestamp")
-                        .flatMap(field -> timestamp(event.at(field).asText()).stream())
-                        .findFirst()
-                        .orElse(Instant.EPOCH),
-                event.path("type").asText().equals("Warning"),
-                event.at("/involvedObject/kind").asText() + " "
-                        + event.at("/involvedObject/name").asText(),
-                event.path("reason").asText(),
-                redactor.apply(event.path("message").asText()).strip(),
-                event.path("count").asInt(event.at("/series/count").asInt(1)));
+    private List<ApplicationEvent> select(ApplicationStatus status, List<Event> events, List<Releases.Stored> revisions)
+            throws IOException {
+        if (events.isEmpty()) {
+            return List.of();
+        }
+        Set<String> names = new HashSet<>();
+        for (Releases.Stored stored : revisions.stream().limit(2).toList()) {
+            releases.read(stored).rendered().resources().forEach(one -> names.add(one.name()));
+        }
+        status.volumes().forEach(one -> names.add(one.claim()));
+        return EventList.of(events, status.release(), names, redactor(revisions));
+    }
+
+    /** A stale cache may lack a revision whose secrets must be removed. */
+    private List<Releases.Stored> currentRevisions(ReleaseName release) throws IOException {
+        return kubernetes.state().isStale() ? releases.of(release) : releases.cached(release);
     }
 
     /** Covers all revisions, because a pod may have been started with an earlier password. */
-    private Redactor redactor(ReleaseName release) throws IOException {
+    private Redactor redactor(List<Releases.Stored> revisions) throws IOException {
         Set<String> secrets = new HashSet<>();
-        for (Releases.Stored stored : releases.of(release)) {
+        for (Releases.Stored stored : revisions) {
             releases.read(stored).secrets().forEach(secrets::add);
         }
         return new Redactor(secrets);

@@ -2,29 +2,26 @@ package org.bowline.applications.status;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.group.Group;
 import org.bowline.applications.helm.Releases;
-import org.bowline.applications.helm.Rendered;
-import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.ApplicationStatus;
-import org.bowline.applications.model.ReleaseName;
-import org.bowline.applications.state.Application;
+import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
-import org.bowline.applications.values.Values;
+import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.ObjectIndex;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -33,100 +30,108 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the status of all applications up to date on a control-plane node. Thread-safe. Owns the thread
- * {@code bowline-applications-status}.
+ * Serves the status of all applications from the informer cache of a control-plane node. The status is derived when it
+ * is requested, and only if one of its inputs has changed.
+ *
+ * <p>Thread-safe. No call waits for the API server. Owns the thread {@code bowline-applications-status}, which reads
+ * each new Helm revision once.
  */
 @Component(immediate = true, service = StatusMonitor.class)
-public final class StatusMonitor {
+public final class StatusMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusMonitor.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final Duration FRESH = Duration.ofSeconds(1);
-    private static final Duration STALE = Duration.ofSeconds(30);
-    private static final Set<String> SHARED_NAMESPACES = Set.of("default", "kube-system");
 
-    /** @param at the value of {@link System#nanoTime} when the reading started */
-    private record Reading(List<ApplicationStatus> all, List<Application> applications, long at) {
-        boolean isOlderThan(Duration age) {
-            return System.nanoTime() - at > age.toNanos();
-        }
-    }
+    /** Everything that the status depends on, in a form that is cheap to compare. */
+    private record Inputs(
+            String clusterId,
+            String groupId,
+            long groupRevision,
+            List<ObjectIndex<?>> objects,
+            List<Node> nodes,
+            List<Volume> volumes,
+            LoadedRevisions revisions) {}
 
     private final KubernetesAccess kubernetes;
+    private final Group group;
     private final ApplicationSlice slice;
+    private final ApplicationOperations operations;
     private final Releases releases;
-    private final ReconcileLoop loop = new ReconcileLoop("bowline-applications-status", this::round);
-    private final Map<ReleaseName, List<String>> stuckPods = new ConcurrentHashMap<>();
-    private volatile Reading reading = new Reading(List.of(), List.of(), System.nanoTime() - STALE.toNanos());
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-applications-status", this::loadRevisions);
+    private final Subscription watch;
+    private volatile LoadedRevisions revisions = LoadedRevisions.NONE;
+
+    // Confined to the loop's thread.
+    private final Backoff retry = new Backoff(System::nanoTime, Duration.ofSeconds(1), Duration.ofMinutes(2));
+    private @Nullable ObjectIndex<?> loadedFor;
+
+    // Guarded by this.
+    private @Nullable Inputs derivedFrom;
+    private List<ApplicationStatus> derived = List.of();
 
     @Activate
     public StatusMonitor(
-            @Reference KubernetesAccess kubernetes, @Reference ApplicationSlice slice, @Reference Releases releases) {
+            @Reference KubernetesAccess kubernetes,
+            @Reference Group group,
+            @Reference ApplicationSlice slice,
+            @Reference ApplicationOperations operations,
+            @Reference Releases releases) {
         this.kubernetes = kubernetes;
+        this.group = group;
         this.slice = slice;
+        this.operations = operations;
         this.releases = releases;
+        watch = kubernetes.watch(loop::wake);
         loop.start();
     }
 
     @Deactivate
-    void close() {
+    @Override
+    public void close() {
+        watch.close();
         loop.close();
     }
 
-    private Duration round() {
-        try {
-            refresh();
-        } catch (RefusedException e) {
-            LOG.trace("This host does not monitor the applications: {}", e.detail());
-        }
-        return INTERVAL;
-    }
-
-    /** Returns the last reading without blocking. The health is unknown if that reading is old. */
-    public List<ApplicationStatus> latest() {
-        Reading last = reading;
-        return last.isOlderThan(STALE)
-                ? last.all().stream()
-                        .map(one -> one.unknown("The Kubernetes API does not respond"))
-                        .toList()
-                : last.all();
-    }
-
-    /** Like {@link #refresh}, but reuses a reading from the last second unless an operation has advanced since. */
-    public synchronized List<ApplicationStatus> current() throws RefusedException {
-        return reading.isOlderThan(FRESH)
-                        || !reading.applications().equals(slice.all())
-                        || reading.all().isEmpty()
-                ? refresh()
-                : reading.all();
-    }
-
     /**
-     * Reads the status of all applications, sorted by name. Blocks on the API server.
+     * Returns the status of all applications, sorted by name. Their health is unknown if the cache is stale.
      *
      * @throws RefusedException {@code USE_THE_LEADER} if the group has a cluster, and this is not a control-plane node
      */
-    public synchronized List<ApplicationStatus> refresh() throws RefusedException {
-        long start = System.nanoTime();
-        List<Application> applications = slice.all();
-        List<ApplicationStatus> all;
+    public List<ApplicationStatus> current() throws RefusedException {
+        Optional<String> clusterId = kubernetes.clusterId();
+        if (clusterId.isEmpty()) {
+            return List.of();
+        }
         try {
-            all = kubernetes.clusterId().isEmpty() ? List.of() : read(applications);
+            ClusterState state = kubernetes.state();
+            Duration age = state.age();
+            Stream<ApplicationStatus> all =
+                    derive(clusterId.get(), state).stream().map(one -> one.withAge(age));
+            return state.isStale()
+                    ? all.map(one -> one.unknown("The Kubernetes API does not respond"))
+                            .toList()
+                    : all.toList();
         } catch (IOException e) {
             if (e instanceof RefusedException refused && refused.refusal() == Refusal.USE_THE_LEADER) {
-                reading = new Reading(List.of(), List.of(), start);
                 throw refused;
             }
-            all = lastKnown(applications).stream()
-                    .map(one -> one.unknown(String.valueOf(e.getMessage())))
-                    .toList();
+            return list(clusterId.get()).withoutCluster(String.valueOf(e.getMessage()));
         }
-        reading = new Reading(all, applications, start);
-        return all;
+    }
+
+    /** Like {@link #current}, but empty unless this is a control-plane node. */
+    public List<ApplicationStatus> latest() {
+        try {
+            return current();
+        } catch (RefusedException e) {
+            LOG.trace("This host does not monitor the applications: {}", e.detail());
+            return List.of();
+        }
     }
 
     /**
+     * Returns the status of one application.
+     *
      * @param id {@link ApplicationStatus#id}, or {@code NAME@NAMESPACE}
-     * @throws RefusedException {@code NOT_FOUND}, or see {@link #refresh}
+     * @throws RefusedException {@code NOT_FOUND}, or see {@link #current}
      */
     public ApplicationStatus find(String id) throws RefusedException {
         return current().stream()
@@ -137,80 +142,66 @@ public final class StatusMonitor {
                         "No application is named " + DisplayName.sanitise(id, 120) + "; see app:list"));
     }
 
-    /** Returns the StatefulSet pods that must be deleted, as API paths. Each reading reports a pod only once. */
-    public List<String> takeStuckPods(ReleaseName release) {
-        return Objects.requireNonNullElse(stuckPods.remove(release), List.of());
+    private synchronized List<ApplicationStatus> derive(String clusterId, ClusterState state) throws IOException {
+        List<ObjectIndex<?>> objects = List.of(
+                state.helmReleases(),
+                state.pods(),
+                state.deployments(),
+                state.statefulSets(),
+                state.daemonSets(),
+                state.services(),
+                state.claims(),
+                state.volumes());
+        Inputs inputs = new Inputs(
+                clusterId,
+                group.view().id(),
+                group.view().revision(),
+                objects,
+                kubernetes.nodes(),
+                kubernetes.volumes(),
+                revisions);
+        if (!inputs.equals(derivedFrom)) {
+            ClusterSnapshot cluster = new ClusterSnapshot(state, inputs.nodes(), kubernetes.currentVolumes());
+            derived = list(clusterId).derive(cluster, inputs.volumes(), inputs.revisions());
+            derivedFrom = inputs;
+        }
+        return derived;
     }
 
-    private List<ApplicationStatus> read(List<Application> applications) throws IOException {
-        Map<ReleaseName, List<Releases.Stored>> installed = releases.all();
-        Map<ReleaseName, Application> known =
-                new TreeMap<>(Comparator.comparing(ReleaseName::name).thenComparing(ReleaseName::namespace));
-        installed.keySet().forEach(release -> known.put(release, slice.get(release)));
-        applications.stream()
-                .filter(one -> known.containsKey(one.release()) || !one.isGone(kubernetes.volumes()))
-                .forEach(one -> known.put(one.release(), one));
-        stuckPods.clear();
-        if (known.isEmpty()) {
-            return List.of();
+    private StatusList list(String clusterId) {
+        return new StatusList(clusterId, operations.tasks(), slice.all());
+    }
+
+    private Duration loadRevisions() {
+        ClusterState state;
+        try {
+            state = kubernetes.state();
+        } catch (IOException e) {
+            LOG.trace("This host has no cache of a cluster: {}", e.toString());
+            forget();
+            return ReconcileLoop.IDLE;
         }
-        ClusterSnapshot cluster = ClusterSnapshot.read(kubernetes);
-        List<ApplicationStatus> all = new ArrayList<>();
-        for (Application application : known.values()) {
-            ReleaseName release = application.release();
-            boolean ownsNamespace = !SHARED_NAMESPACES.contains(release.namespace())
-                    && known.keySet().stream()
-                                    .filter(one -> one.namespace().equals(release.namespace()))
-                                    .count()
-                            == 1;
-            String id = id(release, known.keySet());
-            List<Releases.Stored> revisions = installed.getOrDefault(release, List.of());
-            try {
-                StatusBuilder builder = new StatusBuilder(
-                        cluster,
-                        application,
-                        read(Releases.current(revisions)),
-                        read(revisions.stream().findFirst()),
-                        ownsNamespace);
-                all.add(builder.status(id));
-                if (application.running() != null) {
-                    stuckPods.put(release, builder.stuckPods());
-                }
-            } catch (IOException e) { // one unreadable release must not hide the others
-                all.add(placeholder(application, id).unknown(String.valueOf(e.getMessage())));
+        if (state.isStale()) {
+            return ReconcileLoop.IDLE;
+        }
+        boolean retryDue = !revisions.errors().isEmpty() && retry.remaining().isZero();
+        if (retryDue || !state.helmReleases().equals(loadedFor)) {
+            revisions = revisions.update(
+                    Releases.byRelease(state.helmReleases().all()).values(), releases);
+            loadedFor = state.helmReleases();
+            if (revisions.errors().isEmpty()) {
+                retry.reset();
+            } else {
+                retry.recordFailure();
             }
         }
-        return all;
+        return revisions.errors().isEmpty() ? ReconcileLoop.IDLE : retry.remaining();
     }
 
-    private Revision read(Optional<Releases.Stored> stored) throws IOException {
-        return stored.isPresent() ? releases.read(stored.get()) : Revision.NONE;
-    }
-
-    /** Adds the applications that Bowline has installed, because there may be no earlier reading after a restart. */
-    private List<ApplicationStatus> lastKnown(List<Application> applications) {
-        List<ApplicationStatus> all = new ArrayList<>(reading.all());
-        List<ReleaseName> names =
-                applications.stream().map(Application::release).toList();
-        for (Application application : applications) {
-            boolean installed = application.history().stream()
-                    .anyMatch(one -> !one.revisions().isEmpty());
-            if (installed && all.stream().noneMatch(one -> one.release().equals(application.release()))) {
-                all.add(placeholder(application, id(application.release(), names)));
-            }
-        }
-        return all;
-    }
-
-    private static ApplicationStatus placeholder(Application application, String id) {
-        ClusterSnapshot empty = new ClusterSnapshot(List.of(), List.of(), Map.of(), List.of());
-        Revision unknown = new Revision(-1, "", "", "", "", Values.NONE, Rendered.NONE);
-        return new StatusBuilder(empty, application, unknown, unknown, false).status(id);
-    }
-
-    private static String id(ReleaseName release, Collection<ReleaseName> all) {
-        boolean unique =
-                all.stream().filter(one -> one.name().equals(release.name())).count() == 1;
-        return unique || release.name().equals(release.namespace()) ? release.name() : release.toString();
+    private synchronized void forget() {
+        revisions = LoadedRevisions.NONE;
+        loadedFor = null;
+        derivedFrom = null;
+        derived = List.of();
     }
 }

@@ -23,9 +23,9 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
-import org.bowline.applications.model.ApplicationPlan.Difference;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.DeployRequest;
+import org.bowline.applications.model.Difference;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.json.Json;
 import org.bowline.base.yaml.YamlException;
@@ -180,7 +180,8 @@ public final class Values {
                 && isSecretName(tree.at(pointer.replaceFirst("value$", "name")).asText());
         return variable
                 || declared.stream().anyMatch(secret -> (pointer + "/").startsWith(secret + "/"))
-                || keys.stream().anyMatch(Values::isSecretName) && keys.stream().noneMatch(SELECTORS::contains)
+                || (keys.stream().anyMatch(Values::isSecretName)
+                        && keys.stream().noneMatch(SELECTORS::contains))
                 || SECRET_TEXT.matcher(value.asText()).find();
     }
 

@@ -1,80 +1,159 @@
 package org.bowline.applications.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.bowline.applications.Fixtures.HOST;
+import static org.bowline.applications.Fixtures.NEW;
+import static org.bowline.applications.Fixtures.revision;
+import static org.bowline.applications.Fixtures.stored;
+import static org.bowline.applications.Fixtures.volume;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.bowline.api.MemoryBudget;
-import org.bowline.api.Reason;
-import org.bowline.applications.helm.Rendered;
-import org.bowline.applications.helm.Revision;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.applications.model.Action;
-import org.bowline.applications.model.ApplicationPlan;
-import org.bowline.applications.model.ApplicationPlan.Difference;
 import org.bowline.applications.model.ApplicationRefusals;
-import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.model.PackageRow.Signature;
+import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
-import org.junit.jupiter.api.AutoClose;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanTest {
-    @AutoClose
-    private static final MemoryBudget BUDGET = MemoryBudget.open("The input");
-
     private static final long MB = 1_000_000;
-    private static final String WORKLOADS = """
-            {kind: StatefulSet, metadata: {name: db}, spec: {template: {spec: {containers: [{image: "db:1"}]}}}}
-            ---
-            {kind: Deployment, metadata: {name: web}, spec: {replicas: %d, template: {spec: {containers: [{image: "%s"}]}}}}
-            """;
+    private static final String WEB =
+            "{kind: Deployment, metadata: {name: web}, spec: {replicas: %d, template: {spec: {containers: [{image: '%s'}]}}}}";
+    private static final String DATABASE =
+            "{kind: StatefulSet, metadata: {name: %s}, spec: {volumeClaimTemplates: [{metadata: {name: data}}]}}";
+    private static final ReleaseState INSTALLED =
+            new ReleaseState(NEW, List.of(stored(3, "deployed"), stored(2, "superseded"), stored(1, "superseded")));
 
-    private final PlanBuilder builder = new PlanBuilder(
-            Action.UPGRADE,
-            new ReleaseName("shop", "shop"),
-            new Revision(1, "shop", "1.0.0", "", "", Values.NONE, rendered(2, "web:1")));
+    private final PlanBuilder builder = builder(INSTALLED);
 
-    private static Rendered rendered(int replicas, String image) {
-        try {
-            return Rendered.parse(new StringReader(WORKLOADS.formatted(replicas, image)), "shop", BUDGET);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static PlanBuilder builder(ReleaseState state) {
+        return new PlanBuilder(Action.UPGRADE, state, revision(DATABASE.formatted("db"), WEB.formatted(2, "web:1")));
     }
 
-    private ApplicationPlan plan(Rendered to) {
-        return builder.build("1.1.0", "", Values.NONE, to);
+    private static Plan plan(PlanBuilder builder, String... objects) {
+        return builder.build(
+                "1.1.0", "Not signed", Values.NONE, revision(objects).rendered());
+    }
+
+    private static List<String> section(Plan plan, String name) {
+        return plan.changes().stream()
+                .filter(one -> one.section().equals(name))
+                .map(one -> (one.subject() + " " + one.what()).strip())
+                .toList();
+    }
+
+    private static void assertRefused(RefusalType type, ThrowingCallable action) {
+        assertThatThrownBy(action)
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(type));
     }
 
     @Test
     void onlyTheWorkloadWhoseImageChangesIsRestarted() {
-        ApplicationPlan plan = plan(rendered(2, "web:2"));
+        Plan plan = plan(builder, DATABASE.formatted("db"), WEB.formatted(2, "web:2"));
 
-        assertThat(plan.images()).containsExactly(new Difference("docker.io/library/web", "1", "2"));
-        assertThat(plan.restarts()).containsExactly("Deployment web");
+        assertThat(section(plan, "Images")).containsExactly("docker.io/library/web 1 -> 2");
+        assertThat(section(plan, "Restarts")).containsExactly("Deployment web");
     }
 
     @Test
     void scalingRestartsNothing() {
-        assertThat(plan(rendered(3, "web:1")).restarts()).isEmpty();
+        assertThat(section(plan(builder, WEB.formatted(3, "web:1")), "Restarts"))
+                .isEmpty();
     }
 
     @Test
-    void aFullDiskOnANodeThatRunsTheApplicationRefusesThePlan() {
-        ImageCheck.checkSpace(builder, 100 * MB, Map.of("a", 60 * MB, "b", 9000 * MB), Set.of("a"));
+    void aRenamedDatabaseLeavesItsDataBehind() {
+        String renamed = DATABASE.formatted("store");
+        builder.compareVolumes(
+                List.of(volume("a", "data-db-0"), volume("b", "data-store-0"), volume("c", "other")),
+                revision(renamed).rendered());
 
-        Reason refused = plan(Rendered.NONE).refused().orElseThrow();
-        assertThat(refused.refusal()).isEqualTo(ApplicationRefusals.DISK_FULL);
-        assertThat(refused.detail()).startsWith("a ");
+        Plan plan = plan(builder, renamed, WEB.formatted(2, "web:1"));
+
+        assertThat(section(plan, "Volumes")).containsExactly("data-store-0 reused", "data-db-0 kept");
+        assertThat(section(plan, "Deleted objects")).containsExactly("StatefulSet db");
+        assertThat(plan.warnings()).singleElement().asString().contains("data-db-0");
     }
 
     @Test
-    void aFullDiskOnAnotherNodeIsAWarning() {
-        ImageCheck.checkSpace(builder, 100 * MB, Map.of("a", 60 * MB, "b", 9000 * MB), Set.of("b"));
+    void aRandomObjectNameKeepsTheApprovalValidButAnotherRevisionDoesNot() {
+        String job = "{kind: Job, metadata: {name: %s}}";
+        ReleaseState changed = new ReleaseState(NEW, List.of(stored(4, "deployed")));
 
-        assertThat(plan(Rendered.NONE).refused()).isEmpty();
-        assertThat(plan(Rendered.NONE).warnings()).hasSize(1);
+        assertThat(plan(builder, job.formatted("a")).fingerprint())
+                .isEqualTo(plan(builder(INSTALLED), job.formatted("b")).fingerprint())
+                .isNotEqualTo(plan(builder(changed), job.formatted("a")).fingerprint());
+    }
+
+    @Test
+    void anApprovalToEraseCoversOneVolumeWhateverItsSize() {
+        assertThat(erasing(volume("a", "rows")).fingerprint())
+                .isEqualTo(erasing(new Volume("a", "shop/rows", HOST, "b", MB)).fingerprint())
+                .isNotEqualTo(erasing(volume("restored", "rows")).fingerprint());
+    }
+
+    @Test
+    void anUnknownVolumeCannotBeErased() {
+        assertRefused(ApplicationRefusals.VOLUME_UNKNOWN, () -> Approval.ANY.check(erasing(volume("a", "rows-2"))));
+    }
+
+    private static Plan erasing(Volume volume) {
+        PlanBuilder plan = builder(INSTALLED);
+        plan.eraseVolumes(List.of(volume), List.of("rows"));
+        return plan.buildUninstall();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 9000, a, 1, 0", "100, 9000, b, 0, 1", "100, 1300, none, 2, 0", "0, 9000, a, 0, 0"})
+    void aFullDiskRefusesThePlanOnlyIfTheApplicationCannotAvoidIt(
+            int added, int freeOnB, String occupied, int refusals, int warnings) {
+        ImageCheck.checkSpace(builder, added * MB, Map.of("a", 60 * MB, "b", freeOnB * MB), Set.of(occupied));
+
+        assertThat(plan(builder).missing())
+                .hasSize(refusals)
+                .allMatch(one -> one.reason().is(ApplicationRefusals.DISK_FULL));
+        assertThat(plan(builder).warnings()).hasSize(warnings);
+    }
+
+    @Test
+    void aRollbackRestoresTheRequestedOrThePreviousRevision() throws RefusedException {
+        assertThat(Preconditions.rollbackTarget(INSTALLED, Optional.empty()).number())
+                .isEqualTo(2);
+        assertThat(Preconditions.rollbackTarget(INSTALLED, Optional.of(1)).number())
+                .isOne();
+        assertRefused(ApplicationRefusals.NO_REVISION, () -> Preconditions.rollbackTarget(INSTALLED, Optional.of(3)));
+    }
+
+    @Test
+    void aTamperedPackageIsAlwaysRefusedAndAnUntrustedOneOnRequest() throws RefusedException {
+        checkSignature(Signature.Status.TRUSTED, true);
+        checkSignature(Signature.Status.UNTRUSTED, false);
+        assertRefused(ApplicationRefusals.UNTRUSTED, () -> checkSignature(Signature.Status.UNTRUSTED, true));
+        assertRefused(ApplicationRefusals.TAMPERED, () -> checkSignature(Signature.Status.INVALID, false));
+    }
+
+    private static void checkSignature(Signature.Status status, boolean required) throws RefusedException {
+        Preconditions.checkSignature("shop.tar", new Signature(status, List.of(), "Signed"), required);
+    }
+
+    @Test
+    void aSecondInstallationAndAnExtremeTimeoutAreRefused() {
+        assertRefused(ApplicationRefusals.EXISTS, () -> Preconditions.checkInstalled(Action.INSTALL, INSTALLED));
+        assertRefused(Refusal.REQUEST_INVALID, () -> Preconditions.timeoutSeconds(Optional.of(9)));
+        assertRefused(Refusal.REQUEST_INVALID, () -> Preconditions.timeoutSeconds(Optional.of(7201)));
     }
 }

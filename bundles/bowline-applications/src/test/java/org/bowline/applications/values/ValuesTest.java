@@ -9,8 +9,8 @@ import java.util.Set;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
-import org.bowline.applications.model.ApplicationPlan.Difference;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.Difference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,97 @@
+package org.bowline.applications.helm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.StringJoiner;
+import java.util.zip.GZIPOutputStream;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.values.SchemaSecrets;
+import org.bowline.applications.values.Values;
+import org.bowline.base.archive.BoundedGzipInputStream;
+import org.bowline.base.json.Json;
+import org.bowline.base.yaml.YamlException;
+
+/**
+ * The data of Helm's release Secrets: gzip-compressed JSON in base64, which Kubernetes encodes in base64 again. The
+ * JSON is kept as a tree, so that rewriting it preserves the fields that Bowline does not know.
+ */
+final class ReleaseCodec {
+    private static final int MAX_RELEASE = 20 << 20; // bytes of JSON
+
+    private ReleaseCodec() {}
+
+    static ObjectNode decode(String data, MemoryBudget budget) throws IOException {
+        InputStream helmEncoded = new ByteArrayInputStream(Base64.getDecoder().decode(data));
+        try (InputStream in = new BoundedGzipInputStream(Base64.getDecoder().wrap(helmEncoded));
+                MemoryBudget text = budget.part()) {
+            if (Json.tree(text.read(in, MAX_RELEASE), budget) instanceof ObjectNode release) {
+                return release;
+            }
+            throw new IOException("not a JSON object");
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) { // its message may quote the values
+            throw new IOException("The Helm release is corrupt or too large", e);
+        }
+    }
+
+    static String encode(ObjectNode release) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
+            Json.MAPPER.writeValue(out, release);
+        }
+        return Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
+    }
+
+    static Revision toRevision(Stored stored, ObjectNode release, MemoryBudget budget) throws IOException {
+        JsonNode chart = release.at("/chart/metadata");
+        try {
+            return new Revision(
+                    stored.number(),
+                    chart.path("name").asText(),
+                    chart.path("version").asText(),
+                    chart.path("appVersion").asText(),
+                    release.at("/info/description").asText(),
+                    values(release, budget),
+                    Rendered.parse(
+                            new StringReader(manifests(release)),
+                            stored.release().namespace(),
+                            budget));
+        } catch (YamlException e) {
+            throw new IOException("The manifest of the Helm release cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static Values values(ObjectNode release, MemoryBudget budget) throws IOException {
+        if (!(release.path("config") instanceof ObjectNode config)) {
+            return Values.NONE;
+        }
+        JsonNode encoded = release.at("/chart/schema");
+        String schema = encoded.isTextual() ? new String(encoded.binaryValue(), StandardCharsets.UTF_8) : "";
+        return new Values(config, SchemaSecrets.of(schema, budget).all());
+    }
+
+    /** Returns the objects and the hooks, except for those that only {@code helm test} runs. */
+    private static String manifests(ObjectNode release) {
+        StringJoiner documents =
+                new StringJoiner("\n---\n").add(release.path("manifest").asText());
+        for (JsonNode hook : release.path("hooks")) {
+            if (hook.path("events")
+                    .valueStream()
+                    .anyMatch(event -> !event.asText().equals("test"))) {
+                documents.add(hook.path("manifest").asText());
+            }
+        }
+        return documents.toString();
+    }
+}

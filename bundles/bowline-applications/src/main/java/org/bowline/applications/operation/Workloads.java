@@ -1,0 +1,43 @@
+package org.bowline.applications.operation;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.util.List;
+import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.base.operation.Attempt;
+import org.bowline.kubernetes.client.api.ApiCalls;
+
+/** Stops an application by deleting its workloads, which Helm creates again. Blocks on the API server. */
+record Workloads(KubernetesClient api) {
+    /** Deletes the workloads, and waits until they are gone. */
+    void delete(List<Rendered.Resource> workloads, Attempt attempt) throws IOException {
+        for (Rendered.Resource workload : workloads) {
+            // A StatefulSet may own its claims, which must stay. The restore stops its pods.
+            DeletionPropagation policy =
+                    workload.claims().isEmpty() ? DeletionPropagation.FOREGROUND : DeletionPropagation.ORPHAN;
+            attempt.check();
+            ApiCalls.run(
+                    () -> resource(workload.key()).withPropagationPolicy(policy).delete());
+        }
+        for (Rendered.Resource workload : workloads) {
+            attempt.await(() -> ApiCalls.get(() -> resource(workload.key()).get() == null));
+        }
+    }
+
+    private Resource<?> resource(ObjectKey key) {
+        Class<? extends HasMetadata> type = switch (key.kind()) {
+            case "Deployment" -> Deployment.class;
+            case "StatefulSet" -> StatefulSet.class;
+            case "DaemonSet" -> DaemonSet.class;
+            default -> throw new IllegalArgumentException(key + " is not a workload");
+        };
+        return api.resources(type).inNamespace(key.namespace()).withName(key.name());
+    }
+}

@@ -1,0 +1,30 @@
+package org.bowline.applications.state;
+
+/**
+ * The steps of an operation. Each can be repeated from its start on any control-plane node.
+ *
+ * <pre>
+ * install, upgrade:  [SNAPSHOT] ────────▶ APPLY ──▶ RECORD
+ * rollback:          [STOP ─▶ RESTORE] ─▶ APPLY ──▶ RECORD
+ *     after a failure or a cancellation:  REVERT ─▶ RECORD
+ * uninstall:         UNINSTALL ─────────▶ ERASE ──▶ RECORD
+ * </pre>
+ */
+public enum Phase {
+    /** Takes a snapshot of the namespace's volumes. */
+    SNAPSHOT,
+    /** Deletes the workloads, so that the newer version cannot migrate the restored data again. */
+    STOP,
+    /** Restores the volumes from the snapshot. */
+    RESTORE,
+    /** Runs Helm, and waits until the pods are ready. */
+    APPLY,
+    /** Returns to the revision that matches the data, or removes a failed first installation. */
+    REVERT,
+    /** Deletes the release, and keeps its volumes. */
+    UNINSTALL,
+    /** Erases the volumes that the user named. It is skipped if the release could not be deleted. */
+    ERASE,
+    /** Adds the result to the application's history. */
+    RECORD
+}

@@ -1,0 +1,25 @@
+package org.bowline.applications.status;
+
+/** A reason why an application is not healthy. The text may still contain secrets. */
+record Cause(Rank rank, String reason, String fix) {
+    /** The kinds of causes, with those that most often cause the others first. */
+    enum Rank {
+        HOST,
+        CANNOT_START,
+        CRASH,
+        STARTING
+    }
+
+    static Cause hostLost(String host, String consequence) {
+        return new Cause(
+                Rank.HOST,
+                host + " is unreachable" + consequence,
+                "Check the power and the network of " + host
+                        + ". If it is lost for good, restore its volumes, and replace or remove the node.");
+    }
+
+    /** Returns whether the pod itself is broken, as opposed to slow or on a lost host. */
+    boolean isDefect() {
+        return rank == Rank.CANNOT_START || rank == Rank.CRASH;
+    }
+}

@@ -1,0 +1,122 @@
+package org.bowline.applications.status;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bowline.applications.helm.Releases;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.model.ApplicationStatus.Health;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.Application;
+import org.bowline.applications.state.Application.Finished;
+import org.bowline.applications.state.ReleaseState;
+import org.bowline.applications.state.Task;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+
+/**
+ * Decides which applications are listed and under which id, and derives their status. All methods are pure functions.
+ *
+ * @param tasks the running operations
+ * @param records the applications that Bowline has changed
+ */
+record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Application> records) {
+    private static final Set<String> SHARED_NAMESPACES = Set.of("default", "kube-system");
+    private static final Comparator<ReleaseName> ORDER =
+            Comparator.comparing(ReleaseName::name).thenComparing(ReleaseName::namespace);
+
+    /**
+     * Returns the status of each application, sorted by name.
+     *
+     * @param volumes all volumes, including those that have been replaced
+     */
+    List<ApplicationStatus> derive(ClusterSnapshot cluster, List<Volume> volumes, LoadedRevisions loaded) {
+        Map<ReleaseName, List<Stored>> installed =
+                Releases.byRelease(cluster.objects().helmReleases().all());
+        Map<ReleaseName, Application> listed = new TreeMap<>(ORDER);
+        installed.keySet().forEach(release -> listed.put(release, Application.of(clusterId, release)));
+        for (Application application : records) {
+            ReleaseName release = application.release();
+            if (installed.containsKey(release) || tasks.containsKey(release) || !application.isGone(volumes)) {
+                listed.put(release, application);
+            }
+        }
+        return listed.values().stream()
+                .map(one -> new ReleaseState(one, installed.getOrDefault(one.release(), List.of())))
+                .map(state -> status(cluster, state, loaded, listed.keySet()))
+                .toList();
+    }
+
+    private ApplicationStatus status(
+            ClusterSnapshot cluster, ReleaseState state, LoadedRevisions loaded, Set<ReleaseName> all) {
+        Application application = state.application();
+        ReleaseName release = application.release();
+        Task task = tasks.get(release);
+        Optional<Stored> stored = state.current();
+        Optional<Revision> readable = stored.flatMap(loaded::get);
+        boolean pending = task != null && task.addsOrRemoves();
+        if (stored.isPresent() && readable.isEmpty() && !pending) {
+            return placeholder(application, all).unknown(loaded.whyMissing(stored.get()));
+        }
+        Revision current = readable.orElse(Revision.NONE);
+        Revision newest =
+                state.revisions().stream().findFirst().flatMap(loaded::get).orElse(current);
+        return new StatusBuilder(cluster, application, task, current, newest, ownsNamespace(release, all))
+                .status(id(release, all));
+    }
+
+    /** Lists what Bowline has installed or is installing, for a node that has not been able to read the cluster. */
+    List<ApplicationStatus> withoutCluster(String why) {
+        List<Application> installed = records.stream()
+                .filter(one -> tasks.containsKey(one.release())
+                        || one.history().stream()
+                                .anyMatch(done -> !done.revisions().isEmpty()))
+                .sorted(Comparator.comparing(Application::release, ORDER))
+                .toList();
+        Set<ReleaseName> all = installed.stream().map(Application::release).collect(Collectors.toSet());
+        return installed.stream().map(one -> placeholder(one, all).unknown(why)).toList();
+    }
+
+    private ApplicationStatus placeholder(Application application, Set<ReleaseName> all) {
+        ReleaseName release = application.release();
+        Task task = tasks.get(release);
+        return new ApplicationStatus(
+                id(release, all),
+                release.name(),
+                release.namespace(),
+                "",
+                "",
+                "",
+                0,
+                Health.UNKNOWN,
+                Optional.empty(),
+                0,
+                0,
+                List.of(),
+                task == null ? "" : task.request().id(),
+                task == null ? "" : task.activity(),
+                application.last().map(Finished::failure).orElse(""),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private static boolean ownsNamespace(ReleaseName release, Set<ReleaseName> all) {
+        long tenants = all.stream()
+                .filter(one -> one.namespace().equals(release.namespace()))
+                .count();
+        return tenants == 1 && !SHARED_NAMESPACES.contains(release.namespace());
+    }
+
+    private static String id(ReleaseName release, Set<ReleaseName> all) {
+        long namesakes =
+                all.stream().filter(one -> one.name().equals(release.name())).count();
+        return namesakes == 1 || release.name().equals(release.namespace()) ? release.name() : release.toString();
+    }
+}

@@ -1,0 +1,205 @@
+package org.bowline.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.io.Closeable;
+import java.io.IOException;
+import org.bowline.api.Refusal;
+import org.bowline.api.settings.Settings;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.model.Action;
+import org.bowline.applications.model.ApplicationEvent;
+import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.model.ApplicationStatus.Health;
+import org.bowline.applications.model.HistoryEntry;
+import org.bowline.applications.operation.ApplicationController;
+import org.bowline.applications.status.ApplicationReports;
+import org.bowline.applications.status.PodLogs;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Runs the background components, and reports the status of pods in place of a kubelet. */
+@Timeout(300)
+class ControllersApiIT extends ModuleFixture {
+    @RegisterExtension
+    static final TestApiServer SERVER = serverWithControllers();
+
+    private static final String READY = "{phase: Running, conditions: [{type: Ready, status: 'True'}]}";
+    private static final String CRASHING =
+            "{phase: Running, containerStatuses: [{name: main, lastState: {terminated: {exitCode: 3}}}]}";
+
+    private ApplicationController controller;
+
+    ControllersApiIT() {
+        super(SERVER);
+    }
+
+    @BeforeEach
+    void startController() {
+        controller = new ApplicationController(kubernetes, operations, steps);
+    }
+
+    @AfterEach
+    void stopController() {
+        controller.close();
+    }
+
+    private String awaitEnd() {
+        eventually(() -> assertThat(lastRun().finished()).as("%s", lastRun()).isTrue());
+        return lastRun().progress().failure();
+    }
+
+    private void awaitHealth(Health health) {
+        eventually(() -> assertThat(monitor.find("shop").health()).isEqualTo(health));
+    }
+
+    private void awaitPodInMode(String mode) {
+        eventually(() -> assertThat(api.pods()
+                        .inNamespace(shop.namespace())
+                        .withName("db-0")
+                        .require()
+                        .getMetadata()
+                        .getLabels())
+                .containsEntry("mode", mode));
+    }
+
+    private void installWithOnePod() throws IOException {
+        start(install("{replicas: 1, password: hunter22}"));
+        assertThat(monitor.find("shop").health()).isEqualTo(Health.PENDING);
+        report("db-0", READY);
+        assertThat(awaitEnd()).isEmpty();
+        awaitHealth(Health.HEALTHY);
+    }
+
+    @Test
+    void aFailingPodIsReportedAsAnOutageWithoutItsSecrets() throws IOException {
+        installWithOnePod();
+        ApplicationReports reports = new ApplicationReports(monitor, logs);
+        assertThat(reports.problems()).isEmpty();
+
+        report("db-0", CRASHING);
+        api.resource(Fixtures.object(Event.class, """
+                metadata: {name: unhealthy, namespace: %1$s}
+                involvedObject: {kind: Pod, name: db-0, namespace: %1$s}
+                type: Warning
+                message: hunter22 is wrong
+                """.formatted(shop.namespace())))
+                .create();
+
+        awaitHealth(Health.DOWN);
+        ApplicationStatus status = monitor.find(shop.toString());
+        assertThat(reports.problems())
+                .singleElement()
+                .matches(SiteCheck.Finding::outage)
+                .asString()
+                .contains("exited with code 3");
+        eventually(() -> assertThat(logs.warnings(status))
+                .allMatch(ApplicationEvent::warning)
+                .extracting(ApplicationEvent::message)
+                .contains(Settings.MASK + " is wrong"));
+        eventually(() -> assertThat(logs.events(status))
+                .extracting(ApplicationEvent::reason)
+                .contains("SuccessfulCreate"));
+        assertThat(logs.read(shop, PodLogs.Source.find(status, "db-0", "", false), 10, "")
+                        .lines())
+                .isEmpty();
+        refusal(Refusal.NOT_FOUND, () -> PodLogs.Source.find(status, "db-0", "other", false));
+        refusal(Refusal.NOT_FOUND, () -> monitor.find("other"));
+    }
+
+    @Test
+    void thePageIsServedFromTheCacheButIsNotGreenWhileEtcdHangs() throws IOException {
+        installWithOnePod();
+
+        Closeable outage = SERVER.suspendEtcd();
+        try (outage) {
+            awaitHealth(Health.UNKNOWN);
+            ApplicationStatus status = monitor.find("shop");
+            assertThat(status.version()).isEqualTo("1.0.0");
+            assertThat(status.ready()).isZero();
+            assertThat(status.ageSeconds().orElseThrow()).isGreaterThanOrEqualTo(ClusterState.MAX_AGE.toSeconds());
+            assertThat(applications.history(shop)).hasSize(1);
+            assertThat(logs.warnings(status)).isEmpty();
+        }
+
+        awaitHealth(Health.HEALTHY);
+    }
+
+    @Test
+    void anUpgradeThatTimesOutNamesTheCauseAndItsStuckPodIsReplaced() throws IOException {
+        installWithOnePod();
+        start(applications.upgrade(shop, request("2.0.0", "mode: broken", 15), USER));
+        awaitPodInMode("broken");
+        report("db-0", CRASHING);
+
+        awaitPodInMode("normal");
+        report("db-0", READY);
+
+        assertThat(awaitEnd()).contains("did not become ready", "exited with code 3", "Rolled back to 1.0.0");
+        assertThat(applications.failureLog(shop).lines()).anyMatch(line -> line.contains("db-0"));
+    }
+
+    @Test
+    void anUpgradeWhoseHelmWasKilledResumesAndCanBeCancelled() throws IOException {
+        start(install(""));
+        assertThat(awaitEnd()).isEmpty();
+        String id = start(upgrade("replicas: 1"));
+        awaitPodInMode("normal");
+
+        stopController();
+        assertThat(operations.voters().ready()).isEmpty();
+        startController();
+        eventually(() -> assertThat(releases.of(shop))
+                .extracting(Stored::status)
+                .containsExactly("pending-upgrade", "failed", "deployed"));
+        operations.cancel(id, USER);
+
+        assertThat(awaitEnd()).contains("Cancelled", "Rolled back to 1.0.0");
+        assertThat(applied()).containsEntry("version", "1.0.0");
+        assertThat(releases.of(shop)).noneMatch(Stored::isPending);
+    }
+
+    @Test
+    void aHookRunsAPinnedImageAndItsFailureIsRolledBack() throws IOException {
+        start(install(""));
+        assertThat(awaitEnd()).isEmpty();
+        start(upgrade("mode: migrating"));
+
+        report("migrate", "phase: Failed");
+
+        assertThat(awaitEnd()).contains("migrate", "Rolled back to 1.0.0");
+        Pod hook = api.pods().inNamespace(shop.namespace()).withName("migrate").require();
+        assertThat(hook.getSpec().getContainers().get(0).getImage()).endsWith("@" + Fixtures.digest(1));
+    }
+
+    @Test
+    void aForeignReleaseIsListedNextToACorruptOne() throws IOException {
+        installWithOnePod();
+        slice.replaceIdle(slice.get(shop), null);
+
+        api.resource(Fixtures.object(Secret.class, """
+                metadata: {name: sh.helm.release.v1.junk.v1, namespace: %s, labels: {owner: helm, status: deployed}}
+                stringData: {release: junk}
+                """.formatted(shop.namespace())))
+                .create();
+
+        eventually(() ->
+                assertThat(monitor.find("junk").problems().get(0).detail()).contains("corrupt"));
+        assertThat(monitor.current())
+                .extracting(ApplicationStatus::health)
+                .containsExactly(Health.UNKNOWN, Health.HEALTHY);
+        assertThat(applications.history(shop))
+                .extracting(HistoryEntry::user, HistoryEntry::action)
+                .containsExactly(tuple("helm", Action.INSTALL));
+    }
+}

@@ -1,0 +1,100 @@
+package org.bowline.applications;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.List;
+import org.bowline.api.Actor;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.Action;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.Application;
+import org.bowline.applications.state.Application.Finished;
+import org.bowline.applications.state.Request;
+import org.bowline.applications.values.Values;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.testkit.TestIdentity;
+
+/** Records and Kubernetes objects of the application {@code shop}. */
+public final class Fixtures {
+    public static final ReleaseName SHOP = new ReleaseName("shop", "shop");
+    public static final Application NEW = Application.of("cluster", SHOP);
+    public static final HostId HOST = new TestIdentity().id();
+
+    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+
+    private Fixtures() {}
+
+    public static <T> T object(Class<T> type, String yaml) {
+        return YAML.unmarshal("---\n" + yaml, type);
+    }
+
+    public static Digest digest(int number) {
+        return new Digest("sha256:%064x".formatted(number));
+    }
+
+    public static Revision revision(String... documents) {
+        try (MemoryBudget budget = MemoryBudget.open("The chart")) {
+            Rendered rendered = Rendered.parse(new StringReader(String.join("\n---\n", documents)), "shop", budget);
+            return new Revision(1, "shop", "1.0.0", "", "", Values.NONE, rendered);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static Stored stored(int number, String status) {
+        return new Stored(SHOP, number, status, Instant.EPOCH, "uid-" + number, "1");
+    }
+
+    public static Secret releaseSecret(String namespace, String name, String status) {
+        return object(Secret.class, """
+                metadata:
+                  namespace: %1$s
+                  name: sh.helm.release.v1.%2$s.v1
+                  uid: %2$s@%1$s
+                  creationTimestamp: '2026-01-01T00:00:00Z'
+                  labels: {status: %3$s}
+                """.formatted(namespace, name, status));
+    }
+
+    /** Returns a request whose id, package and snapshot are numbered after the revision that it starts from. */
+    public static Request request(Action action, int base) {
+        return new Request(
+                "app-" + base,
+                action,
+                "1.0.0",
+                action == Action.UNINSTALL ? null : digest(base),
+                null,
+                false,
+                base,
+                base,
+                0,
+                true,
+                List.of(),
+                action == Action.UPGRADE ? "snapshot-" + base : "",
+                300,
+                Actor.SYSTEM,
+                Instant.EPOCH);
+    }
+
+    public static Finished succeeded(Action action, int base) {
+        return new Finished(
+                request(action, base), action == Action.UNINSTALL ? List.of() : List.of(base + 1), Instant.EPOCH, "");
+    }
+
+    public static Finished rolledBack(int base) {
+        return new Finished(request(Action.UPGRADE, base), List.of(base + 2, base + 1), Instant.EPOCH, "It failed");
+    }
+
+    public static Volume volume(String name, String claim) {
+        return new Volume(name, "shop/" + claim, HOST, "b", 1);
+    }
+}

@@ -1,0 +1,62 @@
+package org.bowline.applications;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.bowline.api.Actor;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+
+/** Snapshots of a volume whose data is one string. As in the real service, a repeated id has no further effect. */
+final class MemorySnapshots implements VolumeSnapshots {
+    volatile String data = "old rows";
+    volatile Optional<String> failure = Optional.empty();
+    final Map<String, String> snapshots = new ConcurrentHashMap<>();
+
+    private final Set<String> restores = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public boolean covers(String namespace) {
+        return true;
+    }
+
+    @Override
+    public Optional<String> take(String id, String namespace, Actor actor, VolumeSnapshots.Watcher watcher)
+            throws IOException {
+        if (failure.isEmpty()) {
+            snapshots.putIfAbsent(id, data);
+        }
+        watcher.check();
+        return failure;
+    }
+
+    @Override
+    public List<String> describeRestore(String namespace, String snapshot, Predicate<String> claims) {
+        return List.of("Returns to " + snapshots.get(snapshot));
+    }
+
+    @Override
+    public Optional<String> restore(
+            String id,
+            String namespace,
+            String snapshot,
+            Predicate<String> claims,
+            Actor actor,
+            VolumeSnapshots.Watcher watcher)
+            throws IOException {
+        if (failure.isEmpty() && restores.add(id)) {
+            data = Objects.requireNonNull(snapshots.get(snapshot));
+        }
+        watcher.check();
+        return failure;
+    }
+
+    @Override
+    public boolean cancelRestore(String id, String namespace, VolumeSnapshots.Watcher watcher) {
+        return restores.contains(id);
+    }
+}

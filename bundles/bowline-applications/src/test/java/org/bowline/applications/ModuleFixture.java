@@ -1,0 +1,293 @@
+package org.bowline.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.core.ThrowingRunnable;
+import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.group.Member;
+import org.bowline.api.peers.Presence;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.update.Updates;
+import org.bowline.applications.chart.Packages;
+import org.bowline.applications.helm.Helm;
+import org.bowline.applications.helm.Releases;
+import org.bowline.applications.model.DeployRequest;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.operation.OperationSteps;
+import org.bowline.applications.operation.Troubleshooter;
+import org.bowline.applications.plan.ImageCheck;
+import org.bowline.applications.plan.Planner;
+import org.bowline.applications.state.ApplicationData;
+import org.bowline.applications.state.ApplicationOperations;
+import org.bowline.applications.state.ApplicationSlice;
+import org.bowline.applications.state.Phase;
+import org.bowline.applications.state.Task;
+import org.bowline.applications.status.PodLogs;
+import org.bowline.applications.status.StatusMonitor;
+import org.bowline.base.operation.OperationRunner;
+import org.bowline.base.operation.Run;
+import org.bowline.base.operation.StepAction;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.testkit.MemoryAudit;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.MemoryPresence;
+import org.bowline.testkit.MemorySettings;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
+import org.bowline.testkit.TestServices;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The module's components on a host without a kubelet, with a real API server and Helm. Each test has a namespace. */
+public abstract class ModuleFixture {
+    static final Actor USER = Actor.SYSTEM;
+
+    private static final int MAX_ATTEMPTS = 40;
+
+    final TestContent content = new TestContent();
+    final MemorySettings settings = new MemorySettings();
+    final MemorySnapshots snapshots = new MemorySnapshots();
+    final ApplicationData data = new ApplicationData();
+    final List<Volume> volumes = new CopyOnWriteArrayList<>();
+    volatile String clusterId = "cluster";
+    volatile Optional<Reason> unavailable = Optional.empty();
+
+    protected KubernetesClient api;
+    protected ReleaseName shop;
+    MemoryGroup group;
+    MemoryAudit audit;
+    protected KubernetesAccess kubernetes;
+    ApplicationOperations operations;
+    protected ApplicationSlice slice;
+    Packages packages;
+    Releases releases;
+    StatusMonitor monitor;
+    PodLogs logs;
+    OperationSteps steps;
+    Applications applications;
+
+    private final TestApiServer server;
+
+    protected ModuleFixture(TestApiServer server) {
+        this.server = server;
+    }
+
+    static TestApiServer serverWithControllers() {
+        return new TestApiServer(
+                "statefulset-controller",
+                "garbage-collector-controller",
+                "persistentvolume-binder-controller",
+                "persistentvolumeclaim-protection-controller");
+    }
+
+    @BeforeEach
+    protected void activate(@TempDir Path directory) throws IOException {
+        api = server.client();
+        shop = new ReleaseName(server.newNamespace(), "shop");
+        TestIdentity identity = new TestIdentity();
+        TestHost host = TestHost.linkable("a", directory.resolve("data"));
+        Presence presence = new MemoryPresence(new MemoryPresence.Board(), identity.id(), "boot");
+        group = new MemoryGroup(new MemoryGroup.World(), new Member(identity.id(), identity.key(), host.facts(), 0));
+        audit = new MemoryAudit(identity.id());
+        kubernetes = access(new Node("a", identity.id(), "a", "192.0.2.1", false, true, true));
+        operations = new ApplicationOperations(group, presence, kubernetes, audit);
+        slice = new ApplicationSlice(group, kubernetes, operations);
+        Updates unused = TestServices.proxy(Updates.class, (proxy, method, arguments) -> {
+            throw new UnsupportedOperationException("no package is signed");
+        });
+        packages = new Packages(content, unused, host);
+        releases = new Releases(kubernetes);
+        monitor = new StatusMonitor(kubernetes, group, slice, operations, releases);
+        logs = new PodLogs(kubernetes, releases);
+        Helm helm = new Helm(kubernetes, host);
+        steps = new OperationSteps(
+                kubernetes,
+                slice,
+                packages,
+                helm,
+                releases,
+                new Troubleshooter(kubernetes, releases, monitor, logs),
+                data);
+        Planner planner = new Planner(
+                kubernetes,
+                packages,
+                helm,
+                releases,
+                new ImageCheck(content, content.catalog(), presence),
+                monitor,
+                settings,
+                data);
+        applications = new Applications(kubernetes, slice, operations, group, packages, releases, planner, audit);
+        configure(false, 3);
+        content.addImage(Fixtures.digest(1));
+        content.addPackage("1.0.0");
+        content.addPackage("2.0.0");
+    }
+
+    @AfterEach
+    protected void deactivate() {
+        monitor.close();
+    }
+
+    private KubernetesAccess access(Node self) {
+        return TestServices.proxy(KubernetesAccess.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "clusterId" -> Optional.of(clusterId);
+            case "api" -> api;
+            case "state" -> {
+                RefusedException.throwIf(unavailable);
+                yield server.state();
+            }
+            case "watch" -> server.watch((Runnable) arguments[0]);
+            case "helm" -> TestApiServer.program("helm");
+            case "kubeconfig" -> server.kubeconfig();
+            case "nodes" -> List.of(self);
+            case "volumes", "currentVolumes" -> List.copyOf(volumes);
+            case "eraseVolume" -> volumes.remove((Volume) arguments[0]);
+            default -> throw new UnsupportedOperationException(method.getName());
+        });
+    }
+
+    void configure(boolean requireSignature, int keepVersions) {
+        settings.put(
+                ApplicationSettings.PID,
+                Map.of(
+                        "requireSignature",
+                        List.of(String.valueOf(requireSignature)),
+                        "keepVersions",
+                        List.of(String.valueOf(keepVersions))));
+    }
+
+    DeployRequest request(String version, String values, int timeoutSeconds) {
+        return new DeployRequest(
+                "shop:" + version,
+                Optional.empty(),
+                Optional.of(shop.namespace()),
+                Optional.of(values),
+                false,
+                Optional.empty(),
+                Optional.of(timeoutSeconds));
+    }
+
+    Applications.Proposal install(String values) throws IOException {
+        return applications.install(request("1.0.0", values, 120), USER);
+    }
+
+    Applications.Proposal upgrade(String values) throws IOException {
+        return applications.upgrade(shop, request("2.0.0", values, 120), USER);
+    }
+
+    Applications.Proposal rollback(boolean withData) throws IOException {
+        return applications.rollback(shop, Optional.empty(), withData, Optional.empty(), USER);
+    }
+
+    Applications.Proposal uninstall(String... erased) throws IOException {
+        return applications.uninstall(shop, List.of(erased), USER);
+    }
+
+    String start(Applications.Proposal proposal) throws IOException {
+        return proposal.start(Approval.ANY).operation();
+    }
+
+    void complete(Applications.Proposal proposal) throws IOException {
+        start(proposal);
+        assertThat(finish(steps)).isEmpty();
+    }
+
+    /** Runs the started operation to its end, and returns its failure, which is empty if it succeeded. */
+    String finish(StepAction<Task> action) throws IOException {
+        runUntil(action, () -> lastRun().finished());
+        return lastRun().progress().failure();
+    }
+
+    void advanceTo(Phase phase) throws IOException {
+        runUntil(steps, () -> lastRun().state().phase() == phase);
+    }
+
+    /** Uses a new runner for each attempt, as after a restart. */
+    private void runUntil(StepAction<Task> action, BooleanSupplier done) throws IOException {
+        operations.voters().setReady(true);
+        for (int attempts = 0; !done.getAsBoolean(); attempts++) {
+            assertThat(attempts).as("%s", lastRun()).isLessThan(MAX_ATTEMPTS);
+            try (OperationRunner<Task> runner = new OperationRunner<>(operations, action)) {
+                runner.attempt(shop.toString());
+            }
+        }
+    }
+
+    Run<Task> lastRun() {
+        return operations.history(shop.toString()).get(0);
+    }
+
+    /** Returns the version and the values that Helm has applied. */
+    Map<String, String> applied() {
+        return api.configMaps()
+                .inNamespace(shop.namespace())
+                .withName("settings")
+                .require()
+                .getData();
+    }
+
+    /** Provisions a volume for a claim that will be created. */
+    Volume provision(String claim, String name) {
+        Volume volume = new Volume(
+                shop.namespace() + "-" + name,
+                shop.namespace() + "/" + claim,
+                group.view().self(),
+                "a",
+                1);
+        api.resource(Fixtures.object(PersistentVolume.class, """
+                metadata: {name: %s}
+                spec:
+                  capacity: {storage: 1Mi}
+                  accessModes: [ReadWriteOnce]
+                  persistentVolumeReclaimPolicy: Delete
+                  csi: {driver: example.com, volumeHandle: unused}
+                  claimRef: {namespace: %s, name: %s}
+                """.formatted(volume.name(), shop.namespace(), claim)))
+                .create();
+        volumes.add(volume);
+        return volume;
+    }
+
+    /** Waits until a pod exists, and reports its status as a kubelet would. */
+    void report(String name, String status) {
+        eventually(() -> {
+            Pod pod = api.pods().inNamespace(shop.namespace()).withName(name).require();
+            pod.setStatus(Fixtures.object(PodStatus.class, status));
+            api.resource(pod).updateStatus();
+        });
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofMinutes(2)).ignoreExceptions().untilAsserted(assertion);
+    }
+
+    static String refusal(RefusalType type, ThrowingCallable action) {
+        RefusedException refused = catchThrowableOfType(RefusedException.class, action);
+        assertThat(refused).as("the refusal %s", type.code()).isNotNull();
+        assertThat(refused.refusal()).as(refused.detail()).isEqualTo(type);
+        return refused.detail();
+    }
+}

@@ -1,0 +1,243 @@
+package org.bowline.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.plan.Approval;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.HistoryEntry;
+import org.bowline.applications.state.OperationData;
+import org.bowline.applications.state.Phase;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.testkit.InterruptedSteps;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Interrupts and repeats every step of each operation, and checks what is left after failures. */
+@Timeout(300)
+class OperationsApiIT extends ModuleFixture {
+    @RegisterExtension
+    static final TestApiServer SERVER = serverWithControllers();
+
+    OperationsApiIT() {
+        super(SERVER);
+    }
+
+    /** The first check precedes all work, so the second one stops a step on its way. */
+    private String runInterrupted(Applications.Proposal proposal) throws IOException {
+        proposal.start(Approval.of(proposal.plan()));
+        return finish(new InterruptedSteps<>(steps, 2));
+    }
+
+    private List<String> images() {
+        return api.apps().statefulSets().inNamespace(shop.namespace()).list().getItems().stream()
+                .map(set -> set.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .get(0)
+                        .getImage())
+                .toList();
+    }
+
+    private String volumeOf(String claim) {
+        return api.persistentVolumeClaims()
+                .inNamespace(shop.namespace())
+                .withName(claim)
+                .require()
+                .getSpec()
+                .getVolumeName();
+    }
+
+    private void upgradeWithMigration() throws IOException {
+        data.bindSnapshots(snapshots);
+        complete(install(""));
+        complete(upgrade(""));
+        snapshots.data = "migrated rows";
+    }
+
+    @Test
+    void anInterruptedInstallationIsAppliedAndRecordedOnce() throws IOException {
+        assertThat(runInterrupted(install("{text: hello, password: hunter22}"))).isEmpty();
+
+        assertThat(applied()).containsEntry("text", "hello").containsEntry("password", "hunter22");
+        assertThat(releases.of(shop)).extracting(Stored::status).containsExactly("deployed");
+        assertThat(applications.history(shop))
+                .extracting(HistoryEntry::revision)
+                .containsExactly(1);
+        assertThat(audit.events())
+                .extracting(AuditEvent::action, AuditEvent::outcome)
+                .containsExactly(tuple("application.install", AuditEvent.Outcome.DONE));
+        assertThat(slice.all().toString() + operations.all()).doesNotContain("hunter22");
+    }
+
+    @Test
+    void aRollbackRunsTheEarlierImageAlthoughItsTagWasOverridden() throws IOException {
+        data.bindSnapshots(snapshots);
+        complete(install("text: first"));
+        String password = applied().get("password");
+        content.addImage(Fixtures.digest(2));
+
+        assertThat(runInterrupted(upgrade("text: second"))).isEmpty();
+        assertThat(images()).containsExactly(TestContent.IMAGE + "@" + Fixtures.digest(2));
+        assertThat(applied()).containsEntry("version", "2.0.0").containsEntry("password", password);
+        assertThat(snapshots.snapshots).hasSize(1);
+        snapshots.data = "new rows";
+
+        assertThat(runInterrupted(rollback(false))).isEmpty();
+        assertThat(images()).containsExactly(TestContent.IMAGE + "@" + Fixtures.digest(1));
+        assertThat(applied()).containsEntry("text", "first");
+        assertThat(snapshots.data).isEqualTo("new rows");
+    }
+
+    @Test
+    void aFailedUpgradeIsRolledBackAndNamesItsSnapshot() throws IOException {
+        data.bindSnapshots(snapshots);
+        complete(install(""));
+
+        assertThat(runInterrupted(upgrade("mode: rejected")))
+                .contains("99999", "Rolled back to 1.0.0")
+                .contains(snapshots.snapshots.keySet());
+
+        assertThat(applied()).containsEntry("version", "1.0.0");
+        assertThat(releases.of(shop))
+                .as("more than one page")
+                .hasSizeGreaterThan(4)
+                .noneMatch(Stored::isPending);
+        assertThat(audit.events()).last().extracting(AuditEvent::outcome).isEqualTo(AuditEvent.Outcome.FAILED);
+        refusal(ApplicationRefusals.NO_REVISION, () -> rollback(false).plan());
+    }
+
+    @Test
+    void aFailedInstallationIsRemovedAndItsValuesAreKept() throws IOException {
+        assertThat(runInterrupted(install("{mode: rejected, text: kept}"))).contains("removed again");
+        assertThat(releases.of(shop)).isEmpty();
+
+        complete(install("mode: normal"));
+
+        assertThat(applied()).containsEntry("text", "kept");
+    }
+
+    @Test
+    void anUpgradeChangesNothingWithoutItsSnapshotOrItsValues() throws IOException {
+        complete(install(""));
+        OperationData.delete(api, start(upgrade("")));
+        assertThat(finish(steps)).contains("values are missing", "Nothing was changed");
+
+        data.bindSnapshots(snapshots);
+        snapshots.failure = Optional.of("The disk is full");
+        start(upgrade(""));
+        assertThat(finish(steps)).contains("The disk is full", "Nothing was changed");
+
+        start(upgrade(""));
+        data.unbindSnapshots(snapshots);
+        assertThat(finish(steps)).contains("snapshots module", "Nothing was changed");
+        assertThat(releases.of(shop)).hasSize(1);
+    }
+
+    @Test
+    void anInterruptedRollbackWithDataRestoresTheVersionAndTheData() throws IOException {
+        upgradeWithMigration();
+
+        assertThat(runInterrupted(rollback(true))).isEmpty();
+
+        assertThat(snapshots.data).isEqualTo("old rows");
+        assertThat(applied()).containsEntry("version", "1.0.0");
+        assertThat(images()).hasSize(1);
+    }
+
+    @Test
+    void theNewVersionStartsAgainIfItsDataCannotBeReplaced() throws IOException {
+        upgradeWithMigration();
+        snapshots.failure = Optional.of("A chunk is missing");
+        start(rollback(true));
+        advanceTo(Phase.RESTORE);
+        assertThat(images()).as("the workloads during the restore").isEmpty();
+
+        assertThat(finish(steps)).contains("A chunk is missing", "the data was not changed");
+
+        assertThat(applied()).containsEntry("version", "2.0.0");
+        assertThat(images()).hasSize(1);
+    }
+
+    @Test
+    void theOldVersionStartsIfTheDataWasRestoredBeforeACancellation() throws IOException {
+        upgradeWithMigration();
+        String id = start(rollback(true));
+        advanceTo(Phase.APPLY);
+
+        operations.cancel(id, USER);
+
+        refusal(ApplicationRefusals.BUSY, () -> operations.cancel(id, USER));
+        assertThat(finish(steps)).contains("Cancelled", "with its data");
+        assertThat(applied()).containsEntry("version", "1.0.0");
+    }
+
+    @Test
+    void uninstallingErasesOnlyTheNamedVolumeAndTheOtherIsReused() throws IOException {
+        Volume kept = provision("rows", "rows");
+        provision("cache", "cache");
+        complete(install("claims: [rows, cache]"));
+        String password = applied().get("password");
+
+        assertThat(runInterrupted(uninstall("cache"))).isEmpty();
+
+        assertThat(releases.of(shop)).isEmpty();
+        assertThat(volumes).containsExactly(kept);
+        assertThat(api.persistentVolumes()
+                        .withName(kept.name())
+                        .require()
+                        .getSpec()
+                        .getPersistentVolumeReclaimPolicy())
+                .isEqualTo("Retain");
+        assertThat(runInterrupted(install("claims: [rows]"))).isEmpty();
+        assertThat(volumeOf("rows")).isEqualTo(kept.name());
+        assertThat(applied()).containsEntry("password", password);
+    }
+
+    @Test
+    void erasingSparesAClaimThatHasAnotherVolumeUntilThatIsConfirmedToo() throws IOException {
+        provision("rows", "old");
+        complete(install("claims: [rows]"));
+        start(uninstall("rows"));
+        advanceTo(Phase.ERASE);
+        Volume restored = provision("rows", "restored");
+        PersistentVolumeClaim claim = api.resource(
+                        Fixtures.object(PersistentVolumeClaim.class, """
+                metadata: {name: rows, namespace: %s}
+                spec: {volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+                """.formatted(shop.namespace(), restored.name())))
+                .create();
+        eventually(() ->
+                assertThat(api.resource(claim).require().getStatus().getPhase()).isEqualTo("Bound"));
+
+        assertThat(finish(steps)).isEmpty();
+        assertThat(volumes).containsExactly(restored);
+        assertThat(api.resource(claim).require().isMarkedForDeletion()).isFalse();
+
+        assertThat(runInterrupted(uninstall("rows"))).isEmpty();
+        assertThat(volumes).isEmpty();
+        assertThat(api.resource(claim).get()).isNull();
+    }
+
+    @Test
+    void aFailedUninstallationErasesNothingAndTheNextSkipsTheHooks() throws IOException {
+        provision("rows", "rows");
+        complete(install("{mode: rejected, hook: pre-delete, claims: [rows]}"));
+        start(uninstall("rows"));
+
+        assertThat(finish(steps)).contains("partly deleted");
+        assertThat(volumes).hasSize(1);
+
+        complete(uninstall());
+        assertThat(releases.of(shop)).isEmpty();
+    }
+}

@@ -1,0 +1,57 @@
+package org.bowline.applications.helm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.bowline.applications.Fixtures.digest;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.bowline.applications.values.Redactor;
+import org.bowline.base.operation.Attempt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HelmProcessTest {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private static byte[] run(String input, Duration limit, Attempt attempt, String... command) throws IOException {
+        return HelmProcess.run(
+                new ProcessBuilder(command),
+                input.getBytes(StandardCharsets.UTF_8),
+                limit,
+                attempt,
+                new Redactor(List.of()));
+    }
+
+    @Test
+    void anEndlessProgramIsKilled() {
+        assertThatThrownBy(() -> run("", Duration.ZERO, () -> {}, "sleep", "infinity"))
+                .isInstanceOf(HelmException.class)
+                .hasMessageContaining("did not finish");
+    }
+
+    @Test
+    void thePostRendererRelaysMoreThanAPipeHoldsRepeatedly(@TempDir Path plugins) throws IOException {
+        String yaml = "containers: [{image: %s}]\n" + "# ünïcode\n".repeat(30_000);
+        try (PostRenderer renderer = new PostRenderer(plugins, Map.of("web", digest(1)))) {
+            for (int call = 0; call < 2; call++) {
+                assertThat(run(yaml.formatted("web"), LIMIT, renderer::check, "sh", plugins + "/pin/relay"))
+                        .asString(StandardCharsets.UTF_8)
+                        .isEqualTo(yaml.formatted("'web@" + digest(1) + "'"));
+            }
+        }
+        assertThat(plugins).isEmptyDirectory();
+    }
+
+    @Test
+    void aFailureOfThePostRendererStopsTheProgram(@TempDir Path plugins) throws IOException {
+        try (PostRenderer renderer = new PostRenderer(plugins, Map.of())) {
+            assertThatThrownBy(() -> run("a: [", LIMIT, renderer::check, "sh", plugins + "/pin/relay"))
+                    .hasMessageContaining("not valid YAML");
+        }
+    }
+}

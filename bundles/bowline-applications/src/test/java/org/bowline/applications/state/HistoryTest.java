@@ -1,0 +1,59 @@
+package org.bowline.applications.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.applications.Fixtures.NEW;
+import static org.bowline.applications.Fixtures.digest;
+import static org.bowline.applications.Fixtures.rolledBack;
+import static org.bowline.applications.Fixtures.stored;
+import static org.bowline.applications.Fixtures.succeeded;
+
+import java.util.List;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.model.Action;
+import org.junit.jupiter.api.Test;
+
+class HistoryTest {
+    private static final Application INSTALLED = NEW.finish(succeeded(Action.INSTALL, 0));
+    private static final Application FAILED =
+            INSTALLED.finish(succeeded(Action.UPGRADE, 1)).finish(rolledBack(2));
+
+    @Test
+    void neitherAFailedRevisionNorTheRunningVersionCanBeRestored() {
+        List<Stored> revisions = List.of(
+                stored(4, "deployed"), stored(3, "superseded"), stored(2, "superseded"), stored(1, "superseded"));
+
+        assertThat(new ReleaseState(FAILED, revisions).restorable())
+                .extracting(Stored::number)
+                .containsExactly(1);
+    }
+
+    @Test
+    void theLastGoodRevisionCanBeRestoredIfNoneIsDeployed() {
+        ReleaseState state = new ReleaseState(NEW, List.of(stored(2, "failed"), stored(1, "superseded")));
+
+        assertThat(state.restorable()).extracting(Stored::number).containsExactly(1);
+    }
+
+    @Test
+    void aFailedUpgradeDoesNotChangeTheInstalledPackage() {
+        assertThat(FAILED.installedPackage()).contains(digest(1));
+        assertThat(FAILED.packages()).containsExactly(digest(1), digest(0));
+        assertThat(rolledBack(2).requestedRevision()).isEqualTo(3);
+    }
+
+    @Test
+    void theDataOfARevisionIsThatBeforeTheSuccessfulUpgradeThatReplacedIt() {
+        Application upgraded = FAILED.finish(succeeded(Action.UPGRADE, 4)).finish(succeeded(Action.ROLLBACK, 5));
+
+        assertThat(upgraded.lastSnapshotOf(1)).contains("snapshot-1");
+        assertThat(upgraded.lastSnapshotOf(2)).contains("snapshot-4");
+        assertThat(upgraded.lastSnapshotOf(5)).isEmpty();
+    }
+
+    @Test
+    void revisionNumbersAreForgottenWithTheirRelease() {
+        assertThat(FAILED.finish(succeeded(Action.UNINSTALL, 4)).creatorOf(2)).isEmpty();
+        assertThat(FAILED.finish(succeeded(Action.INSTALL, 0)).lastSnapshotOf(1))
+                .isEmpty();
+    }
+}

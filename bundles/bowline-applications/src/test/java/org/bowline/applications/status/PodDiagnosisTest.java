@@ -1,0 +1,76 @@
+package org.bowline.applications.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.applications.Fixtures.SHOP;
+import static org.bowline.applications.Fixtures.object;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.util.List;
+import java.util.Set;
+import org.bowline.api.cluster.LogPage;
+import org.bowline.applications.model.ApplicationEvent;
+import org.bowline.applications.status.Cause.Rank;
+import org.bowline.applications.values.Redactor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PodDiagnosisTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image: web@sha, state: {waiting: {reason: ErrImagePull}} | ErrImagePull | CANNOT_START | the image web
+            state: {waiting: {reason: RunError}} | RunError | CANNOT_START | cannot start: RunError
+            state: {terminated: {reason: OOMKilled, exitCode: 137}} | OOMKilled | CRASH | ran out of memory
+            state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {}} | CrashLoopBackOff | CRASH | code 0
+            state: {terminated: {reason: Completed, exitCode: 0}} | Pending | STARTING | is not ready
+            ready: true, lastState: {terminated: {exitCode: 1}} | Pending | STARTING | is not ready
+            state: {running: {}} | Pending | STARTING | is not ready
+            """)
+    void aContainersStateIsExplained(String container, String summary, Rank rank, String reason) {
+        PodDiagnosis pod =
+                new PodDiagnosis("db-0", object(PodStatus.class, "initContainerStatuses: [{" + container + "}]"));
+
+        assertThat(pod.summary()).isEqualTo(summary);
+        assertThat(pod.cause().rank()).isEqualTo(rank);
+        assertThat(pod.cause().reason()).endsWith(reason);
+    }
+
+    @Test
+    void theSchedulersMessageIsShortened() {
+        PodDiagnosis pod = new PodDiagnosis("db-0", object(PodStatus.class, """
+                conditions:
+                  - {type: Ready, status: 'False'}
+                  - {type: PodScheduled, status: 'False', message: 'Insufficient cpu. preemption: no victims'}
+                """));
+
+        assertThat(pod.isReady()).isFalse();
+        assertThat(pod.cause().reason()).endsWith("cannot be scheduled: Insufficient cpu");
+    }
+
+    @Test
+    void aLogContinuesAfterItsCursorWithinTheSameSecond() {
+        String log = "2026-01-01T00:00:00.1Z first\n2026-01-01T00:00:00.2Z second\n2026-01-01T00:00:00.3Z\nlog rotated";
+
+        assertThat(PodLogs.page(log, "").lines()).hasSize(4);
+        assertThat(PodLogs.page(log, "2026-01-01T00:00:00.1Z"))
+                .isEqualTo(new LogPage(List.of("second", "", "log rotated"), "2026-01-01T00:00:00.3Z"));
+    }
+
+    @Test
+    void theEventsOfBothApisAreSortedAndThoseOfOthersAreOmitted() {
+        List<Event> events = List.of(
+                event("db", "count: 2, lastTimestamp: '2026-01-01T00:00:00Z'"),
+                event("db-0", "series: {count: 7, lastObservedTime: '2026-01-02T00:00:00.000000Z'}"),
+                event("dbadmin", "eventTime: '2026-01-03T00:00:00.000000Z'"));
+
+        assertThat(EventList.of(events, SHOP, Set.of("db"), new Redactor(List.of())))
+                .extracting(ApplicationEvent::count)
+                .containsExactly(7, 2);
+    }
+
+    private static Event event(String pod, String fields) {
+        return object(
+                Event.class, "{metadata: {namespace: default}, involvedObject: {name: %s}, %s}".formatted(pod, fields));
+    }
+}
