@@ -63,12 +63,6 @@ final class ApplicationsPage {
         confirm("Upgrade", plan);
     }
 
-    void rollBack(String id, int revision) {
-        open(id);
-        ui.press("Roll back to revision " + revision);
-        confirm("Roll back");
-    }
-
     /** Uninstalls an application, erases the volumes with the given claims, and waits until it is not installed. */
     void uninstall(String id, String... erasedClaims) {
         open(id);

@@ -46,6 +46,18 @@ abstract class ApplicationScenario extends KubernetesScenario {
         return agent.rest().send("POST", "/applications/" + application + "/upgrade", Rest.json(request));
     }
 
+    /** Uploads a chart that misbehaves on request, and its image. */
+    void uploadProbe() throws IOException {
+        site.upload(Inputs.busybox());
+        Path chart = Inputs.checkout("itests/src/test/resources/org/bowline/itests/kubernetes/probe");
+        site.helm(
+                "package",
+                chart.toString(),
+                "--destination",
+                site.lab().directory().toString());
+        site.upload(site.lab().directory().resolve("probe-1.0.0.tgz"));
+    }
+
     /** Returns a request that applies values to the probe chart. */
     static Map<String, ?> probe(String values) {
         return Map.of("source", "probe", "values", values, "timeoutSeconds", 120);

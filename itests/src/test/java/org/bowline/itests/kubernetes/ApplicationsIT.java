@@ -6,29 +6,23 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
 import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
-import org.bowline.itests.Rest;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.browser.GuestbookTour;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Follows the example application and a misbehaving chart from their upload to their removal. */
+/**
+ * Follows the example application through what needs real pods and hosts. Refusals, failures and interruptions are in
+ * the applications module's controller tests.
+ */
 class ApplicationsIT extends ApplicationScenario {
     private static final String SECRET_LINE = "second-line-4f9c1b";
     private static final String LICENCE = "licence: |\n  first-line-77ab20\n  " + SECRET_LINE + "\n";
@@ -94,16 +88,15 @@ class ApplicationsIT extends ApplicationScenario {
         eventually(() -> assertThat(guestbook("")).contains("first entry"));
         shell(REFUSED, "app:install guestbook:1.0.0 -y");
         shell(2, "app:upgrade guestbook --set database.password=on-the-command-line -y");
-        shell(2, "app:upgrade guestbook --set replicas=0 -y");
-        shell(REFUSED, "app:rollback guestbook -y");
-
-        assertThat(shell(0, "app:upgrade guestbook --to 1.1.0 -y"))
+        assertThat(shell(0, "app:upgrade guestbook --to 1.1.0 --dry-run"))
                 .contains("Deployment guestbook-web")
                 .doesNotContain("StatefulSet");
-        shell(0, "app:rollback guestbook -y");
+        shell(0, "site:config-set bowline.applications requireSignature=true -y");
+        assertThat(shell(0, "app:upgrade guestbook -y")).contains("Signed by acme", "snapshotted");
+        shell(0, "site:config-set bowline.applications requireSignature=false -y");
 
         assertThat(shell(0, "app:status guestbook")).contains("guestbook 1.0.0", "3 of 3");
-        assertThat(shell(0, "app:history guestbook")).contains("rollback", "failed");
+        assertThat(shell(0, "app:history guestbook")).contains("uninstall", "failed");
         assertThat(shell(0, "app:events guestbook")).contains("guestbook-web");
         assertThat(shell(0, "app:logs guestbook --pod guestbook-web")).contains("Listening");
         assertThat(shell(0, "app:list")).contains("http://" + site.virtualIp() + ":8080/");
@@ -112,14 +105,7 @@ class ApplicationsIT extends ApplicationScenario {
     @Test
     @Order(4)
     void secretValuesAppearNowhere() throws Exception {
-        site.upload(Inputs.busybox());
-        Path chart = Inputs.checkout("itests/src/test/resources/org/bowline/itests/kubernetes/probe");
-        site.helm(
-                "package",
-                chart.toString(),
-                "--destination",
-                site.lab().directory().toString());
-        site.upload(site.lab().directory().resolve("probe-1.0.0.tgz"));
+        uploadProbe();
 
         String output = shell(0, "app:install probe --values - -y", LICENCE);
 
@@ -145,82 +131,6 @@ class ApplicationsIT extends ApplicationScenario {
 
     @Test
     @Order(5)
-    void badPackagesAndValuesAreRefused() throws Exception {
-        FutureTask<Rest.Response> endless = new FutureTask<>(() -> upgrade(edge(2), "probe", probe("mode: endless")));
-        new Thread(endless).start();
-        byte[] whole = Files.readAllBytes(Inputs.application("guestbook-1.0.0.tar"));
-        int packages = rest().get("/application-packages").path("items").size();
-        assertThat(addPackage(Arrays.copyOf(whole, whole.length / 2)).refusal()).isEqualTo("package-truncated");
-        whole[whole.length / 2] ^= 1;
-        assertThat(addPackage(whole).refusal()).isEqualTo("package-corrupt");
-        assertThat(rest().get("/application-packages").path("items")).hasSize(packages);
-
-        assertThat(upgrade(edge(1), "probe", probe("mode: sideways")).refusal())
-                .isEqualTo("application-values-invalid");
-        assertThat(upgrade(edge(1), "probe", probe("mode: [")).refusal()).isEqualTo("application-values-invalid");
-        assertThat(upgrade(edge(1), "probe", probe("image: example.com/absent:1"))
-                        .refusal())
-                .isEqualTo("application-images-missing");
-        assertThat(upgrade(edge(1), "probe", probe("mode: huge")).refusal()).isEqualTo("application-chart-invalid");
-
-        assertThat(endless.get().refusal()).isEqualTo("application-chart-invalid");
-
-        shell(0, "site:config-set bowline.applications requireSignature=true -y");
-        assertThat(upgrade(edge(1), "probe", probe("")).refusal()).isEqualTo("application-untrusted");
-        assertThat(shell(0, "app:upgrade guestbook --to 1.1.0 --dry-run")).contains("Signed by acme");
-        shell(0, "site:config-set bowline.applications requireSignature=false -y");
-        assertThat(status("probe").path("revision").asInt()).isOne();
-    }
-
-    private Rest.Response addPackage(byte[] bytes) throws IOException {
-        return rest().send("POST", "/application-packages", BodyPublishers.ofByteArray(bytes));
-    }
-
-    @Test
-    @Order(6)
-    void ofTwoSimultaneousUpgradesOneRunsAndItsFailingHookIsRolledBack() throws Exception {
-        FutureTask<Rest.Response> other =
-                new FutureTask<>(() -> upgrade(edge(2), "probe", probe("mode: failing-hook")));
-        new Thread(other).start();
-        List<Rest.Response> responses = Stream.of(upgrade(edge(3), "probe", probe("mode: failing-hook")), other.get())
-                .sorted(Comparator.comparing(Rest.Response::status))
-                .toList();
-
-        assertThat(responses.get(1).refusal()).isEqualTo("application-busy");
-        assertThat(awaitOperation(operation(responses.get(0)), "failed")).contains("migrate");
-        assertThat(shell(0, "app:logs probe --failure")).contains("cannot migrate");
-        assertThat(status("probe").path("health").asText()).isEqualTo("healthy");
-    }
-
-    /** The broken pod also blocks its StatefulSet, so the rollback has to delete it. */
-    @Test
-    @Order(7)
-    void otherNodesFinishAnUpgradeAndItsRollbackWhenAgentsAreKilled() throws Exception {
-        String id = operation(upgrade(edge(3), "probe", probe("mode: crash")));
-        awaitHelm(edge(3), "upgrade");
-        eventually(() -> assertThat(helmList()).contains("probe probe-1.0.0 pending-upgrade"));
-
-        site.killAgent(edge(3));
-        awaitHelm(edge(1), "upgrade");
-        assertThat(site.on(edge(3), "pgrep -x helm || true")).isEmpty();
-        site.startAgent(edge(3));
-        shell(0, "op:cancel " + id + " -y");
-        awaitHelm(edge(1), "rollback");
-        site.killAgent(edge(1));
-
-        assertThat(awaitOperation(id, "failed")).contains("Cancelled", "Rolled back");
-        site.startAgent(edge(1));
-        assertThat(helmList()).contains("probe probe-1.0.0 deployed");
-        eventually(() -> assertThat(status("probe").path("health").asText()).isEqualTo("healthy"));
-    }
-
-    private void awaitHelm(Agent agent, String command) throws IOException {
-        String wait = "until pgrep -f '^[^ ]*/helm %s '; do sleep 0.1; done".formatted(command);
-        assertThat(site.on(agent, "timeout 200 sh -c \"" + wait + "\"")).isNotEmpty();
-    }
-
-    @Test
-    @Order(8)
     void aRollbackWithDataUndoesADestructiveMigration() throws Exception {
         String read = "exec -n probe probe-0 -- /bin/busybox cat /data/log";
         long starts = kubectl(read).lines().count();
@@ -232,49 +142,14 @@ class ApplicationsIT extends ApplicationScenario {
     }
 
     @Test
-    @Order(9)
-    void aVolumeSurvivesItsClaimUntilItIsErasedByName() throws Exception {
-        String before = shell(0, "app:logs probe --pod probe").replaceFirst("(?s).*start (\\d+).*", "$1");
-        String id = operation(edge(3).rest().send("POST", "/applications/probe/uninstall", Rest.json(Map.of())));
-        site.killAgent(edge(3));
-        awaitOperation(id, "completed");
-        site.startAgent(edge(3));
-
-        shell(0, "app:install probe --set mode=normal -y");
-        assertThat(shell(0, "app:logs probe --pod probe")).contains("start " + (Integer.parseInt(before) + 1));
-        assertThat(kubectl("logs -n probe probe-0")).contains(SECRET_LINE);
-
+    @Order(6)
+    void aVolumeIsErasedByName() throws Exception {
         shell(2, "app:uninstall probe --delete-volume note -y");
         shell(0, "app:uninstall probe --delete-volume notes -y");
         eventually(() ->
                 assertThat(rest().get("/applications").findValuesAsText("id")).containsExactly("guestbook"));
         assertThat(rest().get("/kubernetes/volumes").findValuesAsText("claim"))
                 .containsExactly("guestbook/data-guestbook-database-0");
-    }
-
-    @Test
-    @Order(10)
-    void packagesOfOldVersionsAreRemoved() throws Exception {
-        shell(0, "site:config-set bowline.applications keepVersions=1 -y");
-        Path manifest = save(
-                "note.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: note}, data: {text: '{{ kept }}'}}");
-        for (int version = 1; version <= 3; version++) {
-            Path file = site.lab().directory().resolve("note.tar");
-            shell(
-                    0,
-                    "pack %s --name note --version %d.0.0 --helm %s -o %s"
-                            .formatted(manifest, version, Inputs.program("helm"), file));
-            site.on(
-                    edge(1),
-                    "cat %s | %s/bin/bowline --base %s app:add".formatted(file, edge(1).home(), edge(1).base()));
-            shell(0, version == 1 ? "app:install note -y" : "app:upgrade note --to %d.0.0 -y".formatted(version));
-            Files.delete(file);
-        }
-
-        assertThat(get("configmap note -n note").at("/data/text").asText()).isEqualTo("{{ kept }}");
-        eventually(() -> assertThat(rest().get("/application-packages").findValuesAsText("file"))
-                .filteredOn(file -> file.startsWith("note"))
-                .containsExactly("note-3.0.0.tar", "note-2.0.0.tar"));
     }
 
     @Test

@@ -6,15 +6,18 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Deploys the applications module to a cluster that was created without it. */
+/** Deploys the applications module to a cluster that was created without it, and kills agents during an upgrade. */
 class ApplicationsModuleLongIT extends ApplicationScenario {
     private static final String FEATURE = "bowline-applications";
 
@@ -38,6 +41,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
     }
 
     @Test
+    @Order(1)
     void theModuleWorksWithoutARestartOfTheAgents() throws Exception {
         site.createCluster(site.planCluster(site.upload(Inputs.bundle(Inputs.VERSION))));
         assertThat(rest().send("GET", "/applications", BodyPublishers.noBody()).status())
@@ -49,5 +53,67 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
         shell(0, "app:add @" + Inputs.application("guestbook-1.0.0.tar"));
         shell(0, "app:install guestbook -y");
         assertThat(site.pid(edge(1))).isEqualTo(pid);
+    }
+
+    /** The broken pod also blocks its StatefulSet, so the rollback has to delete it. */
+    @Test
+    @Order(2)
+    void otherNodesFinishAnUpgradeAndItsRollbackWhenAgentsAreKilled() throws Exception {
+        uploadProbe();
+        shell(0, "app:install probe -y");
+        String id = operation(upgrade(edge(3), "probe", probe("mode: crash")));
+        awaitHelm(edge(3), "upgrade");
+        eventually(() -> assertThat(helmList()).contains("probe probe-1.0.0 pending-upgrade"));
+
+        site.killAgent(edge(3));
+        Agent successor = awaitSuccessor(id, edge(3));
+        awaitHelm(successor, "upgrade");
+        assertThat(site.on(edge(3), "pgrep -x helm || true")).isEmpty();
+        site.startAgent(edge(3));
+        shell(0, "op:cancel " + id + " -y");
+        awaitHelm(successor, "rollback");
+        site.killAgent(successor);
+
+        assertThat(awaitOperation(id, "failed")).contains("Cancelled", "Rolled back");
+        site.startAgent(successor);
+        assertThat(helmList()).contains("probe probe-1.0.0 deployed");
+        eventually(() -> assertThat(status("probe").path("health").asText()).isEqualTo("healthy"));
+    }
+
+    private void awaitHelm(Agent agent, String command) throws IOException {
+        String wait = "until pgrep -f '^[^ ]*/helm %s '; do sleep 0.1; done".formatted(command);
+        assertThat(site.on(agent, "timeout 200 sh -c \"" + wait + "\"")).isNotEmpty();
+    }
+
+    private Agent awaitSuccessor(String id, Agent killed) throws Exception {
+        Callable<String> step =
+                () -> rest().get("/operations/" + id).at("/steps/0/message").asText();
+        eventually(() -> assertThat(step.call()).startsWith("Running on ").doesNotContain(killed.name()));
+        return site.agent(step.call().substring("Running on ".length()));
+    }
+
+    @Test
+    @Order(3)
+    void packagesOfOldVersionsAreRemoved() throws Exception {
+        shell(0, "site:config-set bowline.applications keepVersions=1 -y");
+        Path manifest = save(
+                "note.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: note}, data: {text: '{{ kept }}'}}");
+        for (int version = 1; version <= 3; version++) {
+            Path file = site.lab().directory().resolve("note.tar");
+            shell(
+                    0,
+                    "pack %s --name note --version %d.0.0 --helm %s -o %s"
+                            .formatted(manifest, version, Inputs.program("helm"), file));
+            site.on(
+                    edge(1),
+                    "cat %s | %s/bin/bowline --base %s app:add".formatted(file, edge(1).home(), edge(1).base()));
+            shell(0, version == 1 ? "app:install note -y" : "app:upgrade note --to %d.0.0 -y".formatted(version));
+            Files.delete(file);
+        }
+
+        assertThat(get("configmap note -n note").at("/data/text").asText()).isEqualTo("{{ kept }}");
+        eventually(() -> assertThat(rest().get("/application-packages").findValuesAsText("file"))
+                .filteredOn(file -> file.startsWith("note"))
+                .containsExactly("note-3.0.0.tar", "note-2.0.0.tar"));
     }
 }

@@ -1,5 +1,3 @@
-{{- if eq .Values.mode "endless" }}{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}{{ end }}
-{{- if eq .Values.mode "huge" }}{{ range until 100000 }}{{ repeat 100000 "x" }}{{ end }}{{ end }}
 apiVersion: v1
 kind: Secret
 metadata: {name: probe}
@@ -35,20 +33,3 @@ spec:
           readinessProbe: {exec: {command: [/bin/busybox, "true"]}, initialDelaySeconds: 1, periodSeconds: 2, timeoutSeconds: 10}
           volumeMounts: [{name: data, mountPath: /data}]
       volumes: [{name: data, persistentVolumeClaim: {claimName: notes}}]
-{{- if eq .Values.mode "failing-hook" }}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  name: migrate
-  annotations: {helm.sh/hook: pre-upgrade}
-spec:
-  backoffLimit: 0
-  template:
-    spec:
-      restartPolicy: Never
-      containers:
-        - name: migrate
-          image: {{ .Values.image }}
-          command: [/bin/busybox, sh, -c, "echo cannot migrate; exit 1"]
-{{- end }}
