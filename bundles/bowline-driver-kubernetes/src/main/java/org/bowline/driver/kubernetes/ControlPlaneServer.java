@@ -2,7 +2,6 @@ package org.bowline.driver.kubernetes;
 
 import java.io.IOException;
 import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
@@ -43,9 +42,7 @@ public final class ControlPlaneServer implements ProtocolHandler {
         NodeSpec spec = self.spec();
         Peer peer = spec.node(client).orElseThrow(() -> new IOException("the host is not in the cluster"));
         Operation operation = Operation.valueOf(request.operation());
-        boolean forControlPlane = operation != Operation.SIGN && operation != Operation.STATUS;
-        if (!spec.isControlPlane()
-                || forControlPlane && (peer.role() != NodeRole.CONTROL_PLANE || spec.isLeaving(peer))) {
+        if (!operation.isAllowed(spec, peer)) {
             throw new IOException("the request is allowed only between control-plane nodes");
         }
         return switch (operation) {

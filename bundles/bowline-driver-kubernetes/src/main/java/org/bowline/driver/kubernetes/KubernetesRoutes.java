@@ -114,9 +114,10 @@ public final class KubernetesRoutes implements Routes {
         if (exchange.dryRun()) {
             exchange.respond(recoveries.plan(snapshot));
         } else {
-            exchange.respond(
-                    202,
-                    recoveries.recover(snapshot, request.confirm().orElse(""), exchange.approval(), exchange.actor()));
+            Operation started =
+                    recoveries.recover(snapshot, request.confirm().orElse(""), exchange.approval(), exchange.actor());
+            exchange.locateOperation(started.id());
+            exchange.respond(202, started);
         }
     }
 }

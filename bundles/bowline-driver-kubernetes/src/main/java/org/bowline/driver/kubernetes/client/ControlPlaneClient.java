@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.peers.Peers;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.model.NodeReports;
@@ -31,6 +32,16 @@ public record ControlPlaneClient(Peers peers, NodeReports reports) {
 
         Operation(String awaited) {
             this.awaited = awaited;
+        }
+
+        /**
+         * Returns whether a node serves this request. Only a control-plane node that stays may get the keys or join
+         * etcd.
+         */
+        public boolean isAllowed(NodeSpec server, Peer client) {
+            boolean forAnyNode = this == SIGN || this == STATUS;
+            boolean privileged = client.role() == NodeRole.CONTROL_PLANE && !server.isLeaving(client);
+            return server.isControlPlane() && (forAnyNode || privileged);
         }
     }
 

@@ -92,7 +92,7 @@ public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet serv
 
     /** Returns a node's part of the pod range. It is outside the range if the cluster has too many nodes. */
     public Subnet podSubnet(Peer node) {
-        return new Subnet(pods.base() + ((long) node.number() << 32 - NODE_PREFIX), NODE_PREFIX);
+        return new Subnet(pods.base() + ((long) node.number() << (32 - NODE_PREFIX)), NODE_PREFIX);
     }
 
     /** Returns the address of a node's pod bridge. Unlike the host's address, it never changes. */

@@ -13,7 +13,7 @@ import org.bowline.api.identity.IpLiteral;
 public record Subnet(long base, int prefix) {
     /** Clears the host bits of the base. */
     public Subnet {
-        base &= -1L << 32 - prefix;
+        base &= -1L << (32 - prefix);
     }
 
     /** Parses CIDR notation. Returns empty if the text is malformed or has host bits set. */
@@ -38,7 +38,7 @@ public record Subnet(long base, int prefix) {
 
     /** Returns the number of addresses. */
     public long size() {
-        return 1L << 32 - prefix;
+        return 1L << (32 - prefix);
     }
 
     /** Returns the address at an offset from the base. */

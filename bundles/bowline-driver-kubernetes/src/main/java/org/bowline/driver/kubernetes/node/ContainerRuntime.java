@@ -21,9 +21,12 @@ import org.bowline.base.process.ProcessTable;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stops this node's containers and removes their traces, without touching those of another containerd. */
 record ContainerRuntime(NodePaths paths) {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerRuntime.class);
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(30); // the default of Kubernetes
     private static final long POLL_INTERVAL = 100; // ms
 
@@ -71,7 +74,7 @@ record ContainerRuntime(NodePaths paths) {
                         .filter(row -> row.started() == init.started())
                         .ifPresent(row -> pids.add(row.pid()));
             } catch (NoSuchFileException e) {
-                continue; // the container has just exited
+                LOG.debug("The container {} has just exited", container.getFileName());
             }
         }
         pids.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.base.hash.Sha256;
@@ -70,7 +71,7 @@ final class Daemon {
                 "/bin/sh",
                 "-c",
                 WRAPPER,
-                values.get("oomScore").toString(),
+                Objects.requireNonNull(values.get("oomScore")).toString(),
                 programs.directory().resolve(name).toString()));
         Templates.render(name + ".args", values)
                 .lines()

@@ -101,15 +101,13 @@ public final class HostChecks {
         require(
                 platform.equals("linux/" + manifest.architecture()),
                 ARCHITECTURE,
-                "The bundle is for %s, but the host is %s",
-                manifest.architecture(),
-                platform);
+                "The bundle is for %s, but the host is %s".formatted(manifest.architecture(), platform));
         if (planned.replaces().isEmpty()) {
             checkSystem();
             checkResources(manifest);
             checkNetwork(config);
             clock.filter(offset -> Math.abs(offset.seconds()) > MAX_CLOCK_OFFSET)
-                    .ifPresent(offset -> require(false, CLOCK, "The clock is %s", offset.text()));
+                    .ifPresent(offset -> require(false, CLOCK, "The clock is %s".formatted(offset.text())));
         } else if (!planned.replaces().get().equals(planned.content())) {
             checkResources(manifest);
             UpgradeRules.problem(
@@ -142,17 +140,19 @@ public final class HostChecks {
 
     private void checkSystem() throws IOException {
         String user = System.getProperty("user.name");
-        require(isRoot(), NOT_ROOT, "The agent runs as %s", user);
+        require(isRoot(), NOT_ROOT, "The agent runs as %s".formatted(user));
         for (String program : List.of("ip", "nft", "mount", "umount")) {
-            require(HostPrograms.find(program).isPresent(), PROGRAM, "The program %s is not installed", program);
+            require(
+                    HostPrograms.find(program).isPresent(),
+                    PROGRAM,
+                    "The program %s is not installed".formatted(program));
         }
         String release = System.getProperty("os.version");
         String[] version = release.split("\\D+");
         require(
                 Integer.parseInt(version[0]) * 1000 + Integer.parseInt(version[1]) >= 5013,
                 KERNEL,
-                "The kernel is Linux %s",
-                release);
+                "The kernel is Linux %s".formatted(release));
         String modules = read("/lib/modules/" + release + "/modules.dep");
         require(
                 modules.contains("/overlay.ko") || read("/proc/filesystems").contains("overlay"),
@@ -168,8 +168,7 @@ public final class HostChecks {
             require(
                     controllers.contains(controller) || Files.exists(Path.of("/sys/fs/cgroup", controller, "tasks")),
                     KERNEL,
-                    "The %s cgroup is not enabled",
-                    controller);
+                    "The %s cgroup is not enabled".formatted(controller));
         }
         Set<String> running = ProcessTable.all().stream()
                 .filter(ProcessTable.Row::alive)
@@ -186,15 +185,15 @@ public final class HostChecks {
                 .filter(running::contains)
                 .findFirst()
                 .or(() -> Optional.of(NodePaths.KUBELET + "/pods").filter(pods -> Files.exists(Path.of(pods))))
-                .ifPresent(
-                        found -> require(false, ALREADY_RUNNING, "The host has %s from another installation", found));
+                .ifPresent(found ->
+                        require(false, ALREADY_RUNNING, "The host has %s from another installation".formatted(found)));
         boolean controlPlane = planned.self().role() == NodeRole.CONTROL_PLANE;
         for (int port : Stream.concat(
                         NODE_PORTS.stream(), CONTROL_PLANE_PORTS.stream().filter(port -> controlPlane))
                 .toList()) {
             LocalPorts.problem(new InetSocketAddress(port), false)
-                    .ifPresent(problem ->
-                            require(false, Refusal.PORT_TAKEN, "Port %d cannot be opened: %s", port, problem));
+                    .ifPresent(problem -> require(
+                            false, Refusal.PORT_TAKEN, "Port %d cannot be opened: %s".formatted(port, problem)));
         }
     }
 
@@ -205,9 +204,8 @@ public final class HostChecks {
         require(
                 total > memory * 0.85,
                 RESOURCES,
-                "The host has %s of memory, but needs %s",
-                CommandOutput.size(total),
-                CommandOutput.size(memory));
+                "The host has %s of memory, but needs %s"
+                        .formatted(CommandOutput.size(total), CommandOutput.size(memory)));
         FileStore disk = Files.getFileStore(bundles.paths().root().getParent());
         long space = 2 * GIB
                 + manifest.programs().values().stream()
@@ -216,37 +214,39 @@ public final class HostChecks {
         require(
                 disk.getUsableSpace() > space,
                 RESOURCES,
-                "The host has %s of free disk space, but needs %s",
-                CommandOutput.size(disk.getUsableSpace()),
-                CommandOutput.size(space));
+                "The host has %s of free disk space, but needs %s"
+                        .formatted(CommandOutput.size(disk.getUsableSpace()), CommandOutput.size(space)));
     }
 
     private void checkNetwork(ClusterConfig config) throws IOException {
         String address = planned.self().address();
         Optional<Lan> lan = Lan.of(address).filter(found -> !address.startsWith("127."));
-        require(lan.isPresent(), SEGMENT, "%s is not an IPv4 address of one of the host's network interfaces", address);
+        require(
+                lan.isPresent(),
+                SEGMENT,
+                "%s is not an IPv4 address of one of the host's network interfaces".formatted(address));
         planned.nodes().stream()
                 .filter(node -> lan.isPresent() && !lan.get().subnet().contains(node.address()))
                 .findFirst()
                 .ifPresent(node -> require(
                         false,
                         SEGMENT,
-                        "%s (%s) is outside the host's subnet %s",
-                        node.name(),
-                        node.address(),
-                        lan.get().subnet()));
+                        "%s (%s) is outside the host's subnet %s"
+                                .formatted(
+                                        node.name(), node.address(), lan.get().subnet())));
         require(
                 config.pods().overlaps(config.podSubnet(planned.self())),
                 RANGE,
-                "The pod range %s is too small for another node",
-                config.pods());
+                "The pod range %s is too small for another node".formatted(config.pods()));
         List<Lan.Route> routes = Files.exists(bundles.paths().node()) ? List.of() : Lan.routes();
         for (Subnet range : List.of(config.pods(), config.services())) {
             Stream.concat(lan.map(Lan::subnet).stream(), routes.stream().map(Lan.Route::target))
                     .filter(range::overlaps)
                     .findFirst()
                     .ifPresent(used -> require(
-                            false, RANGE, "%s overlaps the network %s, which the host already uses", range, used));
+                            false,
+                            RANGE,
+                            "%s overlaps the network %s, which the host already uses".formatted(range, used)));
         }
     }
 
@@ -256,7 +256,7 @@ public final class HostChecks {
             return; // already reported
         }
         if (!subnet.get().isHostAddress(ip)) {
-            require(false, VIRTUAL_IP, "%s is not a host address in the subnet %s", ip, subnet.get());
+            require(false, VIRTUAL_IP, "%s is not a host address in the subnet %s".formatted(ip, subnet.get()));
             return;
         }
         // A firewall may drop the probe, but the machine still answers the ARP request that precedes it.
@@ -268,17 +268,16 @@ public final class HostChecks {
                                 .lines()
                                 .noneMatch(line -> line.matches(Pattern.quote(ip) + " +\\S+ +0x2 .*")),
                 VIRTUAL_IP,
-                "%s is already in use",
-                ip);
+                "%s is already in use".formatted(ip));
     }
 
     private static boolean isRoot() {
         return System.getProperty("user.name").equals("root");
     }
 
-    private void require(boolean condition, RefusalType type, String detail, Object... values) {
+    private void require(boolean condition, RefusalType type, String detail) {
         if (!condition) {
-            missing.add(new Reason(type, detail.formatted(values)));
+            missing.add(new Reason(type, detail));
         }
     }
 

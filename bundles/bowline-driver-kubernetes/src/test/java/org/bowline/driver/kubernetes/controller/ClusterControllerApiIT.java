@@ -86,6 +86,7 @@ class ClusterControllerApiIT {
     @AfterEach
     void close() {
         volumes.close();
+        api.services().inNamespace("kube-system").withName("kube-dns").delete(); // releases its fixed address
     }
 
     private <T extends HasMetadata> T create(T object) {
