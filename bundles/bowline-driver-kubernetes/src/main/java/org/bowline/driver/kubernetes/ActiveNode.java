@@ -140,11 +140,11 @@ final class ActiveNode {
         if (!now.isControlPlane()) {
             return ReconcileLoop.IDLE;
         }
-        boolean done = !isActing(now) || runControllers(now);
         if (snapshotCheck.isDue()) {
             boolean checked = servesApi() && attempts.run("take an etcd snapshot", node.snapshots()::takeIfDue);
             snapshotCheck.pauseFor(checked ? SNAPSHOT_CHECK : MAX_RETRY_DELAY);
         }
+        boolean done = !isActing(now) || runControllers(now);
         if (!done) {
             return retries.recordFailure();
         }
