@@ -130,9 +130,10 @@ final class BlockReader implements Closeable {
             own.direct().get(0, own.heap(), 0, length);
             own.sha().update(own.heap(), 0, length);
             byte[] fingerprint = Arrays.copyOf(own.sha().digest(), FINGERPRINT);
-            boolean unchanged = old != null && Arrays.equals(old.fingerprint(), fingerprint);
-            return Optional.of(new Block(
-                    index, unchanged ? old.hash() : Compression.store(store, own.heap(), length), fingerprint));
+            if (old != null && Arrays.equals(old.fingerprint(), fingerprint)) {
+                return Optional.of(new Block(index, old.hash(), fingerprint));
+            }
+            return Optional.of(new Block(index, Compression.store(store, own.heap(), length), fingerprint));
         } finally {
             buffers.add(own);
         }

@@ -36,6 +36,7 @@ final class PodFreezer implements Closeable {
     private static final Pattern MOUNT =
             Pattern.compile("/pods/([0-9a-f-]{36})/volumes/kubernetes\\.io~local-volume/(\\S+) ");
     private static final int HOOK_TIMEOUT = 60; // seconds
+    private static final int MAX_OUTPUT = 1 << 20; // bytes; the script prints at most 150 for each hook
 
     /** The command lines to run before and after the pause. An empty one is skipped. */
     record Hook(List<String> before, List<String> after) {}
@@ -160,7 +161,7 @@ final class PodFreezer implements Closeable {
 
     private static void await(Process process, String hook) throws IOException {
         process.getOutputStream().close();
-        String failure = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String failure = new String(process.getInputStream().readNBytes(MAX_OUTPUT), StandardCharsets.UTF_8).strip();
         if (!failure.isEmpty()) {
             LOG.warn(
                     "A {} hook printed: {}",

@@ -26,7 +26,7 @@ public final class TreeWriter {
 
     /** Adds an entry, whose path must sort after the previous one. */
     public void add(FileEntry entry) throws IOException {
-        int mixed = entry.path().hashCode() * 0x9e3779b9 >>> 24; // Fibonacci hashing
+        int mixed = (entry.path().hashCode() * 0x9e3779b9) >>> 24; // Fibonacci hashing
         endLeafIf(mixed % AVERAGE_CHILDREN == 0);
         entry.write(records.put(TreePage.ENTRY));
     }
@@ -39,7 +39,7 @@ public final class TreeWriter {
     }
 
     private void endLeafIf(boolean boundary) throws IOException {
-        if (boundary && records.position() > 0
+        if ((boundary && records.position() > 0)
                 || records.position() > MAX_RECORDS
                 || children.get(0).size() == TreePage.MAX_CHILDREN) {
             endPage(0);
@@ -54,7 +54,7 @@ public final class TreeWriter {
         }
         List<byte[]> parent = children.get(level + 1);
         parent.add(hash);
-        if (hash[0] % AVERAGE_CHILDREN == 0 && parent.size() > 1 || parent.size() == TreePage.MAX_CHILDREN) {
+        if ((hash[0] % AVERAGE_CHILDREN == 0 && parent.size() > 1) || parent.size() == TreePage.MAX_CHILDREN) {
             endPage(level + 1);
         }
     }
