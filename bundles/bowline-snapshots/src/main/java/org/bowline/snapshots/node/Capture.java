@@ -71,6 +71,9 @@ final class Capture implements Closeable {
         if (pods.isEmpty()) {
             return false;
         }
+        if (pods.get().isEmpty() && hooks.isEmpty()) {
+            return scanUnmounted();
+        }
         try (PodFreezer freezer = new PodFreezer(pods.get(), hooks, maxPause)) {
             freezer.freeze();
             time = Instant.now();
@@ -89,6 +92,16 @@ final class Capture implements Closeable {
         } catch (NoSuchFileException e) {
             return false; // the cgroup of a pod that has stopped
         }
+    }
+
+    /** Needs no freezer and no watchdog process. Returns false if a pod has mounted a volume during the scan. */
+    private boolean scanUnmounted() throws IOException {
+        time = Instant.now();
+        pause = Duration.ZERO;
+        for (VolumeScanner scanner : scanners.values()) {
+            scanner.scan(() -> {});
+        }
+        return PodFreezer.findPods(scanners.keySet()).filter(Set::isEmpty).isPresent();
     }
 
     @Override
