@@ -2,33 +2,31 @@ import {
   ago,
   Button,
   bytes,
-  call,
   Card,
   Chip,
   Choice,
-  Confirm,
   dateTime,
   Link,
   Loading,
+  many,
   Notice,
   PageHead,
+  PlanConfirm,
   post,
   ProblemNotice,
   sentence,
   Table,
   useAction,
   useAgent,
-  useDryRun,
   usePolled,
   useRole,
   useState,
   useStatus,
-  whyNot,
   type Extension,
   type Items,
   type Tone,
 } from 'bowline';
-import type { Operation, SnapshotRow, VolumePlan, VolumeStatus as Volume } from 'rest';
+import type { Operation, SnapshotRow, VolumeList, VolumeOperation, VolumeStatus as Volume } from 'rest';
 
 const STATES: Record<Volume['state'], [Tone, string]> = {
   protected: ['good', 'Protected'],
@@ -65,22 +63,24 @@ interface Change {
 interface Page {
   stale: boolean;
   open: (change: Change) => void;
-  started: (plan: VolumePlan) => Promise<unknown>;
+  started: (response: Partial<VolumeOperation>) => Promise<unknown>;
 }
 
 const namespaceOf = (claim: string) => claim.split('/')[0];
 
 function VolumesPage() {
-  const { status: volumes, failed, stale, reload } = useStatus<Items<Volume>>('/volumes');
+  const { status: volumes, failed, stale, reload } = useStatus<VolumeList>('/volumes');
   const [snapshots, , reloadSnapshots] = usePolled<Items<SnapshotRow>>('/volumes/snapshots');
   const [change, open] = useState<Change | null>(null);
   const [operation, setOperation] = useState('');
-  const started = (plan: VolumePlan) => {
-    setOperation(plan.operation);
+  const started = (response: Partial<VolumeOperation>) => {
+    setOperation(response.operation ?? '');
     return Promise.all([reload(), reloadSnapshots()]);
   };
   const page = { stale, open, started };
   const all = volumes ? volumes.items : [];
+  const problems = all.flatMap((one) => (one.problem ? [one.problem] : []));
+  const age = stale ? null : volumes?.ageSeconds;
   return (
     <>
       <PageHead title="Volumes" />
@@ -91,7 +91,9 @@ function VolumesPage() {
       >
         <ProblemNotice problem={failed} />
         {operation && <Progress key={operation} id={operation} />}
-        {all.map((one) => one.problem && <Notice kind="warn">{`${sentence(one.problem)} ${one.fix}`}</Notice>)}
+        {problems.map((problem) => (
+          <Notice kind="warn">{`${sentence(problem.detail)} ${problem.fix}`}</Notice>
+        ))}
         {!volumes && !failed && <Loading text="Reading the volumes" />}
         {volumes && all.length === 0 && <p>No application has a volume.</p>}
         {all.length > 0 && (
@@ -101,6 +103,7 @@ function VolumesPage() {
             ))}
           </Table>
         )}
+        {typeof age === 'number' && <small>Updated {many(age, 'second')} ago.</small>}
       </Card>
       {snapshots && snapshots.items.length > 0 && <Snapshots page={page} all={snapshots.items} />}
       {change && <ChangeDialog page={page} change={change} onClose={() => open(null)} />}
@@ -112,7 +115,8 @@ function Progress({ id }: { id: string }) {
   const [operation] = usePolled<Operation>(`/operations/${id}`);
   if (!operation) return null;
   const { title, reason, status } = operation;
-  if (reason) return <ProblemNotice problem={{ ...reason, title: `${title} failed` }} />;
+  const setback = status === 'failed' ? 'failed' : 'has a problem';
+  if (reason) return <ProblemNotice problem={{ ...reason, title: `${title} ${setback}` }} />;
   return <Notice kind="info">{`${title}: ${status === 'completed' ? 'completed' : 'in progress'}.`}</Notice>;
 }
 
@@ -123,7 +127,7 @@ function VolumeRow({ page, volume }: { page: Page; volume: Volume }) {
   const notOperator = useRole('operator') ?? running;
   const blocked = useRole('deployer') ?? running;
   const path = `/volumes/${namespaceOf(claim)}/snapshots`;
-  const [busy, failed, take] = useAction(() => post<VolumePlan>(path).then(page.started));
+  const [busy, failed, take] = useAction(() => post<VolumeOperation>(path).then(page.started));
   const inUse = !['replaced', 'unused', 'unknown'].includes(state);
   return (
     <tr>
@@ -218,23 +222,18 @@ function ChangeDialog({ page, change, onClose }: { page: Page; change: Change; o
   const deleting = action === 'Delete';
   const path = `/volumes/${namespace}/${deleting ? `snapshots/${snapshot}` : action.toLowerCase()}`;
   const body = deleting ? undefined : { claim, snapshot, node };
-  const send = (dryRun: boolean, more = {}) =>
-    call<VolumePlan>(deleting ? 'DELETE' : 'POST', `${path}?dryRun=${dryRun}`, body, more);
-  const planned = useDryRun(path + node, (more) => send(true, more).then((plan) => ({ ...plan, refused: null })));
   return (
-    <Confirm
-      wide
+    <PlanConfirm
       title={deleting ? `Delete the snapshot ${snapshot}?` : `${action} ${target}?`}
       danger={action !== 'Move'}
-      reason={whyNot(planned)}
-      action={() => send(false).then(page.started)}
+      method={deleting ? 'DELETE' : 'POST'}
+      path={path}
+      body={body}
+      after={page.started}
       onClose={onClose}
     >
       {!deleting && <Choice label="Node" value={node} options={nodes} onPick={setNode} />}
-      {!planned && <Loading text="Calculating the changes" />}
-      {planned && 'failed' in planned && <ProblemNotice problem={planned.failed} />}
-      {planned && 'effects' in planned && planned.effects.map((effect) => <p>{effect}.</p>)}
-    </Confirm>
+    </PlanConfirm>
   );
 }
 

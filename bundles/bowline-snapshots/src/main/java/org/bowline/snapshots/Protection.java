@@ -2,139 +2,157 @@ package org.bowline.snapshots;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.snapshots.VolumeStatus.State;
 import org.bowline.snapshots.control.ClusterVolumes;
+import org.bowline.snapshots.control.VolumeIndex;
+import org.bowline.snapshots.state.Copies;
 import org.bowline.snapshots.state.Policy;
 import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Source;
+import org.bowline.snapshots.state.Snapshot.Trigger;
 
 /**
- * Derives the status of one volume. Does not block.
+ * Derives the status of one volume. A pure function of its components.
  *
- * @param snapshots the volume's snapshots, newest first
  * @param failure why the last automatic work in its namespace failed, or an empty string
  */
-record Protection(
-        ClusterVolumes cluster,
-        Policy policy,
-        ClusterVolumes.Volume volume,
-        List<Snapshot> snapshots,
-        String failure,
-        Function<HostId, String> names) {
+record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String failure, Instant now) {
     private static final Duration FIRST_COPY = Duration.ofMinutes(5);
 
-    VolumeStatus status(long bytes, String activity) {
-        Snapshot.Source source = volume.source();
+    VolumeStatus status(String activity) {
+        Source source = volume.source();
         State state = state();
-        Optional<SnapshotRow> newest = newest(1)
-                .filter(one -> state != State.REPLACED || one.trigger() == Snapshot.Trigger.RELEASED)
-                .map(one -> SnapshotRow.of(one, holders(one), names));
-        String age =
-                newest.map(one -> "Its newest copy is from " + one.time()).orElse("No other reachable node has a copy");
-        String problem = switch (state) {
-            case UNAVAILABLE -> "on " + names.apply(source.host()) + " is unavailable";
-            case UNPROTECTED -> "is unprotected";
-            case STALE -> "has no recent copy";
-            case DEGRADED -> "is not fully protected";
-            default -> "";
-        };
+        Optional<SnapshotRow> newest = newestWithCopies(1)
+                .filter(snapshot -> state != State.REPLACED || snapshot.trigger() == Trigger.RELEASED)
+                .map(snapshot -> SnapshotRow.of(snapshot, holders(snapshot), cluster::name));
         return new VolumeStatus(
                 source.claim(),
                 source.volume(),
-                names.apply(source.host()),
-                bytes,
+                cluster.name(source.host()),
+                bytes(),
                 state,
                 newest,
-                problem.isEmpty() ? "" : "The volume %s %s. %s%s".formatted(source.claim(), problem, age, cause()),
-                problem.isEmpty() ? "" : fix(state),
+                problem(state),
                 activity);
     }
 
-    private List<HostId> holders(Snapshot snapshot) {
-        return policy.copies() == 0 || !volume.bound()
-                ? cluster.copies().of(snapshot)
-                : cluster.copies().elsewhere(snapshot);
-    }
-
-    private Optional<Snapshot> newest(int copies) {
-        return snapshots.stream().filter(one -> holders(one).size() >= copies).findFirst();
-    }
-
-    private boolean isRecent(int copies) {
-        return newest(copies)
-                .filter(one -> one.age().compareTo(policy.maxAge()) <= 0)
-                .isPresent();
-    }
-
-    private boolean isFromBackup() {
-        return !snapshots.isEmpty() && snapshots.get(0).trigger() == Snapshot.Trigger.BACKUP;
-    }
-
     private State state() {
-        if (!volume.bound()) {
-            return cluster.replaced().contains(volume.source()) ? State.REPLACED : State.UNUSED;
+        Policy policy = cluster.policy();
+        if (!volume.isBound()) {
+            return volume.use() == VolumeIndex.Use.REPLACED ? State.REPLACED : State.UNUSED;
         }
-        if (cluster.isGone(volume.source().host()) || isFromBackup()) {
+        if (cluster.isGone(volume.source().host()) || awaitsBackup()) {
             return State.UNAVAILABLE;
         }
-        if (policy.excluded().contains(volume.source().namespace())) {
+        if (policy.excludes(volume.source().namespace())) {
             return State.EXCLUDED;
         }
-        if (newest(1).isEmpty()) {
-            return failure.isEmpty()
-                            && Duration.between(volume.created(), Instant.now())
-                                            .abs()
-                                            .compareTo(FIRST_COPY)
-                                    < 0
-                            && !needsNode()
-                    ? State.PENDING
-                    : State.UNPROTECTED;
+        if (newestWithCopies(1).isEmpty()) {
+            boolean isNew = Duration.between(volume.created(), now).abs().compareTo(FIRST_COPY) < 0;
+            return isNew && failure.isEmpty() && !needsNode() ? State.PENDING : State.UNPROTECTED;
         }
-        if (!isRecent(1)) {
+        if (!hasRecentCopies(1)) {
             return State.STALE;
         }
-        if (!failure.isEmpty()
-                || !isRecent(Math.min(policy.copies(), cluster.nodes().size() - 1))) {
+        int possibleCopies = Math.min(policy.copies(), cluster.nodes().size() - 1);
+        if (!failure.isEmpty() || !hasRecentCopies(possibleCopies)) {
             return State.DEGRADED;
         }
         return policy.copies() == 0 ? State.LOCAL : State.PROTECTED;
     }
 
-    private boolean needsNode() {
-        return cluster.nodes().size() == 1 && policy.copies() > 0;
-    }
-
-    private String cause() {
-        return !failure.isEmpty()
-                ? ". " + failure
-                : cluster.nodes().stream()
-                        .filter(node -> !cluster.copies().problem(node.host()).isEmpty()
-                                && !cluster.isGone(volume.source().host()))
-                        .map(node -> ". " + node.hostName() + " cannot store snapshots: "
-                                + cluster.copies().problem(node.host()))
-                        .findFirst()
-                        .orElse("");
-    }
-
-    private String fix(State state) {
-        String claim = volume.source().claim();
-        if (state != State.UNAVAILABLE) {
-            return needsNode()
-                    ? "Add a node to the cluster. To accept the risk, set the number of copies to 0."
-                    : "Check the nodes and their free disk space, and then run volume:snapshot "
-                            + volume.source().namespace() + ".";
+    private long bytes() {
+        Long reported = volume.bytes();
+        if (reported != null) {
+            return reported;
         }
-        if (isFromBackup()) {
+        return cluster.snapshots()
+                .newest(volume.source())
+                .map(snapshot -> snapshot.contents().bytes())
+                .orElse(0L);
+    }
+
+    private List<HostId> holders(Snapshot snapshot) {
+        boolean ownHostCounts = cluster.policy().copies() == 0 || !volume.isBound();
+        return ownHostCounts ? cluster.copies().of(snapshot) : cluster.copies().elsewhere(snapshot);
+    }
+
+    private Optional<Snapshot> newestWithCopies(int count) {
+        return cluster.snapshots().ofVolume(volume.source().volume()).stream()
+                .filter(snapshot -> holders(snapshot).size() >= count)
+                .findFirst();
+    }
+
+    private boolean hasRecentCopies(int count) {
+        return newestWithCopies(count)
+                .filter(snapshot -> snapshot.age(now).compareTo(cluster.policy().maxAge()) <= 0)
+                .isPresent();
+    }
+
+    private boolean awaitsBackup() {
+        return cluster.snapshots().newestIs(volume.source(), Trigger.BACKUP);
+    }
+
+    private boolean needsNode() {
+        return cluster.nodes().size() == 1 && cluster.policy().copies() > 0;
+    }
+
+    private Optional<Reason> problem(State state) {
+        String host = cluster.name(volume.source().host());
+        return switch (state) {
+            case UNAVAILABLE -> Optional.of(new Reason(describe("on " + host + " is unavailable"), howToRecover()));
+            case UNPROTECTED -> Optional.of(new Reason(describe("is unprotected"), howToProtect()));
+            case STALE -> Optional.of(new Reason(describe("has no recent copy"), howToProtect()));
+            case DEGRADED -> Optional.of(new Reason(describe("is not fully protected"), howToProtect()));
+            default -> Optional.empty();
+        };
+    }
+
+    private String describe(String condition) {
+        List<String> sentences = new ArrayList<>();
+        sentences.add("The volume " + volume.source().claim() + " " + condition);
+        sentences.add(newestWithCopies(1)
+                .map(snapshot -> "Its newest copy is from " + snapshot.time().truncatedTo(ChronoUnit.SECONDS))
+                .orElse("No other reachable node has a copy"));
+        if (!failure.isEmpty()) {
+            sentences.add(failure);
+        } else if (!cluster.isGone(volume.source().host())) {
+            Copies copies = cluster.copies();
+            Optional<Node> failing = cluster.nodes().stream()
+                    .filter(node -> !copies.problem(node.host()).isEmpty())
+                    .findFirst();
+            failing.ifPresent(
+                    node -> sentences.add(node.hostName() + " cannot store snapshots: " + copies.problem(node.host())));
+        }
+        return String.join(". ", sentences);
+    }
+
+    private String howToProtect() {
+        if (needsNode()) {
+            return "Add a node to the cluster. To accept the risk, set the number of copies to 0.";
+        }
+        return "Check the nodes and their free disk space, and then run volume:snapshot "
+                + volume.source().namespace() + ".";
+    }
+
+    private String howToRecover() {
+        String claim = volume.source().claim();
+        if (awaitsBackup()) {
             return "Wait until the volume has been restored from the site backup.";
         }
         if (cluster.copies().isReachable(volume.source().host())) {
             return "Add the host to the cluster again, or run volume:move " + claim + ".";
         }
-        return newest(1).isEmpty()
-                ? "Bring the host back."
-                : "Bring the host back, or restore the volume on another node with volume:restore " + claim + ".";
+        if (newestWithCopies(1).isEmpty()) {
+            return "Bring the host back.";
+        }
+        return "Bring the host back, or restore the volume on another node with volume:restore " + claim + ".";
     }
 }

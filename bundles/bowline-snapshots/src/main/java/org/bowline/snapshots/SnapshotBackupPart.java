@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import org.bowline.api.Reason;
+import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
@@ -21,19 +21,23 @@ import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.snapshots.control.ClusterVolumes;
-import org.bowline.snapshots.control.Snapshotter;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.snapshots.control.ClusterReader;
 import org.bowline.snapshots.node.LocalStore;
 import org.bowline.snapshots.node.Replicator;
 import org.bowline.snapshots.state.Copies;
+import org.bowline.snapshots.state.Job;
+import org.bowline.snapshots.state.Jobs;
 import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Source;
 import org.bowline.snapshots.state.SnapshotCatalog;
+import org.bowline.snapshots.state.SnapshotIndex;
 import org.bowline.snapshots.state.SnapshotRefusals;
 import org.bowline.snapshots.tree.Compression;
 import org.bowline.snapshots.tree.TreeWalk;
@@ -57,11 +61,10 @@ public final class SnapshotBackupPart implements BackupPart {
     private static final String INDEX = "snapshots.json";
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
-    private final KubernetesAccess kubernetes;
     private final Group group;
     private final SnapshotCatalog catalog;
-    private final Snapshots snapshots;
-    private final Snapshotter snapshotter;
+    private final Jobs jobs;
+    private final ClusterReader reader;
     private final LocalStore local;
     private final Replicator replicator;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-import", this::round);
@@ -71,25 +74,24 @@ public final class SnapshotBackupPart implements BackupPart {
 
     @Activate
     public SnapshotBackupPart(
-            @Reference KubernetesAccess kubernetes,
             @Reference Group group,
             @Reference SnapshotCatalog catalog,
-            @Reference Snapshots snapshots,
-            @Reference Snapshotter snapshotter,
+            @Reference Jobs jobs,
+            @Reference ClusterReader reader,
             @Reference LocalStore local,
             @Reference Replicator replicator) {
-        this.kubernetes = kubernetes;
+
         this.group = group;
         this.catalog = catalog;
-        this.snapshots = snapshots;
-        this.snapshotter = snapshotter;
+        this.jobs = jobs;
+        this.reader = reader;
         this.local = local;
         this.replicator = replicator;
         loop.start();
     }
 
     @Deactivate
-    void close() {
+    public void close() {
         loop.close();
     }
 
@@ -108,44 +110,61 @@ public final class SnapshotBackupPart implements BackupPart {
         return path.equals(INDEX) || path.matches("\\d+\\.chunks");
     }
 
-    private List<Snapshot.Source> volumes() throws IOException {
-        if (kubernetes.clusterId().isEmpty()) {
-            return List.of();
+    private List<Source> volumes() throws IOException {
+        requireNoSwitch();
+        List<Source> volumes = reader.live().covered();
+        requireNoSwitch();
+        return volumes;
+    }
+
+    /** During a restore or a move, a claim has no volume for a moment, so the backup would omit it. */
+    private void requireNoSwitch() throws RefusedException {
+        for (Job job : jobs.unfinished()) {
+            if (job.type() != Job.Type.SNAPSHOT) {
+                throw new RefusedException(SnapshotRefusals.BUSY, job.title());
+            }
         }
-        List<String> excluded = snapshotter.policy().excluded();
-        ClusterVolumes cluster = snapshotter.cluster();
-        snapshots.requireNoSwitch(); // a claim has no volume for a moment
-        return cluster.namespaces().stream()
-                .filter(one -> !excluded.contains(one))
-                .flatMap(one -> cluster.bound(one).stream())
-                .toList();
     }
 
     @Override
     public void prepareBackup() throws IOException {
-        if (kubernetes.clusterId().isPresent()) {
-            catalog.create();
+        if (!reader.hasCluster()) {
+            return;
         }
-        for (String namespace :
-                volumes().stream().map(Snapshot.Source::namespace).distinct().toList()) {
-            RefusedException.throwIf(snapshots
-                    .takeForBackup(namespace)
-                    .map(failure -> new Reason(
-                            SnapshotRefusals.FAILED,
-                            "Cannot take a snapshot of %s. %s. To back up the site without it, exclude the namespace from snapshots"
-                                    .formatted(namespace, failure))));
+        catalog.create();
+        List<String> namespaces =
+                volumes().stream().map(Source::namespace).distinct().toList();
+        for (String namespace : namespaces) {
+            takeSnapshot(namespace);
         }
         fetchNewest();
+    }
+
+    private void takeSnapshot(String namespace) throws IOException {
+        Watcher whileApiResponds = reader::cached;
+        jobs.awaitIdle(namespace, whileApiResponds);
+        Job job = Job.snapshot(namespace, catalog.index().newName(namespace, Instant.now()), Snapshot.Trigger.TRANSFER);
+        String id = jobs.start(Jobs.newId(), job, Actor.SYSTEM).id();
+        try {
+            jobs.awaitSuccess(id, namespace, whileApiResponds);
+        } catch (RefusedException e) {
+            if (!SnapshotRefusals.isFinal(e)) {
+                throw e;
+            }
+            throw new RefusedException(
+                    SnapshotRefusals.FAILED,
+                    "Cannot take a snapshot of " + namespace + ". " + e.detail()
+                            + ". To back up the site without it, exclude the namespace from snapshots",
+                    e);
+        }
     }
 
     /** Copies the newest snapshot of each volume to this host. */
     private List<Snapshot> fetchNewest() throws IOException {
         List<Snapshot> newest = new ArrayList<>();
-        List<Snapshot> all = catalog.find(one -> true);
-        for (Snapshot.Source volume : volumes()) {
-            Snapshot snapshot = all.stream()
-                    .filter(one -> one.source().equals(volume))
-                    .findFirst()
+        SnapshotIndex index = catalog.index();
+        for (Source volume : volumes()) {
+            Snapshot snapshot = index.newest(volume)
                     .orElseThrow(() -> new RefusedException(
                             SnapshotRefusals.FAILED, volume.claim() + " was created during the backup"));
             requireNoChangeSince(snapshot.time());
@@ -161,19 +180,23 @@ public final class SnapshotBackupPart implements BackupPart {
      * data.
      */
     private void requireNoChangeSince(Instant time) throws RefusedException {
-        RefusedException.throwIf(operations.stream()
-                .flatMap(module -> module.operations().stream())
-                .filter(one -> one.kind().equals("application")
-                        && one.ended()
-                                .map(end -> end.isAfter(time) && end.isBefore(Instant.now()))
-                                .orElse(true))
-                .findFirst()
-                .map(one -> new Reason(SnapshotRefusals.BUSY, "\"" + one.title() + "\" ran during the backup")));
+        for (Operations module : operations) {
+            for (Operation operation : module.operations()) {
+                boolean overlaps = operation
+                        .ended()
+                        .map(end -> end.isAfter(time) && end.isBefore(Instant.now()))
+                        .orElse(true);
+                if (overlaps && operation.kind().equals("application")) {
+                    throw new RefusedException(
+                            SnapshotRefusals.BUSY, "\"" + operation.title() + "\" ran during the backup");
+                }
+            }
+        }
     }
 
     @Override
     public void write(Path directory, Archive archive) throws IOException {
-        if (kubernetes.clusterId().isPresent()) {
+        if (reader.hasCluster()) {
             archive.add(INDEX, Json.bytes(local.use(store -> writeChunks(store, fetchNewest(), archive))));
         }
     }
@@ -241,9 +264,10 @@ public final class SnapshotBackupPart implements BackupPart {
         Copies copies = catalog.copies();
         Predicate<Snapshot> lost = one -> copies.of(one).isEmpty()
                 || imported.stream().map(Snapshot::root).anyMatch(one.root()::equals);
-        while (!catalog.find(lost).isEmpty()) {
-            catalog.edit(edit ->
-                    catalog.find(lost).stream().takeWhile(one -> !edit.isFull()).forEach(edit::remove));
+        while (!catalog.index().find(lost).isEmpty()) {
+            catalog.edit(edit -> catalog.index().find(lost).stream()
+                    .takeWhile(one -> !edit.isFull())
+                    .forEach(edit::remove));
         }
         catalog.edit(edit -> imported.forEach(one -> edit.add(
                 one.name(),

@@ -4,61 +4,57 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.Subscription;
 import org.bowline.api.group.Group;
-import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.snapshots.VolumeStatus.State;
+import org.bowline.snapshots.control.ClusterReader;
 import org.bowline.snapshots.control.ClusterVolumes;
-import org.bowline.snapshots.control.Snapshotter;
-import org.bowline.snapshots.state.Job;
+import org.bowline.snapshots.control.VolumeIndex;
 import org.bowline.snapshots.state.Jobs;
-import org.bowline.snapshots.state.Policy;
-import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.SnapshotCatalog;
 import org.bowline.snapshots.state.SnapshotRefusals;
 import org.bowline.spi.metrics.MetricSource;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.SiteCheck;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the protection of the volumes on a control-plane node. Thread-safe. Owns the thread
- * {@code bowline-snapshots-status}.
+ * Reports the protection of the volumes on a control-plane node, from the informer cache. Thread-safe and non-blocking.
  */
-@Component(
-        immediate = true,
-        service = {VolumeMonitor.class, SiteCheck.class, MetricSource.class})
+@Component(service = {VolumeMonitor.class, SiteCheck.class, MetricSource.class})
 public final class VolumeMonitor implements SiteCheck, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeMonitor.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final Duration STALE = Duration.ofSeconds(30);
+    private static final Duration REUSE = Duration.ofSeconds(30); // copies become too old without any event
 
     private final KubernetesAccess kubernetes;
     private final Group group;
     private final SnapshotCatalog catalog;
     private final Jobs jobs;
-    private final Snapshotter snapshotter;
-    private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-status", this::round);
-    private final Subscription watch;
-    private volatile List<VolumeStatus> latest = List.of();
-    private volatile long readAt = System.nanoTime() - STALE.toNanos();
+    private final ClusterReader reader;
+    private volatile @Nullable Assessment last;
+
+    /** @param revision the group's revision, which covers the jobs and failures */
+    private record Assessment(long revision, ClusterVolumes cluster, long nanoTime, List<VolumeStatus> volumes) {
+        boolean appliesTo(long currentRevision, ClusterVolumes current) {
+            return revision == currentRevision
+                    && cluster.equals(current)
+                    && System.nanoTime() - nanoTime < REUSE.toNanos();
+        }
+    }
 
     @Activate
     public VolumeMonitor(
@@ -66,114 +62,106 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
             @Reference Group group,
             @Reference SnapshotCatalog catalog,
             @Reference Jobs jobs,
-            @Reference Snapshotter snapshotter) {
+            @Reference ClusterReader reader) {
         this.kubernetes = kubernetes;
         this.group = group;
         this.catalog = catalog;
         this.jobs = jobs;
-        this.snapshotter = snapshotter;
-        watch = group.watch(() -> {
-            if (latest.isEmpty() && kubernetes.clusterId().isPresent()) {
-                loop.wake();
-            }
-        });
-        loop.start();
-    }
-
-    @Deactivate
-    void close() {
-        watch.close();
-        loop.close();
-    }
-
-    private Duration round() {
-        try {
-            latest = volumes();
-        } catch (RefusedException e) {
-            LOG.trace("This host does not monitor the volumes: {}", e.detail());
-            latest = List.of();
-        }
-        readAt = System.nanoTime();
-        return latest.isEmpty() && kubernetes.clusterId().isEmpty() ? ReconcileLoop.IDLE : INTERVAL;
+        this.reader = reader;
     }
 
     /**
-     * Returns the cluster's volumes, sorted by claim. Blocks on the API server.
+     * Returns the cluster's volumes. Their state is unknown while the cache is missing or stale.
      *
      * @throws RefusedException {@code USE_THE_LEADER} if the group has a cluster, and this is not a control-plane node
      */
-    public List<VolumeStatus> volumes() throws RefusedException {
+    public VolumeList volumes() throws RefusedException {
+        Optional<Long> age = Optional.empty();
+        if (!reader.hasCluster()) {
+            return new VolumeList(List.of(), age);
+        }
         try {
-            return kubernetes.clusterId().isEmpty() ? List.of() : read();
+            age = Optional.of(kubernetes.state().age().toSeconds());
+            return new VolumeList(current(), age);
         } catch (IOException e) {
-            if (e instanceof RefusedException refused && refused.refusal() == Refusal.USE_THE_LEADER) {
+            if (e instanceof RefusedException refused && refused.reason().is(Refusal.USE_THE_LEADER)) {
                 throw refused;
             }
-            return unknown(SnapshotRefusals.detail(e));
+            String cause = SnapshotRefusals.detail(e);
+            return new VolumeList(
+                    kubernetes.volumes().stream()
+                            .map(volume -> unknown(volume, cause))
+                            .sorted(Comparator.comparing(VolumeStatus::claim))
+                            .toList(),
+                    age);
         }
     }
 
-    private List<VolumeStatus> read() throws IOException {
-        ClusterVolumes cluster = snapshotter.cluster();
-        Policy policy = snapshotter.policy();
-        Map<String, Long> sizes = new HashMap<>();
-        kubernetes.volumes().forEach(one -> sizes.put(one.name(), one.bytes()));
+    private List<VolumeStatus> current() throws IOException {
+        long revision = group.view().revision();
+        ClusterVolumes cluster = reader.cached();
+        Assessment known = last;
+        if (known == null || !known.appliesTo(revision, cluster)) {
+            known = new Assessment(revision, cluster, System.nanoTime(), assess(cluster));
+            last = known;
+        }
+        return known.volumes();
+    }
+
+    private List<VolumeStatus> assess(ClusterVolumes cluster) {
         List<VolumeStatus> all = new ArrayList<>();
-        for (ClusterVolumes.Volume volume : cluster.volumes()) {
-            String name = volume.source().volume();
-            String namespace = volume.source().namespace();
-            List<Snapshot> snapshots = catalog.ofVolume(name);
-            if (volume.bound() || sizes.containsKey(name)) {
-                all.add(new Protection(
-                                cluster, policy, volume, snapshots, catalog.failure(namespace), group.view()::name)
-                        .status(
-                                sizes.getOrDefault(
-                                        name,
-                                        snapshots.isEmpty()
-                                                ? 0
-                                                : snapshots.get(0).contents().bytes()),
-                                jobs.running(namespace).map(Job::activity).orElse("")));
+        for (VolumeIndex.Volume volume : cluster.volumes().all()) {
+            if (volume.isBound() || volume.hasFiles()) {
+                String namespace = volume.source().namespace();
+                String activity = jobs.running(namespace)
+                        .map(run -> run.state().activity())
+                        .orElse("");
+                all.add(new Protection(cluster, volume, catalog.failure(namespace), Instant.now()).status(activity));
             }
         }
         all.sort(Comparator.comparing(VolumeStatus::claim).thenComparing(VolumeStatus::state));
-        return all;
+        return List.copyOf(all);
     }
 
-    private List<VolumeStatus> unknown(String reason) {
-        return kubernetes.volumes().stream()
-                .map(one -> new VolumeStatus(
-                        one.claim(),
-                        one.name(),
-                        one.hostName(),
-                        one.bytes(),
-                        State.UNKNOWN,
-                        Optional.empty(),
-                        "The protection of the volume " + one.claim() + " is unknown. " + reason,
-                        "Check the Cluster page.",
-                        ""))
-                .toList();
+    private static VolumeStatus unknown(KubernetesAccess.Volume volume, String cause) {
+        Reason problem = new Reason(
+                "The protection of the volume " + volume.claim() + " is unknown. " + cause, "Check the Cluster page.");
+        return new VolumeStatus(
+                volume.claim(),
+                volume.name(),
+                volume.hostName(),
+                volume.bytes(),
+                State.UNKNOWN,
+                Optional.empty(),
+                Optional.of(problem),
+                "");
     }
 
-    /** Returns the last status of each claim. */
-    private Stream<VolumeStatus> inUse() {
-        Set<String> claims = new HashSet<>();
-        return (System.nanoTime() - readAt < STALE.toNanos() ? latest : unknown("The Kubernetes API does not respond"))
-                .stream()
-                        .filter(one -> one.state() != State.REPLACED
-                                && one.state() != State.UNUSED
-                                && claims.add(one.claim()));
+    /** Returns one status for each claim that may be in use. */
+    private Collection<VolumeStatus> inUse() {
+        Map<String, VolumeStatus> byClaim = new LinkedHashMap<>();
+        try {
+            for (VolumeStatus volume : volumes().items()) {
+                if (volume.state() != State.REPLACED && volume.state() != State.UNUSED) {
+                    byClaim.putIfAbsent(volume.claim(), volume);
+                }
+            }
+        } catch (RefusedException e) {
+            LOG.trace("This host does not monitor the volumes: {}", e.detail());
+        }
+        return byClaim.values();
     }
 
     @Override
     public List<Finding> problems() {
-        return inUse().filter(one -> !one.problem().isEmpty())
-                .map(one -> new Finding(
-                        "volume/" + one.claim(),
-                        new Reason(one.problem(), one.fix()),
-                        "/volumes",
-                        false,
-                        one.state() != State.DEGRADED))
-                .toList();
+        List<Finding> findings = new ArrayList<>();
+        for (VolumeStatus volume : inUse()) {
+            boolean alert = volume.state() != State.DEGRADED;
+            volume.problem()
+                    .ifPresent(reason ->
+                            findings.add(new Finding("volume/" + volume.claim(), reason, "/volumes", false, alert)));
+        }
+        return findings;
     }
 
     @Override

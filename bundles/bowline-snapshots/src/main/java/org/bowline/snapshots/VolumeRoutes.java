@@ -3,7 +3,10 @@ package org.bowline.snapshots;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.bowline.snapshots.control.VolumePlanner;
+import org.bowline.api.plan.Plan;
+import org.bowline.base.operation.Run;
+import org.bowline.snapshots.control.Replacement;
+import org.bowline.snapshots.control.Replacements;
 import org.bowline.snapshots.state.Job;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.ItemList;
@@ -23,25 +26,27 @@ public final class VolumeRoutes implements Routes {
 
     private record VolumeRequest(Optional<String> claim, Optional<String> snapshot, Optional<String> node) {}
 
+    /** @param operation the id of the operation under {@code /operations} */
+    private record VolumeOperation(String operation) {}
+
     private final Snapshots snapshots;
+    private final Replacements replacements;
     private final VolumeMonitor monitor;
 
     @Activate
-    public VolumeRoutes(@Reference Snapshots snapshots, @Reference VolumeMonitor monitor) {
+    public VolumeRoutes(
+            @Reference Snapshots snapshots, @Reference Replacements replacements, @Reference VolumeMonitor monitor) {
         this.snapshots = snapshots;
+        this.replacements = replacements;
         this.monitor = monitor;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                                "GET",
-                                "/volumes",
-                                Role.VIEWER,
-                                exchange -> exchange.respond(new ItemList<>(monitor.volumes())))
+                Route.of("GET", "/volumes", Role.VIEWER, exchange -> exchange.respond(monitor.volumes()))
                         .describedAs("Lists the cluster's volumes and their protection.")
-                        .returnsList(VolumeStatus.class),
+                        .returns(VolumeList.class),
                 Route.of(
                                 "GET",
                                 "/volumes/snapshots",
@@ -53,11 +58,11 @@ public final class VolumeRoutes implements Routes {
                         .returnsList(SnapshotRow.class),
                 Route.of("POST", ONE + "/snapshots", Role.OPERATOR, this::take)
                         .describedAs("Takes a snapshot of a namespace's volumes, and copies it.")
-                        .returns(202, VolumePlan.class),
+                        .returns(202, VolumeOperation.class),
                 Route.of("DELETE", ONE + "/snapshots/{name}", Role.DEPLOYER, this::delete)
                         .describedAs("Deletes a snapshot from all hosts.")
-                        .withDryRun(VolumePlan.class)
-                        .returns(VolumePlan.class),
+                        .withPlan()
+                        .returns(Plan.class),
                 change("/restore", Job.Type.RESTORE, "Restores volumes from a snapshot. The current volumes are kept."),
                 change("/move", Job.Type.MOVE, "Moves volumes to another node without losing data."));
     }
@@ -66,8 +71,8 @@ public final class VolumeRoutes implements Routes {
         return Route.of("POST", ONE + path, Role.DEPLOYER, exchange -> change(exchange, type))
                 .describedAs(summary)
                 .withBody(VolumeRequest.class)
-                .withDryRun(VolumePlan.class)
-                .returns(202, VolumePlan.class);
+                .withPlan()
+                .returns(202, VolumeOperation.class);
     }
 
     private void change(Exchange exchange, Job.Type type) throws IOException {
@@ -77,32 +82,31 @@ public final class VolumeRoutes implements Routes {
         }
         String target = exchange.pathParameter("namespace")
                 + request.claim().map(claim -> "/" + claim).orElse("");
-        VolumePlanner.Planned planned = snapshots.plan(
+        Replacement replacement = Replacement.of(
                 type, target, request.snapshot().orElse(""), request.node().orElse(""));
         if (exchange.dryRun()) {
-            exchange.respond(new VolumePlan(planned.effects(), ""));
+            exchange.respond(replacements.prepare(replacement).plan());
         } else {
-            accept(exchange, planned.effects(), snapshots.start(planned.job(Job.newId(), exchange.actor())));
+            accept(exchange, replacements.start(replacement, exchange.approval(), exchange.actor()));
         }
     }
 
     private void take(Exchange exchange) throws IOException {
-        Job job = snapshots.take(exchange.pathParameter("namespace"), exchange.actor());
-        accept(exchange, List.of(job.title()), job);
+        accept(exchange, snapshots.take(exchange.pathParameter("namespace"), exchange.actor()));
     }
 
     private void delete(Exchange exchange) throws IOException {
-        exchange.respond(new VolumePlan(
-                snapshots.delete(
-                        exchange.pathParameter("namespace"),
-                        List.of(exchange.pathParameter("name")),
-                        exchange.dryRun(),
-                        exchange.actor()),
-                ""));
+        String namespace = exchange.pathParameter("namespace");
+        List<String> names = List.of(exchange.pathParameter("name"));
+        if (exchange.dryRun()) {
+            exchange.respond(snapshots.planDelete(namespace, names));
+        } else {
+            exchange.respond(snapshots.delete(namespace, names, exchange.approval(), exchange.actor()));
+        }
     }
 
-    private static void accept(Exchange exchange, List<String> effects, Job job) throws IOException {
-        exchange.locateOperation(job.id());
-        exchange.respond(202, new VolumePlan(effects, job.id()));
+    private static void accept(Exchange exchange, Run<Job> run) throws IOException {
+        exchange.locateOperation(run.id());
+        exchange.respond(202, new VolumeOperation(run.id()));
     }
 }

@@ -2,6 +2,7 @@ package org.bowline.snapshots;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
+import org.bowline.api.Reason;
 
 /**
  * A volume and its protection.
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param bytes the approximate size of its files
  * @param newest the newest snapshot that would survive the loss of its host. For a volume that is replaced, local or
  *     unused, any reachable copy counts
- * @param problem a sentence about what is wrong; empty if nothing is
+ * @param problem what is wrong, and how to fix it; empty if nothing is
  * @param activity what the running operation on the namespace is doing; empty if there is none
  */
 public record VolumeStatus(
@@ -21,8 +22,7 @@ public record VolumeStatus(
         long bytes,
         State state,
         Optional<SnapshotRow> newest,
-        String problem,
-        String fix,
+        Optional<Reason> problem,
         String activity) {
     /** How well a volume is protected. */
     public enum State {

@@ -4,25 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.snapshots.TestCluster.A;
 import static org.bowline.snapshots.TestCluster.B;
 import static org.bowline.snapshots.TestCluster.C;
+import static org.bowline.snapshots.TestCluster.NOW;
+import static org.bowline.snapshots.state.Snapshot.Trigger.BACKUP;
+import static org.bowline.snapshots.state.Snapshot.Trigger.RELEASED;
 import static org.bowline.snapshots.state.Snapshot.Trigger.SCHEDULED;
 
-import org.bowline.api.identity.HostId;
+import java.util.List;
+import org.bowline.api.Reason;
 import org.bowline.snapshots.VolumeStatus.State;
+import org.bowline.snapshots.control.VolumeIndex;
+import org.bowline.snapshots.state.Snapshot.Source;
 import org.junit.jupiter.api.Test;
 
 class ProtectionTest {
     private final TestCluster cluster = new TestCluster();
 
     private State state(String failure) {
-        return new Protection(
-                        cluster.view(),
-                        TestCluster.POLICY,
-                        TestCluster.VOLUME,
-                        cluster.snapshots,
-                        failure,
-                        HostId::value)
-                .status(0, "")
-                .state();
+        return status(0, failure).state();
+    }
+
+    private VolumeStatus status(int volume, String failure) {
+        return new Protection(cluster.view(), cluster.volumes.get(volume), failure, NOW).status("");
+    }
+
+    private Reason problem() {
+        return status(0, "").problem().orElseThrow();
     }
 
     @Test
@@ -54,5 +60,72 @@ class ProtectionTest {
     void aFailedSnapshotIsReportedBeforeTheCopiesAreOld() {
         cluster.add(SCHEDULED, 16, A, B, C);
         assertThat(state("The disk is full")).isEqualTo(State.DEGRADED);
+    }
+
+    @Test
+    void aNewVolumeIsPendingOnlyWhileACopyCanBeExpected() {
+        cluster.createdSecondsAgo(300);
+        assertThat(state("")).isEqualTo(State.UNPROTECTED);
+        cluster.createdSecondsAgo(299);
+        assertThat(state("")).isEqualTo(State.PENDING);
+        assertThat(state("The disk is full")).isEqualTo(State.UNPROTECTED);
+        cluster.nodes.retainAll(List.of(A));
+        assertThat(problem().fix()).contains("Add a node");
+    }
+
+    @Test
+    void oneCopyIsEnoughWithTwoNodesAndOneSnapshotMayBeMissed() {
+        cluster.nodes.retainAll(List.of(A, B));
+        cluster.add(SCHEDULED, 31, A, B);
+
+        assertThat(state("")).isEqualTo(State.PROTECTED);
+        assertThat(status(0, "").problem()).isEmpty();
+    }
+
+    @Test
+    void theSettingsCanAcceptTheRiskButDoNotHideALostHost() {
+        cluster.add(SCHEDULED, 1, A);
+        cluster.copies = 0;
+        assertThat(state("")).isEqualTo(State.LOCAL);
+        cluster.excluded.add("shop");
+        assertThat(state("")).isEqualTo(State.EXCLUDED);
+        cluster.lost.add(A);
+        assertThat(state("")).isEqualTo(State.UNAVAILABLE);
+    }
+
+    @Test
+    void anAssignedCopyDoesNotCountUntilItIsComplete() {
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.failing.add(C);
+
+        assertThat(state("")).isEqualTo(State.DEGRADED);
+        assertThat(problem().detail()).contains("edge-c", "I/O error");
+    }
+
+    @Test
+    void suggestsTheRecoveryThatLosesTheLeast() {
+        cluster.nodes.remove(A);
+        assertThat(problem().fix()).contains("volume:move");
+        cluster.lost.add(A);
+        assertThat(problem().fix()).doesNotContain("volume:");
+        cluster.add(SCHEDULED, 1, A, B);
+        assertThat(problem().fix()).contains("volume:restore");
+    }
+
+    @Test
+    void aVolumeIsUnavailableUntilItHasBeenRestoredFromTheSiteBackup() {
+        cluster.add(BACKUP, 1, A, B, C);
+
+        assertThat(state("")).isEqualTo(State.UNAVAILABLE);
+    }
+
+    @Test
+    void aReplacedVolumeOffersOnlyItsLastState() {
+        Source old = cluster.addVolume("shop/data", B, VolumeIndex.Use.REPLACED);
+        cluster.add(old, SCHEDULED, 9, B, C);
+        assertThat(status(1, "").newest()).isEmpty();
+
+        cluster.add(old, RELEASED, 1, B);
+        assertThat(status(1, "").newest()).map(SnapshotRow::name).contains("1m");
     }
 }

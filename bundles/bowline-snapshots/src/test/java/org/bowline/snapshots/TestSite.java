@@ -111,14 +111,15 @@ public final class TestSite implements AutoCloseable {
         public final SnapshotCatalog catalog;
         public final LocalStore store;
         public final Replicator replicator;
+        public final TestHost host;
         private final Member member;
-        private final LoopbackPeers peers;
+        public final LoopbackPeers peers;
 
         private Agent(String name, Path data) throws IOException {
             this.name = name;
             TestIdentity identity = new TestIdentity();
             Endpoint endpoint = network.reserve();
-            TestHost host = TestHost.linkable(name, data, endpoint);
+            host = TestHost.linkable(name, data, endpoint);
             MemoryTrust trust = new MemoryTrust();
             id = identity.id();
             member = new Member(id, identity.key(), host.facts(), 0);

@@ -4,67 +4,85 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
-import org.bowline.snapshots.state.Policy;
 import org.bowline.snapshots.state.Retention;
 import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Trigger;
 
 /**
- * Decides which hosts should store which snapshots. Does not block.
+ * Decides which hosts should store which snapshots. A pure function of its components.
  *
  * @param evict the hosts that each give up their oldest snapshot that is not essential
  */
-record CopyPlacement(ClusterVolumes cluster, Policy policy, Set<HostId> evict) {
-    /**
-     * Returns the holders of each snapshot. A snapshot without holders is deleted.
-     *
-     * @param snapshots newest first
-     */
-    Map<Snapshot, Set<HostId>> place(List<Snapshot> snapshots) {
-        Set<String> replaced =
-                cluster.replaced().stream().map(Snapshot.Source::volume).collect(Collectors.toSet());
-        Map<Snapshot, Set<HostId>> holders = new TreeMap<>(Comparator.comparing(Snapshot::number));
+record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
+    /** Returns the holders of each snapshot, oldest first. A snapshot without holders is deleted. */
+    Map<Snapshot, Set<HostId>> place() {
+        Set<String> volumes = cluster.volumes().all().stream()
+                .map(volume -> volume.source().volume())
+                .collect(Collectors.toSet());
+        Map<Snapshot, Set<HostId>> holders = new TreeMap<>(Comparator.comparingLong(Snapshot::number));
         Set<Snapshot> essential = new HashSet<>();
-        for (List<Snapshot> ofClaim : snapshots.stream()
-                .collect(Collectors.groupingBy(one -> one.source().claim()))
-                .values()) {
-            Retention retention = new Retention(ofClaim, replaced, cluster.copies());
-            Set<Snapshot> kept = retention.kept(policy);
+        for (String claim : cluster.snapshots().claims()) {
+            List<Snapshot> snapshots = cluster.snapshots().ofClaim(claim);
+            Retention retention = new Retention(snapshots, volumes, cluster.copies());
+            Set<Snapshot> kept = retention.kept(cluster.policy());
             essential.addAll(retention.essential());
-            Optional<Snapshot> newest = ofClaim.stream()
-                    .filter(one -> one.trigger() != Snapshot.Trigger.RELEASED)
-                    .findFirst();
-            ofClaim.forEach(one -> holders.put(
-                    one, kept.contains(one) ? holders(one, newest.equals(Optional.of(one))) : new HashSet<>()));
+            Snapshot newest = snapshots.stream()
+                    .filter(snapshot -> snapshot.trigger() != Trigger.RELEASED)
+                    .findFirst()
+                    .orElse(null);
+            for (Snapshot snapshot : snapshots) {
+                holders.put(snapshot, kept.contains(snapshot) ? holders(snapshot, snapshot.equals(newest)) : Set.of());
+            }
         }
-        Set<HostId> evicted = new HashSet<>();
-        holders.forEach((snapshot, hosts) ->
-                hosts.removeIf(host -> evict.contains(host) && !essential.contains(snapshot) && evicted.add(host)));
+        for (HostId host : evict) {
+            evictOldest(host, holders, essential);
+        }
         return holders;
+    }
+
+    private static void evictOldest(HostId host, Map<Snapshot, Set<HostId>> holders, Set<Snapshot> essential) {
+        for (Map.Entry<Snapshot, Set<HostId>> placed : holders.entrySet()) {
+            if (placed.getValue().contains(host) && !essential.contains(placed.getKey())) {
+                placed.getValue().remove(host);
+                return;
+            }
+        }
     }
 
     /** The newest snapshot is copied again when a holder is lost; the others only when it leaves the cluster. */
     private Set<HostId> holders(Snapshot snapshot, boolean newest) {
         Set<HostId> hosts = new HashSet<>(snapshot.holders().keySet());
         List<HostId> complete = cluster.copies().of(snapshot);
-        if (!complete.isEmpty() && (newest || !hosts.stream().allMatch(cluster::isStaying))) {
-            for (HostId candidate : cluster.copyTargets(snapshot.source(), Integer.MAX_VALUE)) {
-                if (hosts.stream()
-                                .filter(host -> cluster.isStaying(host) && !cluster.isGone(host))
-                                .count()
-                        <= policy.copies()) {
-                    hosts.add(candidate);
-                }
-            }
+        boolean holderLeaves = !hosts.stream().allMatch(cluster::isStaying);
+        if (!complete.isEmpty() && (newest || holderLeaves)) {
+            hosts.addAll(additionalHolders(snapshot));
         }
         if (complete.stream().anyMatch(cluster::isStaying)) {
-            hosts.removeIf(
-                    host -> !cluster.isStaying(host) && !cluster.leaving().contains(host));
+            hosts.removeIf(this::hasLeft);
         }
         return hosts;
+    }
+
+    private List<HostId> additionalHolders(Snapshot snapshot) {
+        Set<HostId> current = snapshot.holders().keySet();
+        long working = current.stream()
+                .filter(host -> cluster.isStaying(host) && !cluster.isGone(host))
+                .count();
+        long missing = 1 + cluster.policy().copies() - working; // the original and its copies
+        if (missing <= 0) {
+            return List.of();
+        }
+        return cluster.copyTargets(snapshot.source(), Integer.MAX_VALUE).stream()
+                .filter(host -> !current.contains(host))
+                .limit(missing)
+                .toList();
+    }
+
+    private boolean hasLeft(HostId host) {
+        return !cluster.isStaying(host) && !cluster.leaving().contains(host);
     }
 }

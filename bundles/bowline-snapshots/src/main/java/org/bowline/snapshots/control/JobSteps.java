@@ -7,17 +7,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
+import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.Outcome;
+import org.bowline.base.operation.Run;
+import org.bowline.base.operation.StepAction;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
 import org.bowline.snapshots.node.NodeTasks;
-import org.bowline.snapshots.state.Copies;
 import org.bowline.snapshots.state.Job;
 import org.bowline.snapshots.state.Job.Phase;
-import org.bowline.snapshots.state.Jobs;
 import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Source;
 import org.bowline.snapshots.state.Snapshot.Trigger;
 import org.bowline.snapshots.state.SnapshotCatalog;
 import org.bowline.snapshots.state.SnapshotRefusals;
@@ -25,189 +29,172 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * The state machine of a job.
- *
- * <pre>
- * PREPARING  takes the snapshot, or copies the data to the new volume's host, while the pods run
- * STOPPING   blocks the claims and stops their pods; a move then copies the last changes
- * SWITCHING  binds the claims to the new volumes or, after a failure, to the old ones
- * </pre>
- *
- * <p>Thread-safe, but only one thread may advance each job.
- */
+/** Performs the {@linkplain Phase phases} of jobs. Thread-safe. */
 @Component(service = JobSteps.class)
-public final class JobSteps {
-    private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+public final class JobSteps implements StepAction<Job> {
     private static final Duration COPY_WAIT = Duration.ofMinutes(10); // the copies then continue in the background
-    private static final int MAX_ATTEMPTS = 90; // long enough for an agent to restart
 
     private final KubernetesAccess kubernetes;
+    private final ClusterReader reader;
     private final SnapshotCatalog catalog;
-    private final Jobs jobs;
     private final Snapshotter snapshotter;
     private final NodeTasks tasks;
-
-    private interface ClaimStep {
-        boolean run(ClaimSwitch claim, boolean hostGone) throws IOException;
-    }
 
     @Activate
     public JobSteps(
             @Reference KubernetesAccess kubernetes,
+            @Reference ClusterReader reader,
             @Reference SnapshotCatalog catalog,
-            @Reference Jobs jobs,
             @Reference Snapshotter snapshotter,
             @Reference NodeTasks tasks) {
         this.kubernetes = kubernetes;
+        this.reader = reader;
         this.catalog = catalog;
-        this.jobs = jobs;
         this.snapshotter = snapshotter;
         this.tasks = tasks;
     }
 
-    /** Runs the current phase, and commits the next one. If this throws, the phase must be repeated. */
-    void advance(Job job, Watcher watcher) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                jobs.replace(
-                        job,
-                        switch (job.phase()) {
-                            case PREPARING -> prepare(job, watcher);
-                            case STOPPING -> stop(job, watcher);
-                            default -> bind(job, watcher);
-                        });
-                return;
-            } catch (IOException e) {
-                watcher.check();
-                if (job.phase() == Phase.SWITCHING) {
-                    throw e; // giving up would leave the claims blocked
-                }
-                if (SnapshotRefusals.isFinal(e) || attempt == MAX_ATTEMPTS) {
-                    jobs.fail(job, SnapshotRefusals.detail(e));
-                    return;
-                }
-                LockSupport.parkNanos(RETRY_DELAY.toNanos());
-            }
-        }
+    @Override
+    public Outcome<Job> perform(Run<Job> run, Attempt attempt) throws IOException {
+        Job job = run.state();
+        return switch (job.phase()) {
+            case SNAPSHOTTING -> takeSnapshot(job, attempt);
+            case COPYING -> job.type() == Job.Type.MOVE ? copyForMove(run, attempt) : copyForRestore(run, attempt);
+            case STOPPING -> stopPods(job, attempt);
+            case FINALISING -> finalise(run, attempt);
+            case SWITCHING -> switchVolumes(job, attempt);
+            case REVERTING -> revert(run, attempt);
+        };
     }
 
-    private Job prepare(Job job, Watcher watcher) throws IOException {
-        if (job.type() == Job.Type.SNAPSHOT) {
-            snapshotter.take(snapshotter.cluster().bound(job.namespace()), job.snapshot(), job.trigger(), watcher);
-            catalog.setFailure(job.namespace(), "");
-            if (job.trigger() == Trigger.MANUAL) {
-                awaitCopies(job, watcher);
-            }
-            return job.with(Phase.FINISHED, "");
-        }
-        if (job.type() == Job.Type.MOVE) {
-            String name = job.id() + "-first";
-            snapshotter.take(job.items().stream().map(Job.Item::from).toList(), name, Trigger.TRANSFER, watcher);
-            for (Job.Item item : job.items()) {
-                tasks.restore(item.to().host(), job.id(), snapshotter.get(item.from(), name), null, watcher);
-            }
-        } else {
-            createVolumes(job, watcher);
-            for (Job.Item item : job.items()) {
-                if (job.actor().equals(Actor.SYSTEM)
-                        && data(job, item).trigger() != Trigger.BACKUP
-                        && !snapshotter.cluster().isGone(item.from().host())) {
-                    return job.with(Phase.FINISHED, "The volume's host has returned, so its data stays in use");
-                }
+    private Outcome<Job> takeSnapshot(Job job, Attempt attempt) throws IOException {
+        List<Source> volumes = reader.live().volumes().bound(job.namespace());
+        snapshotter.take(volumes, job.snapshot(), job.trigger(), attempt::check);
+        catalog.setFailure(job.namespace(), "");
+        if (job.trigger() == Trigger.MANUAL) {
+            long start = System.nanoTime();
+            for (Source volume : volumes) {
+                attempt.await(() -> catalog.copies().isSettled(named(volume, job.snapshot()))
+                        || System.nanoTime() - start > COPY_WAIT.toNanos());
             }
         }
-        return job.with(Phase.STOPPING, "");
+        return Outcome.finished(job);
     }
 
-    /** Waits until each holder has its copy, has reported a problem, or is unreachable. */
-    private void awaitCopies(Job job, Watcher watcher) throws IOException {
-        for (long start = System.nanoTime(); System.nanoTime() - start < COPY_WAIT.toNanos(); ) {
-            Copies copies = catalog.copies();
-            if (catalog.inNamespace(job.namespace()).stream()
-                    .filter(one -> one.name().equals(job.snapshot()))
-                    .allMatch(one -> one.holders().keySet().stream()
-                            .allMatch(host -> copies.of(one).contains(host)
-                                    || !copies.problem(host).isEmpty()))) {
-                return;
-            }
-            watcher.check();
-            LockSupport.parkNanos(POLL.toNanos());
-        }
-    }
-
-    private Job stop(Job job, Watcher watcher) throws IOException {
-        String failure = forEachClaim(job, watcher, ClaimSwitch::stopPods);
-        if (failure.isEmpty() && job.type() == Job.Type.MOVE) {
-            snapshotter.take(
-                    job.items().stream().map(Job.Item::from).toList(), job.id() + "-last", Trigger.RELEASED, watcher);
-            createVolumes(job, watcher);
-        }
-        if (failure.isEmpty()) { // the new volumes are protected from their start
-            Map<Snapshot.Source, Snapshot.Contents> initial = new HashMap<>();
-            for (Job.Item item : job.items()) {
-                initial.put(item.to(), data(job, item).contents().at(Instant.now()));
-            }
-            snapshotter.record(initial, job.id(), Trigger.TRANSFER);
-        }
-        return job.with(Phase.SWITCHING, failure);
-    }
-
-    private Snapshot data(Job job, Job.Item item) throws RefusedException {
-        return job.type() == Job.Type.MOVE
-                ? snapshotter.get(item.from(), job.id() + "-last")
-                : catalog.get(item.snapshot());
-    }
-
-    private void createVolumes(Job job, Watcher watcher) throws IOException {
+    private Outcome<Job> copyForMove(Run<Job> run, Attempt attempt) throws IOException {
+        Job job = run.state();
+        String name = run.id() + "-first";
+        snapshotter.take(job.oldVolumes(), name, Trigger.TRANSFER, attempt::check);
         for (Job.Item item : job.items()) {
-            tasks.restore(item.to().host(), job.id(), data(job, item), item.to(), watcher);
+            tasks.restore(item.to().host(), run.id(), named(item.from(), name), null, attempt::check);
         }
+        return Outcome.next(job.in(Phase.STOPPING));
     }
 
-    private Job bind(Job job, Watcher watcher) throws IOException {
-        boolean failed = !job.failure().isEmpty();
-        if (failed) { // the old volumes are about to change again, and the new ones are never used
-            catalog.edit(edit -> catalog.find(
-                            one -> List.of(job.id(), job.id() + "-last").contains(one.name()))
-                    .forEach(edit::remove));
+    private Outcome<Job> copyForRestore(Run<Job> run, Attempt attempt) throws IOException {
+        createVolumes(run, attempt);
+        for (Job.Item item : run.state().items()) {
+            boolean forLostHost =
+                    run.actor().equals(Actor.SYSTEM) && data(run, item).trigger() != Trigger.BACKUP;
+            if (forLostHost && !reader.cached().isGone(item.from().host())) {
+                return Outcome.failed("The volume's host has returned, so its data stays in use");
+            }
         }
-        String failure = forEachClaim(
-                job,
-                watcher,
-                (claim, gone) ->
-                        claim.bind(failed ? claim.item().from() : claim.item().to(), gone));
-        if (!failed) {
-            catalog.setFailure(job.namespace(), "");
-        }
-        return job.with(Phase.FINISHED, failed ? job.failure() : failure);
+        return Outcome.next(run.state().in(Phase.STOPPING));
     }
 
-    /** Repeats a step until it has ended for every claim. Returns a failure, or an empty string. */
-    private String forEachClaim(Job job, Watcher watcher, ClaimStep step) throws IOException {
+    private Outcome<Job> stopPods(Job job, Attempt attempt) throws IOException {
+        attempt.await(() -> {
+            boolean stopped = true;
+            for (Job.Item item : job.items()) {
+                stopped &= claim(item, attempt).stopPods();
+            }
+            return stopped;
+        });
+        return Outcome.next(job.in(Phase.FINALISING));
+    }
+
+    private Outcome<Job> finalise(Run<Job> run, Attempt attempt) throws IOException {
+        Job job = run.state();
+        if (job.type() == Job.Type.MOVE) {
+            snapshotter.take(job.oldVolumes(), lastSnapshot(run), Trigger.RELEASED, attempt::check);
+            createVolumes(run, attempt);
+        }
+        Map<Source, Snapshot.Contents> initial = new HashMap<>();
+        for (Job.Item item : job.items()) {
+            initial.put(item.to(), data(run, item).contents().at(Instant.now()));
+        }
+        attempt.check();
+        snapshotter.record(initial, run.id(), Trigger.TRANSFER);
+        return Outcome.next(job.in(Phase.SWITCHING));
+    }
+
+    private Outcome<Job> switchVolumes(Job job, Attempt attempt) throws IOException {
+        catalog.setFailure(job.namespace(), "");
+        return Outcome.finished(job).withFailure(String.join(". ", bind(job, Job.Item::to, attempt)));
+    }
+
+    private Outcome<Job> revert(Run<Job> run, Attempt attempt) throws IOException {
+        // The new volumes are never used, and the old ones are about to change again.
+        Set<String> obsolete = Set.of(run.id(), lastSnapshot(run));
+        catalog.edit(edit -> catalog.index()
+                .find(snapshot -> obsolete.contains(snapshot.name()))
+                .forEach(edit::remove));
+        Set<String> failures = bind(run.state(), Job.Item::from, attempt);
+        failures.remove(run.progress().failure());
+        return Outcome.finished(run.state()).withFailure(String.join(". ", failures));
+    }
+
+    /** Binds every claim that can be bound, so that none stays blocked. Returns the failures of the others. */
+    private Set<String> bind(Job job, Function<Job.Item, Source> volume, Attempt attempt) throws IOException {
         List<Job.Item> pending = new ArrayList<>(job.items());
-        String failure = "";
-        while (!pending.isEmpty()) {
-            ClusterVolumes cluster = snapshotter.cluster();
+        Set<String> failures = new TreeSet<>();
+        attempt.await(() -> {
             for (Job.Item item : List.copyOf(pending)) {
-                watcher.check();
                 try {
-                    if (step.run(
-                            new ClaimSwitch(kubernetes.client(), item),
-                            cluster.isGone(item.from().host()))) {
+                    if (claim(item, attempt).bind(volume.apply(item))) {
                         pending.remove(item);
                     }
                 } catch (RefusedException e) {
                     if (!SnapshotRefusals.isFinal(e)) {
                         throw e;
                     }
-                    failure = e.detail();
+                    failures.add(e.detail());
                     pending.remove(item);
                 }
             }
-            LockSupport.parkNanos(pending.isEmpty() ? 0 : POLL.toNanos());
+            return pending.isEmpty();
+        });
+        return failures;
+    }
+
+    private ClaimSwitch claim(Job.Item item, Attempt attempt) throws IOException {
+        boolean hostGone = reader.cached().isGone(item.from().host());
+        return new ClaimSwitch(kubernetes.api(), reader.freshState(), item, hostGone, attempt);
+    }
+
+    private void createVolumes(Run<Job> run, Attempt attempt) throws IOException {
+        for (Job.Item item : run.state().items()) {
+            tasks.restore(item.to().host(), run.id(), data(run, item), item.to(), attempt::check);
         }
-        return failure;
+    }
+
+    /** Returns the snapshot that a new volume is created from. */
+    private Snapshot data(Run<Job> run, Job.Item item) throws RefusedException {
+        return run.state().type() == Job.Type.MOVE
+                ? named(item.from(), lastSnapshot(run))
+                : catalog.get(item.snapshot());
+    }
+
+    /** Returns the name of the snapshot that a move takes once the pods have stopped. */
+    private static String lastSnapshot(Run<Job> run) {
+        return run.id() + "-last";
+    }
+
+    private Snapshot named(Source volume, String name) throws RefusedException {
+        return catalog.index()
+                .named(volume, name)
+                .orElseThrow(() ->
+                        new RefusedException(SnapshotRefusals.FAILED, "The snapshot " + name + " has been deleted"));
     }
 }

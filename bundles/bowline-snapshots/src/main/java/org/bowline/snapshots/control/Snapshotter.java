@@ -1,29 +1,24 @@
 package org.bowline.snapshots.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
-import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.settings.Settings;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
 import org.bowline.snapshots.node.NodeTasks;
-import org.bowline.snapshots.state.Policy;
 import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Source;
 import org.bowline.snapshots.state.Snapshot.Trigger;
 import org.bowline.snapshots.state.SnapshotCatalog;
 import org.bowline.snapshots.state.SnapshotRefusals;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -31,54 +26,35 @@ import org.osgi.service.component.annotations.Reference;
 /** Takes snapshots from a control-plane node. Thread-safe. Calls block on the API server and on other hosts. */
 @Component(service = Snapshotter.class)
 public final class Snapshotter {
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
+
     private final KubernetesAccess kubernetes;
-    private final Group group;
-    private final Settings settings;
+    private final ClusterReader reader;
     private final SnapshotCatalog catalog;
     private final NodeTasks tasks;
 
     @Activate
     public Snapshotter(
             @Reference KubernetesAccess kubernetes,
-            @Reference Group group,
-            @Reference Settings settings,
+            @Reference ClusterReader reader,
             @Reference SnapshotCatalog catalog,
             @Reference NodeTasks tasks) {
         this.kubernetes = kubernetes;
-        this.group = group;
-        this.settings = settings;
+        this.reader = reader;
         this.catalog = catalog;
         this.tasks = tasks;
-    }
-
-    public ClusterVolumes cluster() throws IOException {
-        return ClusterVolumes.read(kubernetes, group, catalog);
-    }
-
-    public Policy policy() throws RefusedException {
-        return Policy.read(settings);
-    }
-
-    Snapshot get(Snapshot.Source volume, String name) throws RefusedException {
-        return catalog.get(find(volume, name).map(Snapshot::number).orElse(0L));
-    }
-
-    private Optional<Snapshot> find(Snapshot.Source volume, String name) {
-        return catalog.ofVolume(volume.volume()).stream()
-                .filter(one -> one.name().equals(name))
-                .findFirst();
     }
 
     /**
      * Snapshots those volumes of one namespace that have no snapshot of that name. A failing host does not stop the
      * others.
      */
-    void take(List<Snapshot.Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+    void take(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+        Map<HostId, List<Source>> byHost = volumes.stream()
+                .filter(volume -> catalog.index().named(volume, name).isEmpty())
+                .collect(Collectors.groupingBy(Source::host));
         IOException failure = null;
-        for (List<Snapshot.Source> onHost : volumes.stream()
-                .filter(one -> find(one, name).isEmpty())
-                .collect(Collectors.groupingBy(Snapshot.Source::host))
-                .values()) {
+        for (List<Source> onHost : byHost.values()) {
             try {
                 takeOnHost(onHost, name, trigger, watcher);
             } catch (IOException e) {
@@ -90,87 +66,59 @@ public final class Snapshotter {
         }
     }
 
-    private void takeOnHost(List<Snapshot.Source> volumes, String name, Trigger trigger, Watcher watcher)
-            throws IOException {
+    private void takeOnHost(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+        ClusterVolumes cluster = reader.cached();
         HostId host = volumes.get(0).host();
-        if (!catalog.copies().isReachable(host)) {
-            String reason =
-                    group.view().name(host) + ", which has " + volumes.get(0).claim() + ", is unreachable";
-            throw cluster().isGone(host)
+        if (!cluster.copies().isReachable(host)) {
+            String reason = cluster.name(host) + ", which has " + volumes.get(0).claim() + ", is unreachable";
+            throw cluster.isGone(host)
                     ? new RefusedException(SnapshotRefusals.FAILED, reason)
                     : new IOException(reason);
         }
-        List<String> names = volumes.stream().map(Snapshot.Source::volume).toList();
-        NodeTasks.Take request = new NodeTasks.Take(
-                names, trigger == Trigger.RELEASED ? List.of() : hooks(volumes), policy().maxPause());
+        List<String> names = volumes.stream().map(Source::volume).toList();
+        // The pods of a released volume's claim already use another volume.
+        List<NodeTasks.ContainerHook> hooks =
+                trigger == Trigger.RELEASED ? List.of() : Pods.readHooks(kubernetes, volumes);
+        NodeTasks.Take request =
+                new NodeTasks.Take(names, hooks, cluster.policy().maxPause());
         Map<String, Snapshot.Contents> taken = tasks.take(host, name + names, request, watcher);
-        Map<Snapshot.Source, Snapshot.Contents> checked = new HashMap<>();
-        for (Snapshot.Source volume : volumes) {
-            Snapshot.Contents contents = taken.get(volume.volume());
-            if (contents == null
-                    || Duration.between(contents.time(), Instant.now()).abs().toDays() > 0) {
-                throw new RefusedException(
-                        SnapshotRefusals.FAILED,
-                        group.view().name(volume.host()) + " returned an invalid snapshot. Check its clock");
-            }
-            if (!catalog.find(one -> one.root().equals(contents.root())
-                            && !one.source().claim().equals(volume.claim()))
-                    .isEmpty()) { // the host would be allowed to fetch it
-                throw new RefusedException(
-                        SnapshotRefusals.FAILED, group.view().name(host) + " returned the snapshot of another volume");
-            }
-            checked.put(volume, contents.at(Collections.min(List.of(contents.time(), Instant.now()))));
+
+        Map<Source, Snapshot.Contents> checked = new HashMap<>();
+        for (Source volume : volumes) {
+            checked.put(volume, validate(reader.cached(), volume, taken.get(volume.volume()), Instant.now()));
         }
+        watcher.check();
         record(checked, name, trigger);
     }
 
-    /** Adds snapshots to the catalog unless they are listed, and assigns their copies. */
-    void record(Map<Snapshot.Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
-        ClusterVolumes cluster = cluster();
-        int copies = policy().copies();
-        catalog.edit(edit -> snapshots.forEach((volume, contents) -> {
-            if (find(volume, name).isEmpty()) {
-                edit.add(
-                        name,
-                        trigger,
-                        volume,
-                        contents,
-                        Stream.concat(Stream.of(volume.host()), cluster.copyTargets(volume, copies).stream())
-                                .toList());
+    /** Checks what an untrusted host has returned for its volume. The result's time is not in the future. */
+    static Snapshot.Contents validate(
+            ClusterVolumes cluster, Source volume, Snapshot.@Nullable Contents contents, Instant now)
+            throws RefusedException {
+        String host = cluster.name(volume.host());
+        if (contents == null || Duration.between(contents.time(), now).abs().compareTo(MAX_CLOCK_SKEW) >= 0) {
+            throw new RefusedException(
+                    SnapshotRefusals.FAILED, host + " returned an invalid snapshot. Check its clock");
+        }
+        for (Snapshot other : cluster.snapshots().all()) {
+            if (other.root().equals(contents.root()) && !other.source().claim().equals(volume.claim())) {
+                // Listing this root would allow the host to fetch the other volume's data.
+                throw new RefusedException(SnapshotRefusals.FAILED, host + " returned the snapshot of another volume");
             }
-        }));
+        }
+        return contents.time().isAfter(now) ? contents.at(now) : contents;
     }
 
-    /** Reads the hooks from the annotations of the running pods that use the volumes. */
-    private List<NodeTasks.ContainerHook> hooks(List<Snapshot.Source> volumes) throws IOException {
-        List<String> claims = volumes.stream().map(Snapshot.Source::claim).toList();
-        List<NodeTasks.ContainerHook> hooks = new ArrayList<>();
-        kubernetes.client().forEach(ClusterVolumes.podsPath(volumes.get(0).namespace()), pod -> {
-            JsonNode annotations = pod.at("/metadata/annotations");
-            String before = annotations.path("bowline.io/pre-snapshot").asText();
-            String after = annotations.path("bowline.io/post-snapshot").asText();
-            String container = annotations
-                    .path("bowline.io/snapshot-container")
-                    .asText(pod.at("/spec/containers/0/name").asText());
-            if ((before + after).isEmpty() || Collections.disjoint(claims, ClusterVolumes.claimsOf(pod))) {
-                return;
+    /** Adds snapshots to the catalog unless they are listed, and assigns their copies. */
+    void record(Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
+        ClusterVolumes cluster = reader.cached();
+        catalog.edit(edit -> snapshots.forEach((volume, contents) -> {
+            if (catalog.index().named(volume, name).isEmpty()) {
+                List<HostId> holders = new ArrayList<>(
+                        cluster.copyTargets(volume, cluster.policy().copies()));
+                holders.add(volume.host());
+                edit.add(name, trigger, volume, contents, holders);
             }
-            if (pod.at("/spec/containers")
-                    .valueStream()
-                    .noneMatch(one -> one.path("name").asText().equals(container))) {
-                throw new RefusedException(
-                        SnapshotRefusals.FAILED,
-                        "The pod " + pod.at("/metadata/name").asText()
-                                + " lacks the container that bowline.io/snapshot-container names");
-            }
-            pod.at("/status/containerStatuses")
-                    .valueStream()
-                    .filter(one -> one.path("name").asText().equals(container)
-                            && one.path("state").has("running"))
-                    .map(one -> one.path("containerID").asText().replace("containerd://", ""))
-                    .filter(id -> id.matches("[0-9a-f]{64}"))
-                    .forEach(id -> hooks.add(new NodeTasks.ContainerHook(id, before, after)));
-        });
-        return hooks;
+        }));
     }
 }

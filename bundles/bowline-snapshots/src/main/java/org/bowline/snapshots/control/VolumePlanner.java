@@ -1,285 +1,251 @@
 package org.bowline.snapshots.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.bowline.api.Actor;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
-import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.snapshots.state.Job;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.Snapshot.Source;
-import org.bowline.snapshots.state.SnapshotCatalog;
 import org.bowline.snapshots.state.SnapshotRefusals;
 import org.bowline.spi.shell.CommandOutput;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
-/** Plans restores and moves without changing anything. Thread-safe. Calls block on the API server. */
-@Component(service = VolumePlanner.class)
-public final class VolumePlanner {
-    private final KubernetesAccess kubernetes;
-    private final Group group;
-    private final SnapshotCatalog catalog;
+/** Plans a restore or a move. {@link #plan} is a pure function. */
+final class VolumePlanner {
+    private final Replacement request;
+    private final ClusterVolumes cluster;
+    private final Collection<Pod> pods;
+    private final Instant now;
+    private final List<Source> bound;
+    private final List<Transfer> transfers = new ArrayList<>();
+    private final Plan.Builder plan;
 
-    /**
-     * @param volumes selects among the bound volumes of the namespace
-     * @param snapshot the name of the snapshot to restore; empty for the newest available one
-     * @param node the name of the host for the new volumes; empty to choose one
-     */
-    public record Request(Job.Type type, String namespace, Predicate<Source> volumes, String snapshot, String node) {}
+    /** @param snapshot the number of the snapshot to restore; 0 for a move */
+    record Transfer(Source from, HostId to, long snapshot) {}
 
-    /** @param effects sentences for the user, without full stops */
-    public record Planned(Job.Type type, List<Job.Item> items, List<String> effects) {
-        public Job job(String id, Actor actor) {
-            return Job.replace(id, type, items, actor);
-        }
-    }
+    /** What is done, and its description for the user. */
+    record Decision(List<Transfer> transfers, Plan plan) {}
 
-    @Activate
-    public VolumePlanner(
-            @Reference KubernetesAccess kubernetes, @Reference Group group, @Reference SnapshotCatalog catalog) {
-        this.kubernetes = kubernetes;
-        this.group = group;
-        this.catalog = catalog;
+    private VolumePlanner(Replacement request, ClusterVolumes cluster, Collection<Pod> pods, Instant now) {
+        this.request = request;
+        this.cluster = cluster;
+        this.pods = pods;
+        this.now = now;
+        bound = cluster.volumes().bound(request.namespace());
+        plan = Plan.titled(
+                (request.type() == Job.Type.MOVE ? "Move" : "Restore") + " volumes of " + request.namespace());
     }
 
     /**
+     * @param pods the pods of the request's namespace
      * @throws RefusedException {@code NOT_FOUND}, {@link SnapshotRefusals#NO_COPY} or {@link SnapshotRefusals#NO_NODE}
      */
-    public Planned plan(Request request) throws IOException {
-        return new Planning(request, ClusterVolumes.read(kubernetes, group, catalog)).run();
+    static Decision plan(Replacement request, ClusterVolumes cluster, Collection<Pod> pods, Instant now)
+            throws RefusedException {
+        return new VolumePlanner(request, cluster, pods, now).decide();
     }
 
-    private String name(HostId host) {
-        return group.view().name(host);
+    private Decision decide() throws RefusedException {
+        List<List<Source>> groups =
+                select().stream().map(this::mountedWith).distinct().toList();
+        for (List<Source> volumes : groups) {
+            if (request.type() == Job.Type.MOVE) {
+                move(volumes);
+            } else {
+                restore(volumes);
+            }
+        }
+        describePods();
+        plan.stays("The current volumes are kept on their hosts until you delete them");
+        return new Decision(List.copyOf(transfers), plan.build());
     }
 
-    private final class Planning {
-        private final Request request;
-        private final ClusterVolumes cluster;
-        private final List<Source> bound;
-        private final List<Job.Item> items = new ArrayList<>();
-        private final List<String> effects = new ArrayList<>();
-        private final Map<String, Set<String>> pods = new TreeMap<>(); // the claims of each
-
-        Planning(Request request, ClusterVolumes cluster) {
-            this.request = request;
-            this.cluster = cluster;
-            bound = cluster.bound(request.namespace());
+    private List<Source> select() throws RefusedException {
+        List<Source> selected = bound.stream().filter(request.volumes()).toList();
+        if (selected.isEmpty()) {
+            throw new RefusedException(
+                    Refusal.NOT_FOUND,
+                    "No such claim has a volume; see volume:list. If the application was uninstalled, install it first");
         }
-
-        Planned run() throws IOException {
-            Set<String> claims = new HashSet<>();
-            for (Source volume : select()) {
-                Set<String> together = mountedWith(volume.claim());
-                if (!claims.addAll(together)) {
-                    continue;
-                }
-                List<Source> onHost = bound.stream()
-                        .filter(one -> together.contains(one.claim()))
-                        .toList();
-                if (request.type() == Job.Type.MOVE) {
-                    move(onHost);
-                } else {
-                    restore(onHost);
-                }
-            }
-            pods.values().removeIf(used -> Collections.disjoint(used, claims));
-            if (!pods.isEmpty()) {
-                effects.add("These pods are replaced: " + String.join(", ", pods.keySet()));
-            }
-            effects.add("The current volumes are kept on their hosts until you delete them");
-            return new Planned(request.type(), items, effects);
+        if (request.snapshot().isEmpty()) { // after the loss of a host, the healthy volumes must not be reverted
+            List<Source> unavailable =
+                    selected.stream().filter(this::isUnavailable).toList();
+            return unavailable.isEmpty() ? selected : unavailable;
         }
-
-        private List<Source> select() throws IOException {
-            List<Source> selected = bound.stream().filter(request.volumes()).toList();
-            if (selected.isEmpty()) {
-                throw new RefusedException(
-                        Refusal.NOT_FOUND,
-                        "No such claim has a volume; see volume:list. If the application was uninstalled, install it first");
-            }
-            if (!request.snapshot().isEmpty()) {
-                selected = selected.stream()
-                        .filter(one -> find(one, request.snapshot()).isPresent())
-                        .toList();
-            } else if (selected.stream().anyMatch(this::isUnavailable)) { // never revert the healthy ones by default
-                selected = selected.stream().filter(this::isUnavailable).toList();
-            }
-            if (selected.isEmpty()) {
-                throw new RefusedException(
-                        Refusal.NOT_FOUND,
-                        "These volumes have no snapshot named " + DisplayName.sanitise(request.snapshot(), 60)
-                                + "; see volume:snapshots");
-            }
-            kubernetes
-                    .client()
-                    .forEach(
-                            ClusterVolumes.podsPath(request.namespace()),
-                            pod -> pods.put(
-                                    pod.at("/metadata/name").asText()
-                                            + (pod.path("metadata").has("ownerReferences")
-                                                    ? ""
-                                                    : " (it has no controller, so you must create it again)"),
-                                    ClusterVolumes.claimsOf(pod)));
-            return selected;
+        List<Source> inSnapshot = selected.stream()
+                .filter(volume -> find(volume, request.snapshot()).isPresent())
+                .toList();
+        if (inSnapshot.isEmpty()) {
+            String name = DisplayName.sanitise(request.snapshot(), 60);
+            throw new RefusedException(
+                    Refusal.NOT_FOUND, "These volumes have no snapshot named " + name + "; see volume:snapshots");
         }
+        return inSnapshot;
+    }
 
-        private boolean isUnavailable(Source volume) {
-            return cluster.isGone(volume.host()) || !cluster.copies().isReachable(volume.host());
-        }
+    private boolean isUnavailable(Source volume) {
+        return cluster.isGone(volume.host()) || !cluster.copies().isReachable(volume.host());
+    }
 
-        /** Adds the other claims of the same pods, which must stay consistent and on one node. */
-        private Set<String> mountedWith(String claim) {
-            Set<String> claims = new HashSet<>(Set.of(claim));
-            for (int before = 0; before < claims.size(); ) {
-                before = claims.size();
-                pods.values().stream()
-                        .filter(used -> !Collections.disjoint(used, claims))
-                        .forEach(claims::addAll);
-            }
-            return claims;
-        }
-
-        /** A snapshot of a claim's earlier volume is restored only if the user names it. */
-        private Optional<Snapshot> find(Source volume, String snapshot) {
-            return catalog
-                    .find(one -> one.source().claim().equals(volume.claim())
-                            && one.name().equals(snapshot))
-                    .stream()
-                    .filter(one -> !request.snapshot().isEmpty() || one.source().equals(volume))
-                    .findFirst();
-        }
-
-        private boolean isAvailable(Snapshot snapshot) {
-            return !cluster.copies().of(snapshot).isEmpty();
-        }
-
-        private void move(List<Source> volumes) throws IOException {
-            HostId from = volumes.get(0).host();
-            if (!cluster.copies().isReachable(from)) {
-                throw new RefusedException(
-                        SnapshotRefusals.NO_COPY, name(from) + " is unreachable, so its volumes cannot be moved");
-            }
-            HostId to = target(volumes.get(0));
-            for (Source volume : volumes) {
-                add(volume, to, 0);
-                effects.add("%s moves from %s to %s. No data is lost".formatted(volume.claim(), name(from), name(to)));
+    /** Adds the other volumes of the same pods, which must stay consistent and on one node. */
+    private List<Source> mountedWith(Source volume) {
+        Set<String> claims = new HashSet<>(Set.of(volume.claim()));
+        boolean grown = true;
+        while (grown) {
+            grown = false;
+            for (Pod pod : Pods.mounting(pods, claims)) {
+                grown |= claims.addAll(Pods.claims(pod));
             }
         }
+        return bound.stream().filter(other -> claims.contains(other.claim())).toList();
+    }
 
-        private void restore(List<Source> volumes) throws IOException {
-            String chosen = request.snapshot().isEmpty() ? newestAvailable(volumes) : request.snapshot();
-            HostId to = target(volumes.get(0));
-            for (Source volume : volumes) {
-                if (find(volume, chosen).isEmpty() && to.equals(volume.host())) {
-                    effects.add(volume.claim() + " is not in the snapshot, and keeps its current data");
-                    continue;
-                }
-                Snapshot snapshot = find(volume, chosen)
-                        .filter(this::isAvailable)
-                        .orElseThrow(() -> new RefusedException(
-                                SnapshotRefusals.NO_COPY,
-                                "No reachable host has the snapshot %s of %s".formatted(chosen, volume.claim())));
-                add(volume, to, snapshot.number());
-                effects.add(
-                        "%s (%s) is restored on %s from the snapshot %s. The application loses the changes since %s (%s ago)"
-                                .formatted(
-                                        volume.claim(),
-                                        CommandOutput.size(snapshot.contents().bytes()),
-                                        name(to),
-                                        chosen,
-                                        snapshot.time().truncatedTo(ChronoUnit.SECONDS),
-                                        Snapshot.describeAge(snapshot.time())));
-                if (!cluster.copies().isReachable(volume.host())) {
-                    effects.add(
-                            "If %s returns, its newer data is offered as a snapshot".formatted(name(volume.host())));
-                }
-            }
+    /** A snapshot of a claim's earlier volume is restored only if the user names it. */
+    private Optional<Snapshot> find(Source volume, String name) {
+        if (request.snapshot().isEmpty()) {
+            return cluster.snapshots().named(volume, name);
         }
+        return cluster.snapshots().ofClaim(volume.claim()).stream()
+                .filter(snapshot -> snapshot.name().equals(name))
+                .findFirst();
+    }
 
-        private String newestAvailable(List<Source> volumes) throws RefusedException {
-            return catalog.ofVolume(volumes.get(0).volume()).stream()
-                    .map(Snapshot::name)
-                    .filter(snapshot -> volumes.stream()
-                            .allMatch(one -> find(one, snapshot)
-                                    .filter(this::isAvailable)
-                                    .isPresent()))
-                    .findFirst()
+    private Optional<Snapshot> findAvailable(Source volume, String name) {
+        return find(volume, name).filter(cluster.copies()::isAvailable);
+    }
+
+    private void move(List<Source> volumes) throws RefusedException {
+        HostId from = volumes.get(0).host();
+        if (!cluster.copies().isReachable(from)) {
+            throw new RefusedException(
+                    SnapshotRefusals.NO_COPY, cluster.name(from) + " is unreachable, so its volumes cannot be moved");
+        }
+        HostId to = target(volumes.get(0));
+        String what = "moves from " + cluster.name(from) + " to " + cluster.name(to);
+        for (Source volume : volumes) {
+            add(new Transfer(volume, to, 0), what, "no data is lost");
+        }
+    }
+
+    private void restore(List<Source> volumes) throws RefusedException {
+        String name = request.snapshot().isEmpty() ? newestAvailable(volumes) : request.snapshot();
+        HostId from = volumes.get(0).host();
+        HostId to = target(volumes.get(0));
+        String what = "is restored on " + cluster.name(to) + " from the snapshot " + name;
+        for (Source volume : volumes) {
+            if (find(volume, name).isEmpty() && to.equals(volume.host())) {
+                plan.stays(volume.claim() + " is not in the snapshot, and keeps its current data");
+                continue;
+            }
+            Snapshot snapshot = findAvailable(volume, name)
                     .orElseThrow(() -> new RefusedException(
                             SnapshotRefusals.NO_COPY,
-                            "No reachable host has a snapshot of "
-                                    + volumes.stream().map(Source::claim).collect(Collectors.joining(" and "))));
+                            "No reachable host has the snapshot " + name + " of " + volume.claim()));
+            add(
+                    new Transfer(volume, to, snapshot.number()),
+                    what,
+                    CommandOutput.size(snapshot.contents().bytes()));
+            Instant time = snapshot.time().truncatedTo(ChronoUnit.SECONDS);
+            plan.warning("The volume %s loses the changes since %s (%s ago)"
+                    .formatted(volume.claim(), time, Snapshot.describeAge(time, now)));
         }
-
-        /** Prefers the current host, then one without other volumes of the namespace, then one that has a copy. */
-        private HostId target(Source volume) throws RefusedException {
-            List<HostId> occupied = Stream.concat(bound.stream(), items.stream().map(Job.Item::to))
-                    .map(Source::host)
-                    .toList();
-            List<HostId> holders = catalog.ofVolume(volume.volume()).stream()
-                    .limit(1)
-                    .flatMap(one -> cluster.copies().of(one).stream())
-                    .toList();
-            return cluster.available()
-                    .filter(node -> request.node().isEmpty()
-                            ? node.runsWorkloads() || node.host().equals(volume.host())
-                            : node.runsWorkloads()
-                                    && List.of(node.name(), node.hostName()).contains(request.node()))
-                    .map(Node::host)
-                    .filter(host -> request.type() == Job.Type.RESTORE || !host.equals(volume.host()))
-                    .min(Comparator.comparing((HostId host) -> !host.equals(volume.host()))
-                            .thenComparing(cluster.copies()::isFull)
-                            .thenComparing(occupied::contains)
-                            .thenComparing(host -> !holders.contains(host)))
-                    .orElseThrow(() -> new RefusedException(
-                            SnapshotRefusals.NO_NODE,
-                            request.node().isEmpty()
-                                    ? "No other node that runs workloads is reachable"
-                                    : DisplayName.sanitise(request.node(), 63) + " cannot take " + volume.claim()
-                                            + ", which is on " + name(volume.host())));
+        if (!cluster.copies().isReachable(from)) {
+            // A change, so that the host's return invalidates a confirmation.
+            plan.change("", "If " + cluster.name(from) + " returns, its newer data is offered as a snapshot");
         }
+    }
 
-        private void add(Source volume, HostId to, long snapshot) throws IOException {
-            JsonNode claim = kubernetes.client().get(ClusterVolumes.claimPath(volume.claim()));
-            if (!claim.at("/spec/volumeName").asText().equals(volume.volume())
-                    || claim.path("metadata").has("deletionTimestamp")) {
-                throw new RefusedException(
-                        SnapshotRefusals.BUSY, "The claim " + volume.claim() + " is being deleted or replaced");
+    private void add(Transfer transfer, String what, String note) {
+        transfers.add(transfer);
+        plan.change(transfer.from().claim(), what, note);
+        plan.basedOn(transfer.from().volume(), transfer.to().value(), Long.toString(transfer.snapshot()));
+    }
+
+    /** Returns the name of the newest snapshot that is available for all of the volumes. */
+    private String newestAvailable(List<Source> volumes) throws RefusedException {
+        for (Snapshot candidate : cluster.snapshots().ofVolume(volumes.get(0).volume())) {
+            if (volumes.stream()
+                    .allMatch(volume -> findAvailable(volume, candidate.name()).isPresent())) {
+                return candidate.name();
             }
-            if (claim.at("/metadata/finalizers")
-                    .valueStream()
-                    .anyMatch(one -> !one.asText().equals(ClaimSwitch.PROTECTION))) {
-                throw new RefusedException(
-                        SnapshotRefusals.FAILED,
-                        "The claim " + volume.claim()
-                                + " has a finalizer that could prevent its replacement. Remove it first");
+        }
+        String claims = volumes.stream().map(Source::claim).collect(Collectors.joining(" and "));
+        throw new RefusedException(SnapshotRefusals.NO_COPY, "No reachable host has a snapshot of " + claims);
+    }
+
+    private HostId target(Source volume) throws RefusedException {
+        Optional<HostId> best = cluster.available()
+                .filter(node -> canTake(node, volume))
+                .map(Node::host)
+                .min(preference(volume));
+        if (best.isPresent()) {
+            return best.get();
+        }
+        if (request.node().isEmpty()) {
+            throw new RefusedException(SnapshotRefusals.NO_NODE, "No other node that runs workloads is reachable");
+        }
+        String node = DisplayName.sanitise(request.node(), 63);
+        throw new RefusedException(
+                SnapshotRefusals.NO_NODE,
+                node + " cannot take " + volume.claim() + ", which is on " + cluster.name(volume.host()));
+    }
+
+    private boolean canTake(Node node, Source volume) {
+        boolean current = node.host().equals(volume.host());
+        if (current && request.type() == Job.Type.MOVE) {
+            return false;
+        }
+        if (request.node().isEmpty()) {
+            return current || node.runsWorkloads();
+        }
+        return node.runsWorkloads() && List.of(node.name(), node.hostName()).contains(request.node());
+    }
+
+    /**
+     * Prefers the current host, then one with space, then one without volumes of the namespace, then one with a copy.
+     */
+    private Comparator<HostId> preference(Source volume) {
+        Set<HostId> occupied = new HashSet<>();
+        bound.forEach(other -> occupied.add(other.host()));
+        transfers.forEach(transfer -> occupied.add(transfer.to()));
+        Set<HostId> holders = new HashSet<>();
+        for (Snapshot snapshot : cluster.snapshots().ofVolume(volume.volume())) {
+            holders.addAll(cluster.copies().of(snapshot));
+        }
+        return Comparator.comparing((HostId host) -> !host.equals(volume.host()))
+                .thenComparing(cluster.copies()::isFull)
+                .thenComparing(occupied::contains)
+                .thenComparing(host -> !holders.contains(host));
+    }
+
+    /** Controllers replace their pods at any time, so only the other pods belong to the plan's fingerprint. */
+    private void describePods() {
+        List<String> claims =
+                transfers.stream().map(transfer -> transfer.from().claim()).toList();
+        List<String> replaced = new ArrayList<>();
+        for (Pod pod : Pods.mounting(pods, claims)) {
+            String name = pod.getMetadata().getName();
+            if (pod.getMetadata().getOwnerReferences().isEmpty()) {
+                plan.change("Pod " + name, "is deleted. It has no controller, so you must create it again");
+            } else {
+                replaced.add(name);
             }
-            items.add(new Job.Item(
-                    volume,
-                    new Source(volume.claim(), "pvc-" + UUID.randomUUID(), to),
-                    snapshot,
-                    ClaimSwitch.template(claim)));
+        }
+        if (!replaced.isEmpty()) {
+            plan.warning("These pods are replaced: " + String.join(", ", replaced));
         }
     }
 }

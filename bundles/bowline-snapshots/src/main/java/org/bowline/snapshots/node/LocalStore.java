@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +54,19 @@ public final class LocalStore {
         T run(ChunkStore store) throws IOException;
     }
 
+    /** The roots that decide which chunks are needed. */
+    private record Roots(Set<Digest> assigned, Set<Digest> abandoned, Set<Digest> pinned) {
+        Set<Digest> needed() {
+            Set<Digest> needed = new HashSet<>(assigned);
+            needed.removeAll(abandoned);
+            needed.addAll(pinned);
+            return needed;
+        }
+    }
+
+    /** The state after a collection. There is no new garbage until it changes. */
+    private record Collected(Roots roots, long usedBytes) {}
+
     private record Opened(ChunkStore chunks, Path directory, long diskSize) {}
 
     private final ChunkStore.Factory factory;
@@ -69,7 +81,7 @@ public final class LocalStore {
     private volatile @Nullable Opened opened;
     private volatile long quota;
     private boolean closed; // guarded by this
-    private Object collectedAt = ""; // confined to the loop
+    private @Nullable Collected collected; // confined to the loop
 
     @Activate
     public LocalStore(
@@ -185,25 +197,24 @@ public final class LocalStore {
                 || !collecting.writeLock().tryLock()) {
             return;
         }
-        Set<Digest> roots = new HashSet<>();
+        Roots roots;
         try {
-            catalog.assignedTo(group.view().self()).forEach(one -> roots.add(one.root()));
-            abandoned.retainAll(roots);
-            roots.removeAll(abandoned);
+            Set<Digest> assigned = catalog.index().rootsAssignedTo(group.view().self());
+            abandoned.retainAll(assigned);
             pins.values().removeIf(since -> System.nanoTime() - since > PIN.toNanos());
-            roots.addAll(pins.keySet());
+            roots = new Roots(assigned, Set.copyOf(abandoned), Set.copyOf(pins.keySet()));
             if (store != open() || !groupId.equals(group.view().id())) {
                 return; // the catalog is empty for a moment when the host changes its group
             }
-            if (collectedAt.equals(List.of(roots, store.space().used()))) {
+            if (new Collected(roots, store.space().used()).equals(collected)) {
                 return;
             }
-            store.retain(needed -> mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots));
+            store.retain(needed -> mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots.needed()));
         } finally {
             collecting.writeLock().unlock();
         }
         store.compact();
-        collectedAt = List.of(roots, store.space().used());
+        collected = new Collected(roots, store.space().used());
     }
 
     /** After a start, the catalog lacks the newest snapshots until the host has caught up with the group. */

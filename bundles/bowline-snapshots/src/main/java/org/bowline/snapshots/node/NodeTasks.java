@@ -1,6 +1,5 @@
 package org.bowline.snapshots.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -8,8 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -19,7 +20,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.RefusedException;
@@ -29,7 +29,6 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
-import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.ThreadPools;
@@ -79,7 +78,16 @@ public final class NodeTasks implements ProtocolHandler {
         RESTORE
     }
 
-    private record Call(String key, long serial, JsonNode argument) {}
+    /**
+     * A request, with the argument for its method.
+     *
+     * @param serial the catalog's serial number, which the host waits for
+     */
+    private record Call(
+            String key,
+            long serial,
+            @Nullable Take take,
+            @Nullable Restore restore) {}
 
     /** Both fields are null while the task is running. */
     private record Reply(
@@ -126,7 +134,7 @@ public final class NodeTasks implements ProtocolHandler {
     }
 
     @Deactivate
-    void close() throws InterruptedException {
+    public void close() throws InterruptedException {
         taking.shutdownNow();
         restoring.shutdownNow();
         for (ExecutorService pool : List.of(taking, restoring)) {
@@ -137,20 +145,22 @@ public final class NodeTasks implements ProtocolHandler {
     /** Takes a snapshot, and returns the untrusted contents by volume. */
     public Map<String, Snapshot.Contents> take(HostId host, String key, Take request, Watcher watcher)
             throws IOException {
-        return call(host, Method.TAKE, key, request, watcher);
+        catalog.create();
+        return call(host, Method.TAKE, new Call(key, catalog.serial(), request, null), watcher);
     }
 
     /** Copies a snapshot to a host. Unless the volume is null or exists, creates it there from the snapshot. */
     public void restore(HostId host, String key, Snapshot snapshot, Snapshot.@Nullable Source volume, Watcher watcher)
             throws IOException {
         catalog.addHolder(snapshot.number(), host);
-        call(host, Method.RESTORE, key + "/" + snapshot.number(), new Restore(snapshot.number(), volume), watcher);
+        Call call =
+                new Call(key + "/" + snapshot.number(), catalog.serial(), null, new Restore(snapshot.number(), volume));
+        call(host, Method.RESTORE, call, watcher);
     }
 
-    private Map<String, Snapshot.Contents> call(
-            HostId host, Method method, String key, Object argument, Watcher watcher) throws IOException {
-        catalog.create();
-        Call call = new Call(key, catalog.serial(), Json.MAPPER.valueToTree(argument));
+    private Map<String, Snapshot.Contents> call(HostId host, Method method, Call call, Watcher watcher)
+            throws IOException {
+
         for (long begin = System.nanoTime(); System.nanoTime() - begin < TIMEOUT.toNanos(); ) {
             watcher.check();
             long start = System.nanoTime();
@@ -198,7 +208,7 @@ public final class NodeTasks implements ProtocolHandler {
                 throw new IOException("the snapshots module is stopping", e);
             }
             LOG.debug("The task {} failed", call.key(), e);
-            return new Reply(null, SnapshotRefusals.detail(e.getCause()));
+            return new Reply(null, SnapshotRefusals.detail(Objects.requireNonNullElse(e.getCause(), e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
@@ -206,20 +216,28 @@ public final class NodeTasks implements ProtocolHandler {
     }
 
     private synchronized Future<Map<String, Snapshot.Contents>> task(Method method, Call call) {
-        Predicate<Task> abandoned = task -> System.nanoTime() - task.polledAt() > ABANDONED.toNanos();
-        tasks.values()
-                .removeIf(abandoned.and(
-                        task -> task.result().isDone() || task.result().cancel(true)));
+        cancelAbandoned();
         Task known = tasks.get(call.key());
-        Future<Map<String, Snapshot.Contents>> result = known != null
-                ? known.result()
-                : switch (method) {
-                    case TAKE -> taking.submit(() -> runTake(Json.MAPPER.treeToValue(call.argument(), Take.class)));
-                    case RESTORE ->
-                        restoring.submit(() -> runRestore(Json.MAPPER.treeToValue(call.argument(), Restore.class)));
-                };
+        Future<Map<String, Snapshot.Contents>> result = known != null ? known.result() : submit(method, call);
         tasks.put(call.key(), new Task(result, System.nanoTime()));
         return result;
+    }
+
+    private void cancelAbandoned() {
+        for (Iterator<Task> all = tasks.values().iterator(); all.hasNext(); ) {
+            Task task = all.next();
+            if (System.nanoTime() - task.polledAt() > ABANDONED.toNanos()) {
+                task.result().cancel(true);
+                all.remove();
+            }
+        }
+    }
+
+    private Future<Map<String, Snapshot.Contents>> submit(Method method, Call call) {
+        return switch (method) {
+            case TAKE -> taking.submit(() -> runTake(Objects.requireNonNull(call.take(), "take")));
+            case RESTORE -> restoring.submit(() -> runRestore(Objects.requireNonNull(call.restore(), "restore")));
+        };
     }
 
     private Map<String, Snapshot.Contents> runTake(Take request) throws IOException {
@@ -229,7 +247,7 @@ public final class NodeTasks implements ProtocolHandler {
         return local.use(store -> {
             try (Capture capture = new Capture(store)) {
                 for (String volume : request.volumes()) {
-                    Optional<Snapshot> base = catalog.ofVolume(volume).stream()
+                    Optional<Snapshot> base = catalog.index().ofVolume(volume).stream()
                             .filter(replicator::isComplete)
                             .findFirst();
                     capture.add(

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -37,6 +38,7 @@ import org.bowline.snapshots.state.Copies;
 import org.bowline.snapshots.state.HolderReport;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.SnapshotCatalog;
+import org.bowline.snapshots.state.SnapshotIndex;
 import org.bowline.snapshots.state.SnapshotRefusals;
 import org.bowline.snapshots.tree.TreeWalk;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,9 @@ public final class Replicator implements ProtocolHandler {
         }
     }
 
+    /** What decides whether this host has all of its copies. It is cheap to compare. */
+    private record Holdings(SnapshotIndex index, Optional<Check> store) {}
+
     private record Failure(Backoff backoff, String reason) {}
 
     private final Group group;
@@ -87,6 +92,8 @@ public final class Replicator implements ProtocolHandler {
     private final ReconcileLoop reporting = new ReconcileLoop("bowline-snapshots-report", this::report);
     private final Subscription watch;
     private volatile boolean closed;
+    private volatile @Nullable Holdings allComplete;
+    private @Nullable SnapshotIndex pruned; // confined to the copying thread
     private @Nullable HolderReport published; // confined to the reporting thread
 
     private record Assigned(Digest root, long serial) {}
@@ -133,16 +140,29 @@ public final class Replicator implements ProtocolHandler {
                 .isPresent();
     }
 
+    /** Returns the snapshots that are assigned to this host and are not complete, newest first. */
+    private List<Snapshot> incomplete() {
+        Holdings holdings = new Holdings(catalog.index(), local.ifOpen().map(Check::of));
+        if (holdings.equals(allComplete)) {
+            return List.of();
+        }
+        List<Snapshot> incomplete = holdings.index().assignedTo(group.view().self()).stream()
+                .filter(snapshot -> !isComplete(snapshot))
+                .toList();
+        if (incomplete.isEmpty()) {
+            allComplete = holdings;
+        }
+        return incomplete;
+    }
+
     private Duration report() {
         String groupId = group.view().id();
         long serial = catalog.serial(); // first, so that the report covers no assignment that it has not seen
         if (serial == 0 && clusters.get(Cluster.KEY).isEmpty() && published == null) {
             return ReconcileLoop.IDLE;
         }
-        List<Long> missing = catalog.assignedTo(group.view().self()).stream()
-                .filter(one -> !isComplete(one))
-                .map(one -> assigned(one).serial())
-                .toList();
+        List<Long> missing =
+                incomplete().stream().map(one -> assigned(one).serial()).toList();
         String problem =
                 failures.values().stream().map(Failure::reason).findAny().orElse("");
         ContentStore.Space space = new ContentStore.Space(0, 0, 0);
@@ -164,7 +184,7 @@ public final class Replicator implements ProtocolHandler {
             catalog.publish(report);
             published = report;
         }
-        return INTERVAL;
+        return serial == 0 ? ReconcileLoop.IDLE : INTERVAL; // no event announces a lost chunk or a full disk
     }
 
     /** Keeps three digits, so that the report rarely changes. */
@@ -173,27 +193,39 @@ public final class Replicator implements ProtocolHandler {
     }
 
     private Duration copyAll() {
-        List<Snapshot> all = catalog.assignedTo(group.view().self());
-        Set<Assigned> keys = all.stream().map(this::assigned).collect(Collectors.toSet());
-        complete.keySet().retainAll(keys);
-        failures.keySet().retainAll(keys);
+        forgetUnassigned();
         Set<String> unfinished = new HashSet<>(); // claims that have had their turn
-        for (Snapshot snapshot : all) {
+        for (Snapshot snapshot : incomplete()) {
             Failure last = failures.get(assigned(snapshot));
-            if (!closed
-                    && !isComplete(snapshot)
-                    && (last == null || last.backoff().isDue())
-                    && !unfinished.contains(snapshot.source().claim())) {
-                try {
-                    if (!copyOneTurn(snapshot)) {
-                        unfinished.add(snapshot.source().claim());
-                    }
-                } catch (IOException e) {
-                    recordFailure(snapshot, last, SnapshotRefusals.detail(e));
+            boolean waiting = last != null && !last.backoff().isDue();
+            if (closed || waiting || unfinished.contains(snapshot.source().claim())) {
+                continue;
+            }
+            try {
+                if (!copyOneTurn(snapshot)) {
+                    unfinished.add(snapshot.source().claim());
                 }
+            } catch (IOException e) {
+                recordFailure(snapshot, last, SnapshotRefusals.detail(e));
             }
         }
-        return all.isEmpty() ? ReconcileLoop.IDLE : unfinished.isEmpty() ? INTERVAL : Duration.ZERO;
+        if (!unfinished.isEmpty()) {
+            return Duration.ZERO;
+        }
+        return catalog.serial() == 0 ? ReconcileLoop.IDLE : INTERVAL;
+    }
+
+    private void forgetUnassigned() {
+        SnapshotIndex index = catalog.index();
+        if (!index.equals(pruned)) {
+            Set<Assigned> keys = index.assignedTo(group.view().self()).stream()
+                    .map(this::assigned)
+                    .collect(Collectors.toSet());
+            complete.keySet().retainAll(keys);
+            failures.keySet().retainAll(keys);
+            pruned = index;
+            allComplete = null;
+        }
     }
 
     private void recordFailure(Snapshot snapshot, @Nullable Failure last, String reason) {
@@ -201,6 +233,7 @@ public final class Replicator implements ProtocolHandler {
                 last == null ? new Backoff(System::nanoTime, Duration.ofSeconds(1), MAX_RETRY_DELAY) : last.backoff();
         backoff.recordFailure();
         failures.put(assigned(snapshot), new Failure(backoff, reason));
+        reporting.wake();
         if (last == null && !closed) {
             LOG.warn(
                     "Cannot copy the snapshot {} of {}; will retry: {}",
@@ -306,8 +339,7 @@ public final class Replicator implements ProtocolHandler {
                 .isEmpty()) {
             throw new IOException(channel.peer() + " is not a node of the cluster");
         }
-        Set<Digest> roots =
-                catalog.assignedTo(channel.peer()).stream().map(Snapshot::root).collect(Collectors.toSet());
+        Set<Digest> roots = catalog.index().rootsAssignedTo(channel.peer());
         ChunkProtocol.serve(channel, local.open(), roots);
     }
 }

@@ -1,10 +1,8 @@
 package org.bowline.snapshots.shell;
 
-import java.io.IOException;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -12,15 +10,16 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.api.console.CommandLine;
-import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Plan;
+import org.bowline.base.operation.Run;
 import org.bowline.snapshots.SnapshotRow;
 import org.bowline.snapshots.Snapshots;
+import org.bowline.snapshots.VolumeList;
 import org.bowline.snapshots.VolumeMonitor;
-import org.bowline.snapshots.VolumePlan;
 import org.bowline.snapshots.VolumeStatus;
-import org.bowline.snapshots.control.VolumePlanner;
+import org.bowline.snapshots.control.Replacement;
+import org.bowline.snapshots.control.Replacements;
 import org.bowline.snapshots.state.Job;
-import org.bowline.snapshots.state.Jobs;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.SnapshotRefusals;
 import org.bowline.spi.rest.Role;
@@ -29,37 +28,13 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
 import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
-import org.bowline.spi.shell.ServiceLookup;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
 import org.bowline.spi.shell.WordCompleter;
 
 /** The {@code volume:*} commands. */
 public final class VolumeCommands {
-    private static final Duration POLL = Duration.ofMillis(200);
-
     private VolumeCommands() {}
-
-    /** Looks the service up for each poll, so that the wait survives an update of the Kubernetes driver. */
-    private static void await(ServiceLookup services, CommandOutput out, Job started)
-            throws IOException, InterruptedException {
-        String shown = "";
-        Job job = started;
-        while (!job.finished()) {
-            if (!shown.equals(job.activity())) {
-                shown = job.activity();
-                out.progress("%s.", shown);
-            }
-            Thread.sleep(POLL.toMillis());
-            job = services.find(Jobs.class)
-                    .map(jobs ->
-                            jobs.find(started.id()).orElse(started.with(Job.Phase.FINISHED, "The cluster was deleted")))
-                    .orElse(job);
-        }
-        if (!job.failure().isEmpty()) {
-            throw new RefusedException(SnapshotRefusals.FAILED, job.failure());
-        }
-    }
 
     /** Completes the namespaces that have snapshots. */
     @Service
@@ -82,20 +57,24 @@ public final class VolumeCommands {
     public static final class ListVolumes extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            List<VolumeStatus> volumes = service(VolumeMonitor.class).volumes();
+            VolumeList volumes = service(VolumeMonitor.class).volumes();
             Table<VolumeStatus> table = new Table<VolumeStatus>()
                     .column("claim", VolumeStatus::claim)
                     .column("node", VolumeStatus::hostName)
                     .column("size", one -> CommandOutput.size(one.bytes()))
                     .column("state", VolumeStatus::state)
                     .column("snapshot", one -> one.newest().map(SnapshotRow::name))
-                    .column("age", one -> one.newest().map(SnapshotRow::time).map(Snapshot::describeAge))
+                    .column("age", one -> one.newest().map(row -> Snapshot.describeAge(row.time(), Instant.now())))
                     .column("copies", one -> one.newest().map(SnapshotRow::copies))
                     .wide("volume", VolumeStatus::volume);
-            print(out, table, volumes, "The cluster has no volumes.");
-            volumes.stream()
-                    .filter(one -> isHumanReadable() && !one.problem().isEmpty())
-                    .forEach(one -> out.warn(CommandOutput.sentence(one.problem(), one.fix())));
+            print(out, volumes, table, volumes.items(), "The cluster has no volumes.");
+            if (isHumanReadable()) {
+                for (VolumeStatus volume : volumes.items()) {
+                    volume.problem()
+                            .ifPresent(problem -> out.warn(CommandOutput.sentence(problem.detail(), problem.fix())));
+                }
+                volumes.ageSeconds().ifPresent(age -> out.progress("Updated %d s ago.", age));
+            }
             return OK;
         }
     }
@@ -107,7 +86,7 @@ public final class VolumeCommands {
     public static final class ListSnapshots extends ListingCommand {
         @Argument(name = "volumes", multiValued = true, description = "NAMESPACE or NAMESPACE/CLAIM. Defaults to all.")
         @Completion(Namespace.class)
-        List<String> words;
+        List<String> words = List.of();
 
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -138,12 +117,13 @@ public final class VolumeCommands {
     public static final class Take extends BowlineCommand {
         @Argument(name = "namespace", multiValued = true, description = "The application's namespace.")
         @Completion(Namespace.class)
-        List<String> words;
+        List<String> words = List.of();
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            Job job = service(Snapshots.class).take(required(words, "namespace"), out.actor());
-            await(services(), out, job);
+            Run<Job> run = service(Snapshots.class).take(required(words, "namespace"), out.actor());
+            awaitOperation(out, run.id(), SnapshotRefusals.FAILED);
+            Job job = run.state();
             service(Snapshots.class).list(job.namespace()).stream()
                     .filter(one -> one.name().equals(job.snapshot()))
                     .forEach(one -> out.line(
@@ -166,11 +146,11 @@ public final class VolumeCommands {
                 multiValued = true,
                 description = "The namespace, followed by the names of the snapshots.")
         @Completion(Namespace.class)
-        List<String> words;
+        List<String> words = List.of();
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            if (words.isEmpty() || all == words.size() > 1) {
+            if (words.isEmpty() || all == (words.size() > 1)) {
                 throw new UsageException("Specify a namespace, and either the names of snapshots or --all.");
             }
             Snapshots snapshots = service(Snapshots.class);
@@ -181,12 +161,10 @@ public final class VolumeCommands {
                             .distinct()
                             .toList()
                     : words.subList(1, words.size());
-            List<String> effects = snapshots.delete(namespace, names, true, out.actor());
-            return confirmAndRun(
-                    out, new Preview(new VolumePlan(effects, ""), effects, Optional.empty()), "Delete?", () -> {
-                        snapshots.delete(namespace, names, false, out.actor());
-                        return "Deleted.";
-                    });
+            return confirmAndRun(out, snapshots.planDelete(namespace, names), "Delete?", approval -> {
+                service(Snapshots.class).delete(namespace, names, approval, out.actor());
+                return "Deleted.";
+            });
         }
     }
 
@@ -201,25 +179,19 @@ public final class VolumeCommands {
 
         @Argument(name = "volumes", multiValued = true, description = "NAMESPACE or NAMESPACE/CLAIM, from volume:list.")
         @Completion(Namespace.class)
-        List<String> words;
+        List<String> words = List.of();
 
         final int replace(CommandOutput out, Job.Type type, String snapshot) throws Exception {
-            VolumePlanner.Planned planned =
-                    service(Snapshots.class).plan(type, required(words, "namespace"), snapshot, node);
-            List<String> lines =
-                    planned.effects().stream().map(effect -> effect + ".").toList();
-            return confirmAndRun(
-                    out,
-                    new Preview(new VolumePlan(planned.effects(), ""), lines, Optional.empty()),
-                    "Continue?",
-                    () -> {
-                        Job job = service(Snapshots.class).start(planned.job(Job.newId(), out.actor()));
-                        if (noWait) {
-                            return "Started the operation " + job.id() + ".";
-                        }
-                        await(services(), out, job);
-                        return job.title() + ": completed. The pods are starting.";
-                    });
+            Replacement request = Replacement.of(type, required(words, "namespace"), snapshot, node);
+            Plan plan = service(Replacements.class).prepare(request).plan();
+            return confirmAndRun(out, plan, "Continue?", approval -> {
+                Run<Job> run = service(Replacements.class).start(request, approval, out.actor());
+                if (noWait) {
+                    return "Started the operation " + run.id() + ".";
+                }
+                awaitOperation(out, run.id(), SnapshotRefusals.FAILED);
+                return run.state().title() + ": completed. The pods are starting.";
+            });
         }
     }
 

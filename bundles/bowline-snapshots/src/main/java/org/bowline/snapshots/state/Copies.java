@@ -13,11 +13,15 @@ public record Copies(Map<HostId, HolderReport> reports) {
     /** Returns the reachable hosts that have the whole snapshot on disk, sorted by id. */
     public List<HostId> of(Snapshot snapshot) {
         return snapshot.holders().entrySet().stream()
-                .filter(holder -> isReachable(holder.getKey())
-                        && reports.get(holder.getKey()).hasCompleted(holder.getValue()))
+                .filter(holder -> hasCompleted(holder.getKey(), holder.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
+    }
+
+    private boolean hasCompleted(HostId host, long serial) {
+        HolderReport report = reports.get(host);
+        return report != null && report.hasCompleted(serial);
     }
 
     /** Like {@link #of}, but without the volume's own host. */
@@ -27,16 +31,30 @@ public record Copies(Map<HostId, HolderReport> reports) {
                 .toList();
     }
 
+    /** Returns whether a reachable host has the whole snapshot. */
+    public boolean isAvailable(Snapshot snapshot) {
+        return !of(snapshot).isEmpty();
+    }
+
+    /** Returns whether each holder has its copy, has reported a problem, or is unreachable. */
+    public boolean isSettled(Snapshot snapshot) {
+        List<HostId> complete = of(snapshot);
+        return snapshot.holders().keySet().stream()
+                .allMatch(host -> complete.contains(host) || !problem(host).isEmpty());
+    }
+
     public boolean isReachable(HostId host) {
         return reports.containsKey(host);
     }
 
     public boolean isFull(HostId host) {
-        return isReachable(host) && reports.get(host).full();
+        HolderReport report = reports.get(host);
+        return report != null && report.full();
     }
 
     /** Returns why a host cannot copy snapshots, or an empty string. */
     public String problem(HostId host) {
-        return isReachable(host) ? reports.get(host).problem() : "it is unreachable";
+        HolderReport report = reports.get(host);
+        return report != null ? report.problem() : "it is unreachable";
     }
 }

@@ -1,32 +1,24 @@
 package org.bowline.snapshots.state;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.security.SecureRandom;
-import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
-import org.bowline.api.Actor;
+import org.bowline.api.identity.HostId;
+import org.bowline.snapshots.state.Snapshot.Source;
+import org.bowline.snapshots.state.Snapshot.Trigger;
 
 /**
- * An operation on the volumes of one namespace.
+ * The plan and the current phase of an operation on the volumes of one namespace.
  *
  * @param snapshot the name of the snapshot to take; empty for a restore or a move
  * @param trigger why that snapshot is taken
  * @param items the claims that get a new volume
- * @param failure empty unless the job has failed. The claims then return to their old volumes
  */
-public record Job(
-        String id,
-        Type type,
-        String namespace,
-        String snapshot,
-        Snapshot.Trigger trigger,
-        List<Item> items,
-        Actor actor,
-        Instant since,
-        Phase phase,
-        String failure) {
+public record Job(Type type, String namespace, String snapshot, Trigger trigger, List<Item> items, Phase phase) {
+    public Job {
+        items = List.copyOf(items);
+    }
+
     /** What a job does. */
     public enum Type {
         SNAPSHOT,
@@ -34,53 +26,64 @@ public record Job(
         MOVE
     }
 
-    /** The phases in order. Each can be repeated, so another node can continue after a crash. */
+    /**
+     * The steps. Each can be repeated, so another node can continue after a crash.
+     *
+     * <pre>
+     * snapshot:       SNAPSHOTTING
+     * restore, move:  COPYING - STOPPING - FINALISING - SWITCHING
+     *                              +-----------+------- REVERTING
+     * </pre>
+     */
     public enum Phase {
-        PREPARING,
+        /** Takes a snapshot of the namespace's volumes. */
+        SNAPSHOTTING,
+        /** Copies the data to the new volumes' hosts while the pods run. */
+        COPYING,
+        /** Blocks the claims, and stops their pods. */
         STOPPING,
+        /** Copies the last changes of a move, and lists a first snapshot of each new volume. */
+        FINALISING,
+        /** Binds the claims to the new volumes. */
         SWITCHING,
-        FINISHED
+        /** Binds the claims to the old volumes after a failure or a cancellation. */
+        REVERTING
     }
 
     /**
+     * A claim that is deleted, and created again for another volume.
+     *
      * @param snapshot the number of the snapshot to restore; 0 for a move
-     * @param claim the PersistentVolumeClaim, which has to be deleted and created again
+     * @param claimUid identifies the old claim
+     * @param manifest the claim to create. It is untyped so that hosts can list jobs without the Kubernetes client
      */
-    public record Item(Snapshot.Source from, Snapshot.Source to, long snapshot, JsonNode claim) {}
+    public record Item(Source from, Source to, long snapshot, String claimUid, Map<?, ?> manifest) {}
 
-    public static String newId() {
-        return "volume-" + HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 12);
+    public static Job snapshot(String namespace, String name, Trigger trigger) {
+        return new Job(Type.SNAPSHOT, namespace, name, trigger, List.of(), Phase.SNAPSHOTTING);
     }
 
-    public static Job snapshot(String id, String namespace, String name, Snapshot.Trigger trigger, Actor actor) {
-        return new Job(
-                id, Type.SNAPSHOT, namespace, name, trigger, List.of(), actor, Instant.now(), Phase.PREPARING, "");
+    public static Job replace(Type type, String namespace, List<Item> items) {
+        return new Job(type, namespace, "", Trigger.TRANSFER, items, Phase.COPYING);
     }
 
-    public static Job replace(String id, Type type, List<Item> items, Actor actor) {
-        return new Job(
-                id,
-                type,
-                items.get(0).from().namespace(),
-                "",
-                Snapshot.Trigger.TRANSFER,
-                items,
-                actor,
-                Instant.now(),
-                Phase.PREPARING,
-                "");
+    public Job in(Phase next) {
+        return new Job(type, namespace, snapshot, trigger, items, next);
     }
 
-    public Job with(Phase next, String newFailure) {
-        return new Job(id, type, namespace, snapshot, trigger, items, actor, since, next, newFailure);
+    public List<Source> oldVolumes() {
+        return items.stream().map(Item::from).toList();
     }
 
-    public boolean finished() {
-        return phase == Phase.FINISHED;
+    /** Returns whether an old or a new volume is on the host. */
+    public boolean involves(HostId host) {
+        return items.stream()
+                .anyMatch(item ->
+                        item.from().host().equals(host) || item.to().host().equals(host));
     }
 
     public String title() {
-        String claims = items.stream().map(item -> item.from().claim()).collect(Collectors.joining(", "));
+        String claims = oldVolumes().stream().map(Source::claim).collect(Collectors.joining(", "));
         return switch (type) {
             case SNAPSHOT -> "Take the snapshot " + snapshot + " of " + namespace;
             case RESTORE -> "Restore " + claims;
@@ -90,10 +93,12 @@ public record Job(
 
     public String activity() {
         return switch (phase) {
-            case PREPARING -> type == Type.SNAPSHOT ? "Taking a snapshot" : "Copying the data";
-            case STOPPING -> type == Type.MOVE ? "Stopping the pods and copying the last changes" : "Stopping the pods";
-            case SWITCHING -> failure.isEmpty() ? "Switching to the new volumes" : "Returning to the old volumes";
-            case FINISHED -> "Finished";
+            case SNAPSHOTTING -> "Taking a snapshot";
+            case COPYING -> "Copying the data";
+            case STOPPING -> "Stopping the pods";
+            case FINALISING -> type == Type.MOVE ? "Copying the last changes" : "Protecting the new volumes";
+            case SWITCHING -> "Switching to the new volumes";
+            case REVERTING -> "Returning to the old volumes";
         };
     }
 }

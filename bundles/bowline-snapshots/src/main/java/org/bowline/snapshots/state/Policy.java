@@ -3,6 +3,7 @@ package org.bowline.snapshots.state;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
@@ -21,8 +22,8 @@ public record Policy(
     /** Reads the group's state, because Configuration Admin may briefly supply defaults that would delete snapshots. */
     public static Policy read(Settings settings) throws RefusedException {
         Map<String, List<String>> values = settings.effective(SnapshotSettings.PID);
-        ToIntFunction<String> number =
-                field -> Integer.parseInt(values.get(field).get(0));
+        ToIntFunction<String> number = field -> Integer.parseInt(
+                Objects.requireNonNull(values.get(field), field).get(0));
         return new Policy(
                 Duration.ofMinutes(number.applyAsInt("intervalMinutes")),
                 number.applyAsInt("copies"),
@@ -33,6 +34,10 @@ public record Policy(
                 values.getOrDefault("excluded", List.of()),
                 values.getOrDefault("autoRestore", List.of()),
                 Duration.ofSeconds(number.applyAsInt("autoRestoreSeconds")));
+    }
+
+    public boolean excludes(String namespace) {
+        return excluded.contains(namespace);
     }
 
     /** Returns the age from which a copy is too old. One snapshot may be missed. */

@@ -2,8 +2,11 @@ package org.bowline.snapshots.state;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.snapshots.state.Snapshot.Trigger;
@@ -13,7 +16,7 @@ import org.bowline.snapshots.state.Snapshot.Trigger;
  * neither a long outage nor a wrong clock deletes them all.
  *
  * @param snapshots newest first
- * @param volumes the names of the replaced volumes that still exist
+ * @param volumes the names of the volumes that still exist
  */
 public record Retention(List<Snapshot> snapshots, Set<String> volumes, Copies copies) {
     private static final int KEEP_NEWEST = 4;
@@ -41,16 +44,23 @@ public record Retention(List<Snapshot> snapshots, Set<String> volumes, Copies co
     public Set<Snapshot> kept(Policy policy) {
         Set<Snapshot> kept = essential();
         keep(kept, KEEP_NEWEST, one -> true);
-        keep(kept, policy.keepHourly(), newestPer(ChronoUnit.HOURS));
-        keep(kept, policy.keepDaily(), newestPer(ChronoUnit.DAYS));
+        kept.addAll(newestPer(ChronoUnit.HOURS, policy.keepHourly()));
+        kept.addAll(newestPer(ChronoUnit.DAYS, policy.keepDaily()));
         return kept;
     }
 
-    private static Predicate<Snapshot> newestPer(ChronoUnit unit) {
-        Set<Instant> seen = new HashSet<>();
-        return one -> one.trigger() != Trigger.RELEASED && seen.add(one.time().truncatedTo(unit));
+    /** Returns the newest snapshot of each of the last hours or days that have one. */
+    private Collection<Snapshot> newestPer(ChronoUnit unit, int periods) {
+        Map<Instant, Snapshot> newest = new HashMap<>();
+        for (Snapshot snapshot : snapshots) {
+            if (snapshot.trigger() != Trigger.RELEASED && newest.size() < periods) {
+                newest.putIfAbsent(snapshot.time().truncatedTo(unit), snapshot);
+            }
+        }
+        return newest.values();
     }
 
+    /** Adds up to the given number of the newest matching snapshots. */
     private void keep(Set<Snapshot> kept, int count, Predicate<Snapshot> filter) {
         snapshots.stream().filter(filter).limit(count).forEach(kept::add);
     }

@@ -54,6 +54,16 @@ public record Snapshot(
         public String namespace() {
             return claim.substring(0, claim.indexOf('/'));
         }
+
+        /** Returns the claim's name without its namespace. */
+        public String claimName() {
+            return claim.substring(claim.indexOf('/') + 1);
+        }
+
+        /** @param target a namespace, or {@code namespace/claim} */
+        public boolean matches(String target) {
+            return target.equals(namespace()) || target.equals(claim);
+        }
     }
 
     /**
@@ -80,8 +90,8 @@ public record Snapshot(
     }
 
     /** Returns the distance of a time from now, such as "3 min". */
-    public static String describeAge(Instant time) {
-        Duration age = Duration.between(time, Instant.now()).abs();
+    public static String describeAge(Instant time, Instant now) {
+        Duration age = Duration.between(time, now).abs();
         if (age.toHours() >= 2) {
             return age.toDays() >= 2 ? age.toDays() + " days" : age.toHours() + " h";
         }
@@ -89,7 +99,7 @@ public record Snapshot(
     }
 
     /** Returns the distance from now. A snapshot from the future is of unknown age, so it does not count as recent. */
-    public Duration age() {
-        return Duration.between(time(), Instant.now()).abs();
+    public Duration age(Instant now) {
+        return Duration.between(time(), now).abs();
     }
 }

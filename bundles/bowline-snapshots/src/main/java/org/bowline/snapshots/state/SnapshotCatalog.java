@@ -1,24 +1,20 @@
 package org.bowline.snapshots.state;
 
 import java.io.IOException;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
@@ -41,6 +37,8 @@ import org.osgi.service.component.annotations.Reference;
 public final class SnapshotCatalog {
     private static final String HEAD = "head";
 
+    private record Indexed(Map<String, Entry<Snapshot>> entries, SnapshotIndex index) {}
+
     private record Head(UUID id, long serial) {}
 
     private final Group group;
@@ -48,6 +46,7 @@ public final class SnapshotCatalog {
     private final Slice<Snapshot> snapshots;
     private final Slice<Head> heads;
     private final Slice<String> failures;
+    private volatile Indexed indexed = new Indexed(Map.of(), new SnapshotIndex(List.of()));
 
     @Activate
     public SnapshotCatalog(@Reference Group group, @Reference Presence presence) {
@@ -58,25 +57,25 @@ public final class SnapshotCatalog {
         failures = group.slice("snapshot-failures", String.class);
     }
 
-    /** Returns the matching snapshots, newest first. */
-    public List<Snapshot> find(Predicate<Snapshot> filter) {
-        return snapshots.all().values().stream()
-                .map(Entry::value)
-                .filter(filter)
-                .sorted(Comparator.comparing(Snapshot::number).reversed())
-                .toList();
+    /** Returns the snapshots, as the same instance until they change. */
+    @SuppressWarnings("ReferenceEquality") // a slice returns the same map until it changes
+    public SnapshotIndex index() {
+        Map<String, Entry<Snapshot>> entries = snapshots.all();
+        Indexed known = indexed;
+        if (known.entries() != entries) {
+            known = new Indexed(
+                    entries,
+                    new SnapshotIndex(
+                            entries.values().stream().map(Entry::value).toList()));
+            indexed = known;
+        }
+        return known.index();
     }
 
-    public List<Snapshot> inNamespace(String namespace) {
-        return find(one -> one.source().namespace().equals(namespace));
-    }
-
-    public List<Snapshot> ofVolume(String volume) {
-        return find(one -> one.source().volume().equals(volume));
-    }
-
-    public List<Snapshot> assignedTo(HostId host) {
-        return find(one -> one.holders().containsKey(host));
+    /** Registers a listener for changes to the group's state or the hosts' reports. It must not block. */
+    public Subscription watch(Runnable changed) {
+        List<Subscription> watches = List.of(group.watch(changed), presence.watch(changed));
+        return () -> watches.forEach(Subscription::close);
     }
 
     /** @throws RefusedException {@link SnapshotRefusals#FAILED} if it no longer exists */
@@ -105,18 +104,6 @@ public final class SnapshotCatalog {
         while (id().isEmpty()) {
             tryCommit(List.of(heads.put(HEAD, new Head(UUID.randomUUID(), 1))), heads.absent(HEAD));
         }
-    }
-
-    /** Returns an unused name that consists of the time in UTC, such as {@code 20261227-221503}. */
-    public String newName(String namespace) {
-        DateTimeFormatter format =
-                DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
-        List<String> used = inNamespace(namespace).stream().map(Snapshot::name).toList();
-        return Stream.iterate(Instant.now(), time -> time.plusSeconds(1))
-                .map(format::format)
-                .filter(name -> !used.contains(name))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Ignores hosts that have not followed a takeover yet, because their serial numbers mean other assignments. */
@@ -151,11 +138,11 @@ public final class SnapshotCatalog {
 
     /** Makes a host store a snapshot, in addition to its other holders. */
     public void addHolder(long number, HostId host) throws IOException {
-        edit(edit -> find(one -> one.number() == number)
-                .forEach(one -> edit.assign(
-                        one,
-                        Stream.concat(one.holders().keySet().stream(), Stream.of(host))
-                                .toList())));
+        edit(edit -> snapshots.get(Long.toString(number)).ifPresent(entry -> {
+            Set<HostId> holders = new HashSet<>(entry.value().holders().keySet());
+            holders.add(host);
+            edit.assign(entry.value(), holders);
+        }));
     }
 
     /** Commits changes atomically. If another change commits first, the function is called again. */

@@ -24,6 +24,9 @@ public final class SnapshotRefusals {
             "No node can take the volume",
             "Choose a reachable node that runs workloads, or add one to the cluster.");
 
+    public static final RefusalType STALE = RefusalType.of(
+            "volumes-unknown", 503, "The state of the volumes is unknown", "Check the Cluster page, and try again.");
+
     /** A failure that a host has reported. Unlike a connection error, it is not retried. */
     public static final RefusalType FAILED = RefusalType.of(
             "volume-operation-failed", 409, "The operation on the volumes failed", "Fix the cause and try again.");

@@ -7,6 +7,7 @@ import static org.bowline.snapshots.TestCluster.C;
 import static org.bowline.snapshots.TestCluster.D;
 import static org.bowline.snapshots.state.Snapshot.Trigger.BEFORE_UPGRADE;
 import static org.bowline.snapshots.state.Snapshot.Trigger.MANUAL;
+import static org.bowline.snapshots.state.Snapshot.Trigger.RELEASED;
 import static org.bowline.snapshots.state.Snapshot.Trigger.SCHEDULED;
 
 import java.util.List;
@@ -15,13 +16,14 @@ import java.util.Set;
 import org.bowline.api.identity.HostId;
 import org.bowline.snapshots.TestCluster;
 import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Source;
 import org.junit.jupiter.api.Test;
 
 class CopyPlacementTest {
     private final TestCluster cluster = new TestCluster();
 
     private Map<Snapshot, Set<HostId>> place() {
-        return new CopyPlacement(cluster.view(), TestCluster.POLICY, cluster.full).place(cluster.snapshots);
+        return new CopyPlacement(cluster.view(), cluster.full).place();
     }
 
     private void addTenDays(HostId... holders) {
@@ -41,7 +43,7 @@ class CopyPlacementTest {
         assertThat(kept.keySet())
                 .contains(manual, upgrade)
                 .containsAll(cluster.snapshots.subList(0, 4))
-                .hasSizeBetween(2 + 24 + 5, 2 + 24 + 7 + 4);
+                .hasSize(2 + 3 + 24 + 5);
     }
 
     @Test
@@ -79,5 +81,52 @@ class CopyPlacementTest {
         Map<Snapshot, Set<HostId>> changed = place();
         changed.values().removeIf(Set.of(A, B, C)::equals);
         assertThat(changed).isEqualTo(Map.of(oldest, Set.of(A, C)));
+    }
+
+    @Test
+    void aFullNodeKeepsTheEssentialSnapshots() {
+        cluster.add(BEFORE_UPGRADE, 60, A, B, C);
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.full.addAll(List.of(A, B, C));
+
+        assertThat(place().values()).containsOnly(Set.of(A, B, C));
+    }
+
+    @Test
+    void keepsTheLastStateOfAVolumeUntilTheVolumeIsDeleted() {
+        Source old = cluster.addVolume("shop/data", B, VolumeIndex.Use.UNUSED);
+        Snapshot last = cluster.add(old, RELEASED, 90_000, B, C);
+        addTenDays(A, B, C);
+        assertThat(place().get(last)).containsOnly(B, C);
+
+        cluster.volumes.remove(1);
+        assertThat(place().get(last)).isEmpty();
+    }
+
+    @Test
+    void aLeavingNodeHandsOverAllOfItsCopies() {
+        cluster.add(SCHEDULED, 16, A, B, C);
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.leaving.add(C);
+
+        assertThat(place().values()).containsOnly(Set.of(A, B, C, D));
+    }
+
+    @Test
+    void aFailingNodeIsTheLastChoiceForACopy() {
+        Snapshot snapshot = cluster.add(SCHEDULED, 1, A);
+        for (HostId host : List.of(B, C, D)) {
+            cluster.failing.clear();
+            cluster.failing.add(host);
+            assertThat(place().get(snapshot)).hasSize(3).doesNotContain(host);
+        }
+    }
+
+    @Test
+    void aSnapshotWithoutAReachableCopyGetsNoNewHolders() {
+        Snapshot snapshot = cluster.add(SCHEDULED, 1, A);
+        cluster.lost.add(A);
+
+        assertThat(place().get(snapshot)).containsOnly(A);
     }
 }

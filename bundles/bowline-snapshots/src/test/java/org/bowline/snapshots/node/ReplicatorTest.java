@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.bowline.snapshots.state.Snapshot.Trigger.MANUAL;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import org.bowline.base.process.FileTree;
 import org.bowline.snapshots.TestSite;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.Snapshot.Source;
@@ -41,7 +44,7 @@ class ReplicatorTest {
             Snapshot.Contents contents = new Snapshot.Contents(new TreeWriter(store).finish(), Instant.now(), 0, 0);
             Source volume = new Source("shop/data", "pvc-1", host.id);
             host.catalog.edit(edit -> edit.add("name", MANUAL, volume, contents, List.of(host.id, other.id)));
-            return host.catalog.ofVolume("pvc-1").get(0);
+            return host.catalog.index().ofVolume("pvc-1").get(0);
         });
     }
 
@@ -85,5 +88,27 @@ class ReplicatorTest {
         Snapshot sameSerial = take(b, a);
 
         assertThat(b.catalog.copies().of(sameSerial)).doesNotContain(a.id);
+    }
+
+    @Test
+    void aCopyThatIsLostFromTheDiskIsNotReportedUntilItIsRepaired() throws Exception {
+        Snapshot snapshot = take(a, b);
+        awaitCopy(b, snapshot);
+        site.network.isolate(a.id);
+        Path chunks = b.host.data()
+                .resolve("snapshots")
+                .resolve(b.catalog.id().orElseThrow().toString());
+        for (Path file : FileTree.children(chunks)) {
+            Files.delete(file);
+        }
+        assertThat(canRead(b, snapshot)).isFalse();
+
+        site.setLeaving(Set.of()); // any commit saves waiting for the timer
+        await().until(() -> !a.catalog.copies().of(snapshot).contains(b.id));
+        site.network.heal();
+        b.replicator.copy(snapshot);
+
+        awaitCopy(b, snapshot);
+        assertThat(canRead(b, snapshot)).isTrue();
     }
 }

@@ -1,0 +1,120 @@
+package org.bowline.snapshots;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Plan;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.snapshots.control.ClusterReader;
+import org.bowline.snapshots.control.Replacement;
+import org.bowline.snapshots.control.Replacements;
+import org.bowline.snapshots.state.Job;
+import org.bowline.snapshots.state.Jobs;
+import org.bowline.snapshots.state.Snapshot.Trigger;
+import org.bowline.snapshots.state.SnapshotRefusals;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Takes and restores snapshots as part of another module's operation. */
+@Component
+public final class ApplicationSnapshots implements VolumeSnapshots {
+    /** These end the caller's operation. It retries after any other error. */
+    private static final List<RefusalType> PERMANENT =
+            List.of(Refusal.NOT_FOUND, SnapshotRefusals.NO_COPY, SnapshotRefusals.NO_NODE, SnapshotRefusals.FAILED);
+
+    private final ClusterReader reader;
+    private final Jobs jobs;
+    private final Replacements replacements;
+
+    private interface JobFactory {
+        Job create() throws IOException;
+    }
+
+    @Activate
+    public ApplicationSnapshots(
+            @Reference ClusterReader reader, @Reference Jobs jobs, @Reference Replacements replacements) {
+        this.reader = reader;
+        this.jobs = jobs;
+        this.replacements = replacements;
+    }
+
+    @Override
+    public boolean covers(String namespace) throws IOException {
+        return reader.live().covered().stream()
+                .anyMatch(volume -> volume.namespace().equals(namespace));
+    }
+
+    @Override
+    public Optional<String> take(String id, String namespace, Actor actor, Watcher watcher) throws IOException {
+        return runOnce(jobId(id), namespace, actor, watcher, () -> Job.snapshot(namespace, id, Trigger.BEFORE_UPGRADE));
+    }
+
+    @Override
+    public List<String> describeRestore(String namespace, String snapshot, Predicate<String> claims)
+            throws IOException {
+        Plan plan = prepareRestore(namespace, snapshot, claims).plan();
+        List<String> sentences = new ArrayList<>();
+        plan.changes().forEach(change -> sentences.add((change.subject() + " " + change.what()).strip()));
+        sentences.addAll(plan.warnings());
+        sentences.addAll(plan.stays());
+        return sentences;
+    }
+
+    @Override
+    public Optional<String> restore(
+            String id, String namespace, String snapshot, Predicate<String> claims, Actor actor, Watcher watcher)
+            throws IOException {
+        return runOnce(
+                jobId(id),
+                namespace,
+                actor,
+                watcher,
+                () -> prepareRestore(namespace, snapshot, claims).job());
+    }
+
+    @Override
+    public boolean cancelRestore(String id, String namespace, Watcher watcher) throws IOException {
+        if (jobs.find(jobId(id)).isEmpty()) {
+            return false;
+        }
+        jobs.tryCancel(jobId(id), "The rollback has ended");
+        jobs.awaitIdle(namespace, watcher);
+        return jobs.find(jobId(id)).filter(run -> !run.failed()).isPresent();
+    }
+
+    private Replacements.Prepared prepareRestore(String namespace, String snapshot, Predicate<String> claims)
+            throws IOException {
+        return replacements.prepare(
+                new Replacement(Job.Type.RESTORE, namespace, volume -> claims.test(volume.claim()), snapshot, ""));
+    }
+
+    private static String jobId(String callerId) {
+        return callerId + "-data";
+    }
+
+    /** Starts a job unless it is known, waits for its end, and returns why it failed. */
+    private Optional<String> runOnce(String id, String namespace, Actor actor, Watcher watcher, JobFactory factory)
+            throws IOException {
+        jobs.awaitIdle(namespace, watcher);
+        try {
+            if (jobs.find(id).isEmpty()) {
+                jobs.start(id, factory.create(), actor);
+            }
+            jobs.awaitSuccess(id, namespace, watcher);
+            return Optional.empty();
+        } catch (RefusedException e) {
+            if (!PERMANENT.contains(e.refusal())) {
+                throw e;
+            }
+            return Optional.of(e.detail());
+        }
+    }
+}

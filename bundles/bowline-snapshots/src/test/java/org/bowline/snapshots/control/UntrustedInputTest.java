@@ -1,0 +1,91 @@
+package org.bowline.snapshots.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.snapshots.TestCluster.A;
+import static org.bowline.snapshots.TestCluster.B;
+import static org.bowline.snapshots.TestCluster.NOW;
+import static org.bowline.snapshots.control.Fixtures.assertRefused;
+import static org.bowline.snapshots.state.Snapshot.Trigger.SCHEDULED;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bowline.snapshots.TestCluster;
+import org.bowline.snapshots.node.NodeTasks;
+import org.bowline.snapshots.state.Snapshot;
+import org.bowline.snapshots.state.Snapshot.Source;
+import org.bowline.snapshots.state.SnapshotRefusals;
+import org.junit.jupiter.api.Test;
+
+/** What hosts return and what users write into Kubernetes objects. */
+class UntrustedInputTest {
+    private final TestCluster cluster = new TestCluster();
+
+    @Test
+    void aHostCanNeitherClaimAnotherVolumesDataNorATimeInTheFuture() throws Exception {
+        Snapshot.Contents contents = cluster.add(SCHEDULED, -5, A).contents();
+        Source other = cluster.addVolume("wiki/data", B, VolumeIndex.Use.BOUND);
+        ClusterVolumes view = cluster.view();
+
+        assertThat(Snapshotter.validate(view, cluster.data, contents, NOW)).isEqualTo(contents.at(NOW));
+        assertRefused(SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, other, contents, NOW));
+        assertRefused(SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, cluster.data, null, NOW));
+        assertRefused(
+                SnapshotRefusals.FAILED,
+                () -> Snapshotter.validate(view, cluster.data, contents.at(Instant.EPOCH), NOW));
+    }
+
+    @Test
+    void aHookNeedsARunningContainerWithAValidId() throws Exception {
+        String id = "a".repeat(64);
+        Pod pod = new PodBuilder(Fixtures.pod("shop", "database"))
+                .withNewStatus()
+                .addNewContainerStatus()
+                .withName("main")
+                .withContainerID("containerd://" + id)
+                .withNewState()
+                .withNewRunning(NOW.toString())
+                .endState()
+                .endContainerStatus()
+                .endStatus()
+                .build();
+        ContainerStatus status = pod.getStatus().getContainerStatuses().get(0);
+        assertThat(Pods.hook(pod)).isEmpty();
+
+        pod.getMetadata().setAnnotations(Map.of("bowline.io/pre-snapshot", "sync"));
+        assertThat(Pods.hook(pod)).contains(new NodeTasks.ContainerHook(id, "sync", ""));
+        status.setContainerID("containerd://--root=/");
+        assertThat(Pods.hook(pod)).isEmpty();
+        status.setContainerID("containerd://" + id);
+        status.getState().setRunning(null);
+        assertThat(Pods.hook(pod)).isEmpty();
+
+        pod.getMetadata()
+                .setAnnotations(Map.of("bowline.io/post-snapshot", "sync", "bowline.io/snapshot-container", "absent"));
+        assertRefused(SnapshotRefusals.FAILED, () -> Pods.hook(pod));
+    }
+
+    @Test
+    void foreignMalformedAndEphemeralVolumesAreIgnored() {
+        List<PersistentVolume> volumes =
+                Stream.generate(() -> Fixtures.volume(cluster.data)).limit(4).toList();
+        volumes.forEach(volume -> volume.getMetadata().setCreationTimestamp(NOW.toString()));
+        volumes.get(0).getMetadata().getAnnotations().clear();
+        volumes.get(1).getSpec().setClaimRef(null);
+        volumes.get(2).getSpec().setNodeAffinity(null);
+        assertThat(PersistentVolumes.index(volumes, List.of(), List.of()).all())
+                .containsExactly(new VolumeIndex.Volume(cluster.data, VolumeIndex.Use.UNUSED, NOW, null));
+
+        PersistentVolumeClaim ephemeral = Fixtures.claim(cluster.data);
+        ephemeral.getMetadata().setOwnerReferences(List.of(Fixtures.owner("Pod")));
+        assertThat(PersistentVolumes.index(volumes, List.of(ephemeral), List.of())
+                        .all())
+                .isEmpty();
+    }
+}
