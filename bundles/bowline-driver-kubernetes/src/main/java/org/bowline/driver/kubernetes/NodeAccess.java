@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.KubernetesClient;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.volume.VolumeRules;
 import org.bowline.driver.kubernetes.volume.Volumes;
@@ -50,12 +50,7 @@ public final class NodeAccess implements KubernetesAccess {
     }
 
     @Override
-    public KubernetesClient client() throws IOException {
-        return driver.controlPlane().node().jsonClient();
-    }
-
-    @Override
-    public io.fabric8.kubernetes.client.KubernetesClient api() throws IOException {
+    public KubernetesClient api() throws IOException {
         return driver.controlPlane().api();
     }
 

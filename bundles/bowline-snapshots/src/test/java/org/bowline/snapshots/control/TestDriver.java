@@ -65,11 +65,6 @@ final class TestDriver {
         }
 
         @Override
-        public org.bowline.driver.kubernetes.api.KubernetesClient client() {
-            throw unused();
-        }
-
-        @Override
         public KubernetesClient api() {
             apiUses.incrementAndGet();
             return server.client();

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.api;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,14 +24,11 @@ public interface KubernetesAccess {
     /** Returns the id of the group's cluster, or empty if the group has no Kubernetes cluster. */
     Optional<String> clusterId();
 
-    /** Returns a client for this node's API server. Fails at once if that server is down. */
-    KubernetesClient client() throws IOException;
-
     /**
      * Returns a client with all permissions for this node's API server. Fails at once if that server is down. Do not
      * close the client, and do not keep it: it is replaced after a recovery and when the credentials change.
      */
-    io.fabric8.kubernetes.client.KubernetesClient api() throws IOException;
+    KubernetesClient api() throws IOException;
 
     /**
      * Returns the cached objects, which may be {@linkplain ClusterState#isStale stale}. Refuses with

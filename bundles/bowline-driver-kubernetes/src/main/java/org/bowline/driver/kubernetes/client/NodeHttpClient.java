@@ -67,7 +67,7 @@ public final class NodeHttpClient implements Closeable {
                 .build();
     }
 
-    static SSLContext tls(Path directory, String ca, String certificate) throws IOException {
+    private static SSLContext tls(Path directory, String ca, String certificate) throws IOException {
         try {
             byte[] key = Pem.read(directory.resolve("node.key"), "PRIVATE KEY");
             KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend a second on deriving keys

@@ -23,7 +23,6 @@ import org.bowline.base.supervisor.ProcessSupervisor;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Etcd;
-import org.bowline.driver.kubernetes.client.JsonClient;
 import org.bowline.driver.kubernetes.client.NodeHttpClient;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
@@ -80,7 +79,6 @@ public final class LocalNode {
     private final ApiConnection connection;
     private final Map<String, Daemon> daemons = new LinkedHashMap<>();
     private volatile @Nullable NodeHttpClient http;
-    private @Nullable JsonClient jsonClient;
     private volatile @Nullable Etcd etcd;
     private EtcdState etcdState = EtcdState.UNKNOWN;
     private NodeReadiness readiness = NodeReadiness.UNKNOWN;
@@ -340,13 +338,6 @@ public final class LocalNode {
                     Refusal.REQUEST_INVALID, "The component must be one of " + String.join(", ", DAEMONS));
         }
         return daemon(name).supervisor().logs(lines, after, "");
-    }
-
-    public synchronized JsonClient jsonClient() throws IOException {
-        if (jsonClient == null) {
-            jsonClient = new JsonClient("https://127.0.0.1:" + NodeSpec.API_PORT, "ca.crt", "admin.crt");
-        }
-        return jsonClient;
     }
 
     public ApiConnection connection() {
