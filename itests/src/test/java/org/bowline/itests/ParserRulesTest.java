@@ -60,9 +60,14 @@ class ParserRulesTest {
                     "new Yaml().load(text);",
                     "use YamlDocuments or YamlParser",
                     Map.of(
-                            "base/YamlDocuments", "charges the budget",
-                            "base/MeteredParser", "charges the budget",
-                            "base/YamlParser", "charges the budget")),
+                            "applications/ImagePinner",
+                            "builds no tree, and PostRenderer charges the text",
+                            "base/YamlDocuments",
+                            "charges the budget",
+                            "base/MeteredParser",
+                            "charges the budget",
+                            "base/YamlParser",
+                            "charges the budget")),
             new Rule(
                     "new (GZIPInputStream|Inflater\\w*|(Zip|Jar)(File|InputStream)|Zstd(Input|Decompress)\\w+)\\(|Zstd\\.decompress|commons\\.compress",
                     "new GZIPInputStream(in)",

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Refusal;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.plan.Approval;
 import org.bowline.applications.helm.Releases.Stored;
@@ -141,6 +142,16 @@ class OperationsApiIT extends ModuleFixture {
         data.unbindSnapshots(snapshots);
         assertThat(finish(steps)).contains("snapshots module", "Nothing was changed");
         assertThat(releases.of(shop)).hasSize(1);
+    }
+
+    @Test
+    void aRollbackIsRefusedWithoutItsSnapshotOrARequiredSignature() throws IOException {
+        complete(install(""));
+        complete(upgrade(""));
+
+        refusal(Refusal.NOT_FOUND, () -> start(rollback(true)));
+        configure(true, 3);
+        refusal(ApplicationRefusals.UNTRUSTED, () -> start(rollback(false)));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
@@ -13,6 +14,7 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
 import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
@@ -21,6 +23,7 @@ import org.bowline.applications.operation.Cleanup;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Task;
+import org.bowline.testkit.TestTar;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,6 +58,20 @@ class RequestsApiIT extends ModuleFixture {
         assertThat(operations.all()).isEmpty();
         assertThat(OperationData.list(api)).isEmpty();
         assertThat(audit.events()).extracting(AuditEvent::action).containsExactly("application.install");
+    }
+
+    @Test
+    void aCustomResourceCanBePlannedOnlyIfTheChartDefinesIt() throws IOException {
+        refusal(ApplicationRefusals.CHART_INVALID, () -> install("mode: custom").plan());
+        String definition =
+                "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: queues.example.com}";
+
+        content.addPackage(
+                "1.0.0", new TestTar().file("shop/crds/queue.yaml", definition.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(install("mode: custom").plan().changes())
+                .extracting(Plan.Change::note)
+                .contains("orders-true", "queues.example.com");
     }
 
     @Test

@@ -28,8 +28,8 @@ import org.bowline.testkit.TestServices;
 import org.bowline.testkit.TestTar;
 
 /** Content with versions of a chart that misbehaves on request, and its image. Thread-safe. */
-final class TestContent implements Images {
-    static final String IMAGE = "example.com/shop:1";
+public final class TestContent implements Images {
+    public static final String IMAGE = "example.com/shop:1";
 
     private static final String VALUES = "{mode: normal, text: none, replicas: 0, image: '" + IMAGE + "'}";
     private static final String SCHEMA = """
@@ -75,6 +75,12 @@ final class TestContent implements Images {
               {{- end }}
             spec: {ports: [{port: 99999}]}
             {{- end }}
+            {{- if eq .Values.mode "custom" }}
+            ---
+            apiVersion: example.com/v1
+            kind: Queue
+            metadata: {name: orders-{{ .Capabilities.APIVersions.Has "apps/v1" }}}
+            {{- end }}
             {{- if eq .Values.mode "migrating" }}
             ---
             apiVersion: v1
@@ -90,14 +96,19 @@ final class TestContent implements Images {
     private final Map<Digest, byte[]> blobs = new ConcurrentHashMap<>();
     private final List<CatalogItem> archives = new CopyOnWriteArrayList<>();
 
-    void addImage(Digest digest) {
+    public void addImage(Digest digest) {
         add("image.tar", new Image(List.of(IMAGE), digest, List.of(Image.hostPlatform()), 1, false));
     }
 
     /** Adds an unsigned package, and returns its id. */
     Digest addPackage(String version) throws IOException {
-        byte[] archive = TestImages.gzip(new TestTar()
-                .file("shop/Chart.yaml", Json.bytes(Map.of("apiVersion", "v2", "name", "shop", "version", version)))
+        return addPackage(version, new TestTar());
+    }
+
+    /** Adds a package whose chart also has the given files. */
+    Digest addPackage(String version, TestTar files) throws IOException {
+        byte[] archive = TestImages.gzip(files.file(
+                        "shop/Chart.yaml", Json.bytes(Map.of("apiVersion", "v2", "name", "shop", "version", version)))
                 .file("shop/values.yaml", VALUES.getBytes(StandardCharsets.UTF_8))
                 .file("shop/values.schema.json", SCHEMA.getBytes(StandardCharsets.UTF_8))
                 .file("shop/templates/all.yaml", TEMPLATE.getBytes(StandardCharsets.UTF_8))
@@ -149,7 +160,7 @@ final class TestContent implements Images {
                         ""));
     }
 
-    Catalog catalog() {
+    public Catalog catalog() {
         return TestServices.proxy(Catalog.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "statusByHost" -> Map.of();
             case "remove" -> remove((Digest) arguments[0]);
