@@ -147,6 +147,15 @@ public final class KubernetesSite extends Site {
         fetchKubeconfig();
     }
 
+    /** Makes all hosts control-plane nodes, and installs the example application. */
+    public void createClusterWithGuestbook() throws IOException {
+        rest().post("/leader", Map.of());
+        String bundle = upload(Inputs.bundle(Inputs.VERSION));
+        createCluster(planCluster(bundle, agents(), List.of(), Map.of("virtual-ip", virtualIp())));
+        upload(Inputs.application("guestbook-1.0.0.tar"));
+        complete("/applications", Map.of("source", "guestbook"));
+    }
+
     /** Waits until the first running host reports that the cluster and all of its nodes are running. */
     public void awaitSettled() throws IOException {
         await("the cluster and all its nodes are running", SETTLE, () -> {

@@ -43,7 +43,11 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     /** Samples a running agent after forcing a garbage collection. */
     public static ProcessUsage of(Agent agent) throws IOException {
-        long pid = agent.pid();
+        return of(agent.pid());
+    }
+
+    /** Samples a JVM after forcing a garbage collection. */
+    public static ProcessUsage of(long pid) throws IOException {
         jcmd(pid, "GC.run");
         Matcher generations = GENERATION.matcher(jcmd(pid, "GC.heap_info"));
         long heap = 0;

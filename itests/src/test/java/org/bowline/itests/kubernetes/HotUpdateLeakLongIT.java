@@ -1,0 +1,89 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.bowline.itests.Site;
+import org.bowline.itests.TestAgents;
+import org.bowline.itests.release.Releases;
+import org.bowline.itests.release.Rollouts;
+import org.bowline.itests.scale.ProcessUsage;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Updates the three Kubernetes modules 30 times on a running node, and uses each version. */
+class HotUpdateLeakLongIT extends ApplicationScenario {
+    private static final List<String> FEATURES =
+            List.of("bowline-driver-kubernetes", "bowline-applications", "bowline-snapshots");
+    private static final int WARM_UP = 5;
+    private static final int UPDATES = Integer.getInteger("updates", 30);
+
+    /** A pooled thread can keep the version that started it. A leak keeps at least one loader for each update. */
+    private static final int LOADER_TOLERANCE = 6;
+
+    private static final int THREAD_TOLERANCE = 4;
+
+    private Releases releases;
+    private int number = 1;
+
+    private record Usage(long loaders, ProcessUsage process) {}
+
+    @BeforeAll
+    void start(@TempDir Path files) throws IOException {
+        releases = new Releases(TestAgents.home(), files);
+        site = TestAgents.kubernetesSite(
+                1,
+                agent -> releases.trust(agent.base()),
+                // Otherwise, the JDK's soft references keep old classes until the heap is full.
+                agent -> agent.withJvmOption("-XX:SoftRefLRUPolicyMSPerMB=0")
+                        .withTimer("canary", Duration.ofSeconds(1))
+                        .withTimer("watch", Duration.ofSeconds(2)));
+    }
+
+    @Test
+    void classLoadersAndThreadsDoNotAccumulate() throws Exception {
+        site.createClusterWithGuestbook();
+        update(WARM_UP);
+        Usage before = usage();
+
+        update(UPDATES);
+
+        eventually(() -> {
+            Usage after = usage();
+            assertThat(after.loaders()).isLessThanOrEqualTo(before.loaders() + LOADER_TOLERANCE);
+            assertThat(after.process().threadCount())
+                    .as("%s", after.process().extraThreads(before.process()))
+                    .isLessThanOrEqualTo(before.process().threadCount() + THREAD_TOLERANCE);
+        });
+    }
+
+    private void update(int times) throws Exception {
+        for (int i = 0; i < times; i++) {
+            number++;
+            new Rollouts(edge(1), Site.TIMEOUT).all(releases.next(FEATURES, "0.1." + number, number));
+            eventually(() ->
+                    assertThat(status("guestbook").path("health").asText()).isEqualTo("healthy"));
+            site.complete("/volumes/guestbook/snapshots", Map.of());
+        }
+    }
+
+    private Usage usage() throws IOException {
+        long pid = site.pid(edge(1));
+        ProcessUsage.jcmd(pid, "GC.run"); // HTTP clients stop after one collection, and free their loaders in the next
+        ProcessUsage process = ProcessUsage.of(pid);
+        long loaders = ProcessUsage.jcmd(pid, "VM.classloader_stats")
+                .lines()
+                .filter(line -> line.contains("BundleClassLoader"))
+                .count();
+        String metaspace = ProcessUsage.jcmd(pid, "GC.heap_info").replaceFirst("(?s).*Metaspace +used (\\d+K).*", "$1");
+        System.out.printf(
+                "After %d updates: %d class loaders, %s of Metaspace, %d threads%n",
+                number - 1, loaders, metaspace, process.threadCount());
+        return new Usage(loaders, process);
+    }
+}
