@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
+import org.bowline.itests.Shell;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Attacks every route that a packaged agent has registered, so a new route is covered without a change here. The agents
@@ -102,6 +106,13 @@ class RouteAttackIT {
                 }
             }
         }
+    }
+
+    @Test
+    void theShellOfAFollowerReadsNoPackage(@TempDir Path directory) throws Exception {
+        Path file = Files.write(directory.resolve("padded.tar"), Payloads.paddedPackage());
+
+        assertThat(Shell.run(follower, "", "app:add", "@" + file).errors()).contains("Use the leader");
     }
 
     @Test
