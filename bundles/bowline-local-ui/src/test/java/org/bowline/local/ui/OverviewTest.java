@@ -96,10 +96,11 @@ class OverviewTest extends PageTest {
             problems.withArrayProperty("items")
                     .addObject()
                     .put("subject", name)
-                    .put("reason", "The " + name + " has a problem")
-                    .put("fix", "Repair the " + name)
                     .put("page", "/applications/" + name)
-                    .put("outage", name.equals("shop"));
+                    .put("outage", name.equals("shop"))
+                    .putObject("reason")
+                    .put("detail", "The " + name + " has a problem")
+                    .put("fix", "Repair the " + name);
         }
         agent.state.put("site-problems", problems);
 
