@@ -29,7 +29,7 @@ export { Loading, Notice, ProblemNotice } from './parts/Notice';
 export { PageHead } from './parts/PageHead';
 export { Pick } from './parts/Pick';
 export { PlanConfirm } from './parts/PlanConfirm';
-export { useDryRun, usePlan, whyNot } from './parts/Planned';
+export { usePlan, whyNot } from './parts/Planned';
 export { PlanView } from './parts/PlanView';
 export { Table } from './parts/Table';
 export { go, useQuery } from './router';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { pollWhile } from '../polling';
-import type { Plan, Problem, Reason } from '../api';
+import type { Plan, Problem } from '../api';
 import { call, problemIn } from '../http';
 
 /** A REST call that makes changes. With `dryRun=true`, it returns a plan instead. */
@@ -66,45 +66,8 @@ export function usePlan({ method, path, body, dryRunBody = body, headers, open, 
   return { planned, execute, reload };
 }
 
-interface Refusable {
-  refused: Reason | null;
-}
-
-/** A plan, the error that prevented it from loading, or null while it is loading. */
-export type DryRun<T> = T | { failed: Problem } | null;
-
-/**
- * Loads a plan, and reloads it for as long as the action is refused. The cause may be temporary, such as a host that is
- * still syncing.
- *
- * @param key identifies the planned action; if null, nothing is loaded yet
- * @param request performs the dry run with the given extra headers
- * @param delayMs how long the key must stay the same before the plan is loaded
- */
-export function useDryRun<T extends Refusable>(
-  key: string | null,
-  request: (more: Record<string, string>) => Promise<T>,
-  delayMs = 0,
-): DryRun<T> {
-  const [planned, setPlanned] = useState<DryRun<T>>(null);
-  useEffect(() => {
-    setPlanned(null);
-    if (key === null) return;
-    const load = () =>
-      pollWhile(request, (found) => {
-        setPlanned(found);
-        return Boolean(whyNot(found));
-      });
-    if (delayMs === 0) return load();
-    let stop = () => clearTimeout(timer);
-    const timer = setTimeout(() => void (stop = load()), delayMs);
-    return () => stop();
-  }, [key]);
-  return planned;
-}
-
 /** Returns the reason the planned action cannot run, or null if there is none. */
-export function whyNot(planned: DryRun<Refusable>, open?: string | null) {
+export function whyNot(planned: Planned, open?: string | null) {
   if (open) return open;
   if (planned === null) return 'The changes are still being calculated.';
   if ('failed' in planned) return `${planned.failed.title}.`;
