@@ -23,9 +23,13 @@ record BackupSeries(String id, String restore) {
 
     /** Returns the current series. Blocks on the group's commit if it has to begin one. */
     static BackupSeries currentOrNew(Group group, SiteRestoreLog restores) throws IOException {
+        return currentOrNew(group, restores.latestId().orElse(""));
+    }
+
+    /** Begins a series for the given restore, unless it has one. An empty id accepts any series. */
+    static BackupSeries currentOrNew(Group group, String restore) throws IOException {
         Slice<BackupSeries> slice = group.slice("site-backup-series", BackupSeries.class);
         Optional<Entry<BackupSeries>> stored = slice.get(KEY);
-        String restore = restores.latestId().orElse("");
         if (stored.isPresent()
                 && (restore.isEmpty() || restore.equals(stored.get().value().restore()))) {
             return stored.get().value();

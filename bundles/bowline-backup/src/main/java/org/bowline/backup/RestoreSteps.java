@@ -47,7 +47,7 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
         return switch (state.phase()) {
             case READING -> Outcome.next(state.withLostHosts(group.view()).in(Phase.TAKING_OVER));
             case TAKING_OVER -> takeOver(state, run.actor(), attempt);
-            case REMOVING_HOSTS -> removeHosts(state, run.actor(), attempt);
+            case REMOVING_HOSTS -> removeHosts(run, attempt);
             case CHANGING_ADDRESS -> changeAddress(state, run.actor(), attempt);
             case IMPORTING -> awaitImport(state, attempt);
             case ABANDONING -> abandon(state);
@@ -81,23 +81,25 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
     }
 
     /** Makes one change, and continues in the same phase until no lost host remains. */
-    private Outcome<RestoreState> removeHosts(RestoreState state, Actor actor, Attempt attempt) throws IOException {
+    private Outcome<RestoreState> removeHosts(Run<RestoreState> run, Attempt attempt) throws IOException {
+        RestoreState state = run.state();
         attempt.await(() -> group.view().leader().isPresent() || hasSurvivor(state));
         if (hasSurvivor(state)) {
             return Outcome.next(state.in(Phase.ABANDONING));
         }
         List<HostId> remaining = state.remaining(group.view());
         if (remaining.isEmpty()) {
+            BackupSeries.currentOrNew(group, run.id()); // the hosts that link later have no record of this restore
             return Outcome.next(state.in(Phase.CHANGING_ADDRESS));
         }
         HostId host = remaining.get(0);
         Optional<Cluster.Node> node = node(host);
         if (node.isEmpty()) {
-            pairing.forget(host, Approval.ANY, actor);
+            pairing.forget(host, Approval.ANY, run.actor());
             attempt.await(() -> !state.remaining(group.view()).contains(host));
         } else {
             if (node.get().stage() != Cluster.Stage.LEAVING) {
-                clusters.change(new ClusterChange.Remove(host), actor);
+                clusters.change(new ClusterChange.Remove(host), run.actor());
             }
             attempt.await(() -> node(host).isEmpty() || hasSurvivor(state));
         }

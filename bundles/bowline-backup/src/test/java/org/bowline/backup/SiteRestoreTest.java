@@ -185,6 +185,18 @@ class SiteRestoreTest {
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(original, newest);
     }
 
+    @Test
+    void anotherHostOfARestoredSiteNeverDeletesTheBackupsOfTheOriginal(@TempDir Path disk) throws IOException {
+        String original = backUp(lost, disk);
+        stage();
+        runUntil(steps, run -> run.state().phase() == Phase.IMPORTING);
+        Files.delete(restored.host.data().resolve(SiteRestoreLog.FILE)); // other hosts have only the group's state
+
+        String newest = backUp(restored, disk);
+
+        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(original, newest);
+    }
+
     private static String backUp(Machine machine, Path disk) throws IOException {
         BackupSeries series = BackupSeries.currentOrNew(machine.group, machine.restores());
         return new BackupDirectory(disk, series.id()).add(1, out -> out.write(1));
