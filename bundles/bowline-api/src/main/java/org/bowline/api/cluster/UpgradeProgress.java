@@ -36,6 +36,11 @@ public record UpgradeProgress(
 
     /** Returns a copy with the given steps. */
     public UpgradeProgress with(List<Step> newSteps) {
-        return new UpgradeProgress(previous, newSteps, done, undoing);
+        return with(newSteps, done, undoing);
+    }
+
+    /** Returns a copy that keeps only the previous version. */
+    public UpgradeProgress with(List<Step> newSteps, List<HostId> newDone, boolean nowUndoing) {
+        return new UpgradeProgress(previous, newSteps, newDone, nowUndoing);
     }
 }

@@ -41,7 +41,9 @@ public final class RollingUpgrade {
         Cluster.Provider previous =
                 interrupted.map(host -> cluster.upgrade().previous()).orElse(cluster.provider());
         boolean undoing = target.equals(previous);
-        UpgradeProgress progress = new UpgradeProgress(undoing ? null : previous, steps, List.of(), undoing);
+        UpgradeProgress progress = undoing
+                ? UpgradeProgress.NONE.with(steps, List.of(), true)
+                : new UpgradeProgress(previous, steps, List.of(), false);
         return nextTurn(cluster.with(target, progress), reachable);
     }
 
@@ -72,11 +74,7 @@ public final class RollingUpgrade {
                 steps.add(0, new Step(host, cluster.provider()));
             }
         }
-        return nextTurn(
-                cluster.with(
-                        cluster.provider(),
-                        new UpgradeProgress(cluster.upgrade().previous(), steps, done, undoing)),
-                reachable);
+        return nextTurn(cluster.with(cluster.provider(), cluster.upgrade().with(steps, done, undoing)), reachable);
     }
 
     private static Cluster nextTurn(Cluster cluster, Predicate<HostId> reachable) {
