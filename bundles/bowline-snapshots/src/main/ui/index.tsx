@@ -26,7 +26,13 @@ import {
   type Items,
   type Tone,
 } from 'bowline';
-import type { Operation, SnapshotRow, VolumeList, VolumeOperation, VolumeStatus as Volume } from 'rest';
+import type {
+  Operation,
+  SnapshotRow,
+  VolumeList,
+  VolumeRoutesVolumeOperation as VolumeOperation,
+  VolumeStatus as Volume,
+} from 'rest';
 
 const STATES: Record<Volume['state'], [Tone, string]> = {
   protected: ['good', 'Protected'],
