@@ -64,10 +64,14 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
             return placeholder(application, all).unknown(loaded.whyMissing(stored.get()));
         }
         Revision current = readable.orElse(Revision.NONE);
-        Revision newest =
-                state.revisions().stream().findFirst().flatMap(loaded::get).orElse(current);
-        return new StatusBuilder(cluster, application, task, current, newest, ownsNamespace(release, all))
+        Optional<Stored> last = state.revisions().stream().findFirst();
+        Revision newest = last.flatMap(loaded::get).orElse(current);
+        ApplicationStatus status = new StatusBuilder(
+                        cluster, application, task, current, newest, ownsNamespace(release, all))
                 .status(id(release, all));
+        // The problems may quote secrets of the newest revision, which cannot be removed without reading it.
+        Optional<String> error = last.map(one -> loaded.errors().get(one.uid()));
+        return error.isPresent() && !status.problems().isEmpty() ? status.unknown(error.get()) : status;
     }
 
     /** Lists what Bowline has installed or is installing, for a node that has not been able to read the cluster. */

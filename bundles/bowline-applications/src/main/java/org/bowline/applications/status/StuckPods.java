@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
@@ -27,7 +28,7 @@ public final class StuckPods {
         List<Pod> stuck = new ArrayList<>();
         for (Resource resource : chart.ofKind("StatefulSet")) {
             Optional<StatefulSet> set = cluster.statefulSets().get(resource.namespace(), resource.name());
-            if (set.isEmpty() || !replacesAllPods(set.get())) {
+            if (set.isEmpty() || !hasCurrentStatus(set.get()) || !replacesAllPods(set.get())) {
                 continue;
             }
             for (Pod pod : cluster.pods().in(resource.namespace())) {
@@ -39,6 +40,11 @@ public final class StuckPods {
             }
         }
         return stuck;
+    }
+
+    /** The controller creates the pods of a new template before it names their revision in the status. */
+    private static boolean hasCurrentStatus(StatefulSet set) {
+        return Objects.equals(set.getMetadata().getGeneration(), set.getStatus().getObservedGeneration());
     }
 
     private static boolean replacesAllPods(StatefulSet set) {

@@ -239,6 +239,24 @@ class StatusBuilderTest {
         assertThat(list(NEW.finish(rolledBack(0)))).containsExactly("shop NOT_INSTALLED");
     }
 
+    @Test
+    void noMessageOfAPodIsShownIfTheSecretsOfTheNewestRevisionCannotBeRead() {
+        startAll();
+        webPod("a", "{containerStatuses: [{state: {waiting: {reason: RunError, message: bad new-password}}}]}");
+        HasMetadata next = releaseSecret("shop", "shop", "pending-upgrade");
+        next.getMetadata().setName("sh.helm.release.v1.shop.v2");
+        next.getMetadata().setUid("next");
+        objects.addAll(List.of(releaseSecret("shop", "shop", "deployed"), next));
+        LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@shop", CHART), Map.of("next", "Too large"));
+
+        ApplicationStatus status = new StatusList("cluster", Map.of(), List.of())
+                .derive(cluster(), List.of(), loaded)
+                .get(0);
+
+        assertThat(status.problems()).extracting(Reason::detail).containsExactly("Too large");
+        assertThat(status.health()).isEqualTo(Health.UNKNOWN);
+    }
+
     private List<String> list(Application... records) {
         LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@shop", CHART), Map.of());
         return new StatusList("cluster", Map.of(), List.of(records))
@@ -270,6 +288,15 @@ class StatusBuilderTest {
     void noPodIsStuckIfTheChartControlsItsReplacement(String strategy) {
         databasePod("a", CRASHING);
         database.getSpec().setUpdateStrategy(object(StatefulSetUpdateStrategy.class, strategy));
+
+        assertThat(stuck(Duration.ZERO)).isEmpty();
+    }
+
+    @Test
+    void aPodOfATemplateThatTheStatusDoesNotNameYetIsNotStuck() {
+        databasePod("a", STARTING).getMetadata().setLabels(Map.of("controller-revision-hash", "newest"));
+        database.getMetadata().setGeneration(3L);
+        database.getStatus().setObservedGeneration(2L);
 
         assertThat(stuck(Duration.ZERO)).isEmpty();
     }
