@@ -154,7 +154,10 @@ public abstract class ModuleFixture {
     private KubernetesAccess access(Node self) {
         return TestServices.proxy(KubernetesAccess.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "clusterId" -> Optional.of(clusterId);
-            case "api" -> api;
+            case "api" -> {
+                RefusedException.throwIf(unavailable);
+                yield api;
+            }
             case "state" -> {
                 RefusedException.throwIf(unavailable);
                 yield server.state();

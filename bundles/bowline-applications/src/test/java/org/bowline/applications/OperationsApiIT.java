@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.plan.Approval;
@@ -189,6 +190,35 @@ class OperationsApiIT extends ModuleFixture {
 
         refusal(ApplicationRefusals.BUSY, () -> operations.cancel(id, USER));
         assertThat(finish(steps)).contains("Cancelled", "with its data");
+        assertThat(applied()).containsEntry("version", "1.0.0");
+    }
+
+    @Test
+    void theWorkloadsAreNotAbandonedWhileTheSnapshotsModuleIsStopped() throws IOException {
+        upgradeWithMigration();
+        start(rollback(true));
+        advanceTo(Phase.RESTORE);
+        data.unbindSnapshots(snapshots);
+        advanceTo(Phase.REVERT);
+
+        String failure = finish((run, attempt) -> {
+            if (run.progress().attempts() == 20) {
+                data.bindSnapshots(snapshots);
+            }
+            return steps.perform(run, attempt);
+        });
+
+        assertThat(failure).contains("Rolled back to 2.0.0", "the data was not changed");
+        assertThat(images()).hasSize(1);
+    }
+
+    @Test
+    void aStepWaitsForTheApiServerInsteadOfFailing() throws IOException {
+        start(install(""));
+        unavailable = Optional.of(new Reason(Refusal.STARTING, "No API server"));
+
+        steps.perform(lastRun(), () -> unavailable = Optional.empty());
+
         assertThat(applied()).containsEntry("version", "1.0.0");
     }
 

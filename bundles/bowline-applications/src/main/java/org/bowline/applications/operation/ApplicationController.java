@@ -29,6 +29,7 @@ public final class ApplicationController implements AutoCloseable {
     private final OperationRunner<Task> runner;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-applications", this::publishReadiness);
     private final Subscription watch;
+    private final ApiOutage outage = new ApiOutage(); // confined to the loop's thread
 
     @Activate
     public ApplicationController(
@@ -56,12 +57,15 @@ public final class ApplicationController implements AutoCloseable {
     private Duration publishReadiness() {
         try {
             HostId self = voters.self();
-            voters.setReady(
-                    kubernetes.nodes().stream().anyMatch(node -> node.host().equals(self) && node.servesApi()));
+            boolean healthy =
+                    kubernetes.nodes().stream().anyMatch(node -> node.host().equals(self) && node.servesApi());
+            Duration grace = outage.remainingGrace(healthy, System.nanoTime());
+            voters.setReady(!grace.isZero());
+            return healthy || grace.isZero() ? ReconcileLoop.IDLE : grace;
         } catch (IOException e) {
             LOG.trace("This host cannot run Helm: {}", e.toString());
             voters.setReady(false);
+            return ReconcileLoop.IDLE;
         }
-        return ReconcileLoop.IDLE;
     }
 }

@@ -35,6 +35,8 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Performs each {@link Phase}. The steps read Helm's revisions from the API server and not from the cache, because they
@@ -42,6 +44,8 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = OperationSteps.class)
 public final class OperationSteps implements StepAction<Task> {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationSteps.class);
+
     private final KubernetesAccess kubernetes;
     private final ApplicationSlice slice;
     private final Packages packages;
@@ -73,6 +77,9 @@ public final class OperationSteps implements StepAction<Task> {
     @Override
     public Outcome<Task> perform(Run<Task> run, Attempt attempt) throws IOException {
         Task task = run.state();
+        if (!hasApi()) { // failing at once would use up the attempts
+            attempt.await(this::hasApi);
+        }
         ReleaseState state = ReleaseState.read(task.release(), slice, releases);
         attempt.check();
         return switch (task.phase()) {
@@ -85,6 +92,16 @@ public final class OperationSteps implements StepAction<Task> {
             case ERASE -> erase(task, attempt);
             case RECORD -> recordResult(task, state, run.progress().failure());
         };
+    }
+
+    private boolean hasApi() throws IOException {
+        try {
+            kubernetes.api();
+            return true;
+        } catch (RefusedException e) {
+            LOG.trace("Waiting for the API server: {}", e.detail());
+            return false;
+        }
     }
 
     private Outcome<Task> stop(Task task, ReleaseState state, Attempt attempt) throws IOException {

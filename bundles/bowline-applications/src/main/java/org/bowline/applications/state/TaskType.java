@@ -18,6 +18,9 @@ record TaskType(Audit audit) implements OperationType<Task> {
     private static final Duration API_TIME = Duration.ofMinutes(2);
     private static final Duration DATA_TIME = Duration.ofHours(24); // a snapshot or restore has its own deadlines too
 
+    /** About 15 minutes. The fault that failed the operation often lasts, and giving up can leave no workloads. */
+    private static final int MAX_REVERT_ATTEMPTS = 100;
+
     @Override
     public String kind() {
         return KIND;
@@ -37,7 +40,9 @@ record TaskType(Audit audit) implements OperationType<Task> {
             case SNAPSHOT, RESTORE -> revertible(task, DATA_TIME);
             case STOP -> revertible(task, timeout);
             case APPLY -> revertible(task, helmTime);
-            case REVERT -> irreversible(task, task.request().restoresData() ? helmTime.plus(DATA_TIME) : helmTime);
+            case REVERT ->
+                irreversible(task, task.request().restoresData() ? helmTime.plus(DATA_TIME) : helmTime)
+                        .withMaxAttempts(MAX_REVERT_ATTEMPTS);
             case UNINSTALL -> irreversible(task, helmTime);
             case ERASE -> irreversible(task, timeout.plus(API_TIME));
             case RECORD -> new Step<Task>(task.activity(), API_TIME).neverGiveUp();
