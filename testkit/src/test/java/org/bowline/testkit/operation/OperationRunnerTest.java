@@ -93,6 +93,12 @@ class OperationRunnerTest {
                 .attempt("shop");
         assertThat(shownProblem()).contains("IllegalStateException: a bug");
 
+        a.runner((run, attempt) -> {
+                    throw new NoClassDefFoundError("Helm");
+                })
+                .attempt("shop");
+        assertThat(shownProblem()).contains("NoClassDefFoundError: Helm");
+
         a.runner(Move::succeed).attempt("shop");
         assertThat(shownProblem()).isEmpty();
     }

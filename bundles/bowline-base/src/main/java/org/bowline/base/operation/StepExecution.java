@@ -95,7 +95,7 @@ final class StepExecution<T> {
             if (!attempt.isFenced()) { // a step that was stopped may mistake that for a failure
                 log.endStep(run, outcome);
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | LinkageError e) { // a hot update can make a class unavailable
             if (attempt.isFenced()) {
                 LOG.info("Stopped the step \"{}\" of \"{}\": {}", step.title(), log.type.title(run), describe(e));
             } else {
@@ -104,7 +104,7 @@ final class StepExecution<T> {
         }
     }
 
-    private void recordError(Run<T> run, Exception error) throws IOException {
+    private void recordError(Run<T> run, Throwable error) throws IOException {
         if (!step.mandatory() && error instanceof IOException checked && log.type.isPermanent(checked)) {
             log.endStep(run, Outcome.failed(describe(error)));
             return;
@@ -115,7 +115,7 @@ final class StepExecution<T> {
         String text = isOverdue() ? describeTimeout() : describe(error);
         Progress progress = run.progress().withError(text);
         if (!progress.equals(run.progress())) {
-            Exception trace = error instanceof RuntimeException ? error : null;
+            Throwable trace = error instanceof IOException ? null : error;
             LOG.warn("The step \"{}\" of \"{}\" failed: {}", step.title(), log.type.title(run), text, trace);
             log.update(run, progress);
         }
@@ -130,9 +130,9 @@ final class StepExecution<T> {
                 .formatted(step.title(), step.deadline().toSeconds());
     }
 
-    private static String describe(Exception error) {
+    private static String describe(Throwable error) {
         String message = error.getMessage();
-        boolean needsType = error instanceof RuntimeException || error instanceof FileSystemException;
+        boolean needsType = !(error instanceof IOException) || error instanceof FileSystemException;
         String text = message == null || message.isBlank() || needsType ? error.toString() : message;
         return UntrustedText.wellFormed(text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH)));
     }

@@ -73,7 +73,9 @@ public final class ServiceWait<S> {
             return Optional.empty();
         }
         if (follower.state == null) {
-            throw new RefusedException(Refusal.NOT_FOUND, name + " no longer exists on this host; see op:list");
+            throw new RefusedException(
+                    Refusal.NOT_FOUND,
+                    name + " no longer exists on this host, or its module is not running; see op:list");
         }
         return Optional.of(follower.state);
     }
