@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.bowline.api.Refusal;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.helm.Releases.Stored;
@@ -21,6 +23,7 @@ import org.bowline.applications.status.ApplicationReports;
 import org.bowline.applications.status.PodLogs;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.spi.monitoring.SupportSource;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +89,9 @@ class ControllersApiIT extends ModuleFixture {
         installWithOnePod();
         ApplicationReports reports = new ApplicationReports(monitor, logs);
         assertThat(reports.problems()).isEmpty();
+        Map<String, String> files = new HashMap<>();
+        reports.collect((SupportSource.Sink) files::put);
+        assertThat(files.values()).anyMatch(text -> text.contains("ageSeconds"));
 
         report("db-0", CRASHING);
         api.resource(Fixtures.object(Event.class, """

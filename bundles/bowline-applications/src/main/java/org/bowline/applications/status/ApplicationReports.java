@@ -7,11 +7,11 @@ import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
-import org.bowline.base.json.Json;
 import org.bowline.spi.metrics.MetricSource;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.monitoring.SupportSource;
+import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.shell.CommandOutput;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -105,6 +105,6 @@ public final class ApplicationReports implements SiteCheck, MetricSource, Suppor
     }
 
     private static String json(Object value) throws IOException {
-        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value);
+        return ApiJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value);
     }
 }
