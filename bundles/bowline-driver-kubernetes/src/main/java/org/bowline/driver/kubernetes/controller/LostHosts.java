@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceList;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class LostHosts {
     private static final Logger LOG = LoggerFactory.getLogger(LostHosts.class);
     private static final long PAGE_SIZE = 100; // objects
+    private static final long POD_PAGE_SIZE = 10; // a pod can have 1.5 MiB
     private static final String REASON = "HostLost";
     private static final String MESSAGE = "Bowline cannot reach the host.";
 
@@ -44,7 +46,6 @@ public final class LostHosts {
      * because the loss may have made the cache stale.
      */
     public void report(KubernetesClient api, List<Peer> lost) throws IOException {
-
         for (Peer node : lost) {
             if (!reported.contains(node)) {
                 ApiCalls.run(() -> {
@@ -59,20 +60,23 @@ public final class LostHosts {
     }
 
     private static void markPods(KubernetesClient api, String node) {
-        List<Pod> pods = api.pods()
-                .inAnyNamespace()
-                .withField("spec.nodeName", node)
-                .list()
-                .getItems();
-        for (Pod pod : pods) {
-            for (PodCondition condition : pod.getStatus().getConditions()) {
-                if ("Ready".equals(condition.getType()) && "True".equals(condition.getStatus())) {
-                    condition.setStatus("False");
-                    condition.setReason(REASON);
-                    condition.setMessage(MESSAGE);
-                    condition.setLastTransitionTime(KubernetesObjects.now());
-                    api.resource(pod).updateStatus();
-                }
+        ListOptions next = new ListOptionsBuilder().withLimit(POD_PAGE_SIZE).build();
+        do {
+            PodList page =
+                    api.pods().inAnyNamespace().withField("spec.nodeName", node).list(next);
+            page.getItems().forEach(pod -> markPod(api, pod));
+            next.setContinue(page.getMetadata().getContinue());
+        } while (next.getContinue() != null);
+    }
+
+    private static void markPod(KubernetesClient api, Pod pod) {
+        for (PodCondition condition : pod.getStatus().getConditions()) {
+            if ("Ready".equals(condition.getType()) && "True".equals(condition.getStatus())) {
+                condition.setStatus("False");
+                condition.setReason(REASON);
+                condition.setMessage(MESSAGE);
+                condition.setLastTransitionTime(KubernetesObjects.now());
+                api.resource(pod).updateStatus();
             }
         }
     }

@@ -77,6 +77,9 @@ class NodeLossApiIT {
         for (int i = 0; i < 100; i++) {
             createSlice("first-page-" + i);
         }
+        for (int i = 0; i < 10; i++) {
+            api.resource(TestObjects.pod("a-first-page-" + i, WORKER, "app")).create();
+        }
         EndpointSlice slice = createSlice("second-page", WORKER, FIRST);
 
         lostHosts.report(api, List.of(THIRD, WORKER)); // the third node has never registered
