@@ -13,6 +13,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -77,6 +78,43 @@ class KubernetesConnectionApiIT {
         assertThat(pod.getSpec().getContainers().get(0).getEnv()).isEmpty();
         assertThat(api.secrets().inNamespace("default").withName("listed").get().getData())
                 .containsKey("release");
+    }
+
+    @Test
+    void cachesNoBulkyPartOfAPod() {
+        Pod pod = pod("default", "web");
+        pod.getMetadata().setAnnotations(Map.of("short", "kept", "long", "x".repeat(250_000)));
+        pod.getSpec().getContainers().get(0).setWorkingDir("x".repeat(250_000));
+        api.resource(pod).create();
+
+        Pod cached = SERVER.awaitState(now -> !now.pods().all().isEmpty())
+                .pods()
+                .all()
+                .get(0);
+
+        assertThat(cached.getMetadata().getAnnotations().keySet()).containsExactly("short");
+        assertThat(cached.getSpec().getContainers().get(0).getImage()).isEqualTo("web");
+        assertThat(cached.toString().length()).isLessThan(10_000);
+    }
+
+    @Test
+    void hasNoStateWhileTheObjectsExceedTheBudgetAndLoadsAgainAfterwards() throws IOException {
+        try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
+            await().atMost(TIMEOUT).until(connection::state, Optional::isPresent);
+            for (int i = 0; i < 2; i++) {
+                Pod pod = pod("default", "web-" + i);
+                pod.getSpec().getContainers().get(0).setImage("{".repeat(250_000)); // estimated at 31 MiB
+                api.resource(pod).create();
+            }
+            await().atMost(TIMEOUT).until(() -> connection.state().isEmpty());
+
+            api.pods().inNamespace("default").withName("web-0").delete();
+
+            ClusterState reloaded = await().atMost(TIMEOUT)
+                    .until(connection::state, Optional::isPresent)
+                    .orElseThrow();
+            assertThat(reloaded.pods().all()).extracting("metadata.name").containsExactly("web-1");
+        }
     }
 
     @Test

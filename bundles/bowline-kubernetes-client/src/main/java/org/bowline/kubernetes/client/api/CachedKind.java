@@ -22,7 +22,8 @@ record CachedKind<T extends HasMetadata>(
     /** Events only explain a problem, and a failing workload can produce any number of them. */
     static final CachedKind<Event> WARNINGS = new CachedKind<>(Event.class, Map.of(), Map.of("type", "Warning"), 2000);
 
-    private static final long PAGE_SIZE = 50; // objects; a page must fit easily in the agent's heap
+    private static final long PAGE_SIZE = 10; // objects of up to 1.5 MiB; a page is in the heap several times
+    private static final long EVENT_PAGE_SIZE = 50;
 
     static <T extends HasMetadata> CachedKind<T> all(Class<T> type) {
         return new CachedKind<>(type, Map.of(), Map.of(), Integer.MAX_VALUE);
@@ -34,7 +35,7 @@ record CachedKind<T extends HasMetadata>(
                 .inAnyNamespace()
                 .withLabels(labels)
                 .withFields(fields)
-                .withLimit(PAGE_SIZE)
+                .withLimit(type == Event.class ? EVENT_PAGE_SIZE : PAGE_SIZE)
                 .runnableInformer(0);
     }
 }

@@ -25,8 +25,9 @@ import java.util.Objects;
  * The cached objects of a cluster at one moment. Each kind has its own watch, so one kind can be ahead of another. An
  * index is the same instance in successive states for as long as its kind has not changed.
  *
- * <p>The objects are incomplete, so patch them instead of writing them back. They lack their managed fields and
- * kubectl's last applied configuration, and containers lack their command, arguments and environment.
+ * <p>The objects are incomplete, so patch them instead of writing them back. They lack their managed fields, kubectl's
+ * last applied configuration, and annotations of more than 1024 characters. Workloads lack their pod template. A pod's
+ * spec has only its node, its claims, and the names and images of its containers.
  *
  * <p>Immutable and thread-safe. No method blocks.
  */

@@ -1,22 +1,17 @@
 package org.bowline.kubernetes.client.api;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,26 +27,28 @@ public final class KubernetesConnection implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesConnection.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final Duration FIRST_RELOAD_DELAY = Duration.ofSeconds(5);
+    private static final Duration MAX_RELOAD_DELAY = Duration.ofMinutes(2);
 
     private final KubernetesClient client;
     private final Runnable changed;
-    private final Map<Class<?>, ObjectStore<?>> stores = new HashMap<>();
-    private final List<SharedIndexInformer<?>> informers = new ArrayList<>();
     private final ReconcileLoop loop = new ReconcileLoop("bowline-kubernetes-cache", this::round);
 
+    private volatile Informers informers;
     private volatile long confirmedAt; // System.nanoTime()
     private volatile boolean loaded;
     private volatile boolean closed;
     private volatile String lastError = "the API server does not respond";
 
     // Confined to the loop's thread.
+    private final Backoff reloads = new Backoff(System::nanoTime, FIRST_RELOAD_DELAY, MAX_RELOAD_DELAY);
     private boolean reportedCurrent;
     private Future<?> check = CompletableFuture.completedFuture(null);
 
     private KubernetesConnection(KubernetesClient client, Runnable changed) {
         this.client = client;
         this.changed = changed;
-        ClusterState.KINDS.forEach(this::addInformer);
+        informers = newInformers();
     }
 
     /**
@@ -64,9 +61,7 @@ public final class KubernetesConnection implements Closeable {
      */
     public static KubernetesConnection open(Path kubeconfig, Runnable changed) throws IOException {
         KubernetesConnection connection = new KubernetesConnection(Clients.open(kubeconfig), changed);
-        for (SharedIndexInformer<?> informer : connection.informers) {
-            informer.start().thenRun(connection.loop::wake);
-        }
+        connection.informers.start(connection.loop::wake);
         connection.loop.start();
         return connection;
     }
@@ -77,16 +72,15 @@ public final class KubernetesConnection implements Closeable {
     }
 
     /**
-     * Returns the cached objects, which may be stale, or empty until all kinds have been loaded once. Does not block.
+     * Returns the cached objects, which may be stale, or empty until all kinds have been loaded once. Also empty while
+     * the objects need more than 48 MiB. Does not block.
      */
     public Optional<ClusterState> state() {
         if (!loaded) {
             return Optional.empty();
         }
         Duration age = age();
-        Map<Class<?>, ObjectIndex<?>> indexes = new HashMap<>();
-        stores.forEach((type, store) -> indexes.put(type, store.index()));
-        return Optional.of(new ClusterState(indexes, age));
+        return informers.indexes().map(indexes -> new ClusterState(indexes, age));
     }
 
     /**
@@ -98,19 +92,31 @@ public final class KubernetesConnection implements Closeable {
     public void close() {
         closed = true;
         loop.close();
-        informers.forEach(SharedIndexInformer::stop);
+        synchronized (this) { // a slow round may still be reloading
+            informers.stop();
+        }
     }
 
-    private <T extends HasMetadata> void addInformer(CachedKind<T> kind) {
-        ObjectStore<T> store = new ObjectStore<>(kind.capacity(), this::notifyChanged);
-        SharedIndexInformer<T> informer =
-                kind.informer(client).removeNamespaceIndex().itemStore(store);
-        informer.exceptionHandler((started, error) -> {
-            lastError = "cannot watch " + HasMetadata.getPlural(kind.type()) + ": " + error;
-            return true; // retry
-        });
-        stores.put(kind.type(), store);
-        informers.add(informer);
+    private Informers newInformers() {
+        return new Informers(client, this::notifyChanged, error -> lastError = error);
+    }
+
+    /** Discards a cache that has overflowed, and loads it again later, when objects may have been deleted. */
+    private synchronized Duration reload() {
+        if (!informers.isStopped()) {
+            LOG.error(
+                    "The Kubernetes objects do not fit in the cache of {} MiB. Use bowline kubectl to delete or scale down the largest workloads",
+                    CacheBudget.LIMIT_MIB);
+            informers.stop();
+            return reloads.recordFailure();
+        }
+        if (reloads.isDue() && check.isDone() && !closed) {
+            loaded = false;
+            reportedCurrent = false;
+            informers = newInformers();
+            informers.start(loop::wake);
+        }
+        return RETRY_DELAY;
     }
 
     private void notifyChanged() {
@@ -124,10 +130,14 @@ public final class KubernetesConnection implements Closeable {
     }
 
     private Duration round() {
+        if (informers.hasOverflowed()) {
+            return reload();
+        }
         boolean current = loaded && age().compareTo(ClusterState.MAX_AGE) < 0;
         if (current != reportedCurrent) {
             reportedCurrent = current;
             if (current) {
+                reloads.reset();
                 LOG.info("The cache of Kubernetes objects is current");
             } else {
                 LOG.warn("The cache of Kubernetes objects is stale: {}", lastError);
@@ -138,7 +148,7 @@ public final class KubernetesConnection implements Closeable {
         if (untilCheck.compareTo(Duration.ZERO) > 0) {
             return untilCheck;
         }
-        if (check.isDone() && informers.stream().allMatch(SharedIndexInformer::isWatching)) {
+        if (check.isDone() && informers.areWatching()) {
             check = startCheck();
         }
         return RETRY_DELAY;

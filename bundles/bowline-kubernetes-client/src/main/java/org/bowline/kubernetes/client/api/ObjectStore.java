@@ -1,13 +1,6 @@
 package org.bowline.kubernetes.client.api;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import java.util.LinkedHashMap;
@@ -18,37 +11,42 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores an informer's objects without their bulky parts, and indexes them on demand. Thread-safe. */
 final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
-    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private record Sized<T>(T object, long bytes) {}
 
     private final int capacity;
+    private final CacheBudget budget;
     private final Runnable changed;
 
     // Guarded by this.
-    private final Map<String, T> objects = new LinkedHashMap<>(); // least recently changed first
+    private final Map<String, Sized<T>> objects = new LinkedHashMap<>(); // least recently changed first
     private @Nullable ObjectIndex<T> index;
 
     /** @param changed called after each change, without this store's lock */
-    ObjectStore(int capacity, Runnable changed) {
+    ObjectStore(int capacity, CacheBudget budget, Runnable changed) {
+        this.budget = budget;
         this.capacity = capacity;
         this.changed = changed;
     }
 
     synchronized ObjectIndex<T> index() {
         if (index == null) {
-            index = new ObjectIndex<>(objects.values());
+            index = new ObjectIndex<>(values().toList());
         }
         return index;
     }
 
     @Override
     public @Nullable T put(String key, T object) {
-        trim(object);
+        CachedFields.trim(object);
+        long bytes = budget.sizeOf(object);
         T previous;
         synchronized (this) {
-            previous = objects.remove(key);
-            objects.put(key, object);
+            previous = discard(key);
+            if (budget.reserve(bytes)) {
+                objects.put(key, new Sized<>(object, bytes));
+            }
             if (objects.size() > capacity) {
-                objects.remove(objects.keySet().iterator().next());
+                discard(objects.keySet().iterator().next());
             }
             index = null;
         }
@@ -60,7 +58,7 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
     public @Nullable T remove(String key) {
         T previous;
         synchronized (this) {
-            previous = objects.remove(key);
+            previous = discard(key);
             index = null;
         }
         changed.run();
@@ -74,7 +72,8 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
 
     @Override
     public synchronized @Nullable T get(String key) {
-        return objects.get(key);
+        Sized<T> found = objects.get(key);
+        return found == null ? null : found.object();
     }
 
     @Override
@@ -84,7 +83,7 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
 
     @Override
     public synchronized Stream<T> values() {
-        return List.copyOf(objects.values()).stream();
+        return List.copyOf(objects.values()).stream().map(Sized::object);
     }
 
     @Override
@@ -92,30 +91,18 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
         return objects.size();
     }
 
-    private static void trim(HasMetadata object) {
-        object.getMetadata().setManagedFields(List.of());
-        object.getMetadata().getAnnotations().remove(LAST_APPLIED);
-        if (object instanceof Pod pod) {
-            trim(pod.getSpec());
-        } else if (object instanceof Deployment deployment) {
-            trim(deployment.getSpec().getTemplate().getSpec());
-        } else if (object instanceof StatefulSet set) {
-            trim(set.getSpec().getTemplate().getSpec());
-        } else if (object instanceof DaemonSet set) {
-            trim(set.getSpec().getTemplate().getSpec());
-        } else if (object instanceof Job job) {
-            trim(job.getSpec().getTemplate().getSpec());
+    /** Frees the objects. fabric8's cancelled timers can keep a stopped informer, and so its store, for minutes. */
+    synchronized void clear() {
+        objects.clear();
+        index = null;
+    }
+
+    private @Nullable T discard(String key) {
+        Sized<T> removed = objects.remove(key);
+        if (removed == null) {
+            return null;
         }
-    }
-
-    private static void trim(PodSpec spec) {
-        spec.getContainers().forEach(ObjectStore::trim);
-        spec.getInitContainers().forEach(ObjectStore::trim);
-    }
-
-    private static void trim(Container container) {
-        container.setCommand(List.of());
-        container.setArgs(List.of());
-        container.setEnv(List.of());
+        budget.release(removed.bytes());
+        return removed.object();
     }
 }
