@@ -1,12 +1,18 @@
 package org.bowline.applications.helm;
 
 import java.io.StringReader;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.bowline.api.content.Digest;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -22,22 +28,29 @@ import org.yaml.snakeyaml.events.ScalarEvent;
  * which would bypass the signature, and make a rollback run the new image.
  *
  * <p>The parser only locates the images, and all other text is copied. Writing the documents again could change their
- * meaning, because Go and Java disagree about scalars such as {@code y} and {@code 1e3}. No tree is built and no alias
- * is expanded, so memory use is proportional to the length of the text.
+ * meaning, because Go and Java disagree about scalars such as {@code y} and {@code 1e3}. Only the nodes that lead to an
+ * image are kept, and no alias is expanded. An aliased or merged container is pinned where it is defined.
  */
 final class ImagePinner {
     private static final Set<String> CONTAINER_LISTS = Set.of("containers", "initContainers");
     private static final int MAX_DEPTH = 200;
-    private static final int MAX_IMAGES = 20_000;
+    private static final int MAX_KEPT = 40_000; // references; a container needs two
 
-    /** A mapping or sequence that the parser has entered. */
-    private static final class Level {
+    /** Replaces the text between two positions, which count code points. */
+    private record Edit(int start, int end, String text) {}
+
+    /** A mapping or sequence. */
+    private static final class Node {
         private final boolean mapping;
+        private final @Nullable String anchor;
+        private final List<Edit> edits = new ArrayList<>(); // they apply if this turns out to be a container
+        private final List<Node> parts = new ArrayList<>(); // a sequence's items, or what a mapping merges
         private int children;
         private String key = "";
 
-        Level(boolean mapping) {
-            this.mapping = mapping;
+        Node(CollectionStartEvent start) {
+            mapping = start instanceof MappingStartEvent;
+            anchor = start.getAnchor();
         }
 
         /** Returns the key whose value is being parsed, or an empty string if the parser is not in such a value. */
@@ -46,19 +59,14 @@ final class ImagePinner {
         }
     }
 
-    private final String yaml;
     private final Map<String, Digest> digests;
-    private final List<Level> path = new ArrayList<>();
+    private final Deque<Node> path = new ArrayDeque<>();
     private final Map<String, String> imagesByAnchor = new HashMap<>();
-    private final StringBuilder result = new StringBuilder();
-    private int images;
+    private final Map<String, Node> nodesByAnchor = new HashMap<>();
+    private final Set<Node> containerLists = new HashSet<>();
+    private int kept;
 
-    // How much of the text has been consumed. The parser counts code points, and strings count chars.
-    private int codePoints;
-    private int chars;
-
-    private ImagePinner(String yaml, Map<String, Digest> digests) {
-        this.yaml = yaml;
+    private ImagePinner(Map<String, Digest> digests) {
         this.digests = digests;
     }
 
@@ -71,7 +79,7 @@ final class ImagePinner {
     static String pin(String yaml, Map<String, Digest> digests) throws HelmException {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(HelmProcess.MAX_OUTPUT);
-        ImagePinner pinner = new ImagePinner(yaml, digests);
+        ImagePinner pinner = new ImagePinner(digests);
         try {
             for (Event event : new Yaml(options).parse(new StringReader(yaml))) {
                 pinner.onEvent(event);
@@ -79,27 +87,66 @@ final class ImagePinner {
         } catch (YAMLException e) { // omit the cause: it quotes the text, which may contain secrets
             throw new HelmException("The rendered chart is not valid YAML");
         }
-        return pinner.result.append(yaml, pinner.chars, yaml.length()).toString();
+        return apply(pinner.containerEdits(), yaml);
     }
 
     private void onEvent(Event event) throws HelmException {
-        if (event instanceof CollectionStartEvent) {
-            path.add(new Level(event instanceof MappingStartEvent));
+        if (event instanceof CollectionStartEvent start) {
+            forget(start.getAnchor());
+            path.push(new Node(start));
         } else if (event instanceof CollectionEndEvent) {
-            path.remove(path.size() - 1);
+            onCollection(path.pop());
             endNode("");
         } else if (event instanceof ScalarEvent scalar) {
+            forget(scalar.getAnchor());
             onScalar(scalar);
             endNode(scalar.getValue());
         } else if (event instanceof AliasEvent alias) {
-            String image = imagesByAnchor.get(alias.getAnchor());
-            if (image != null && isAtImage()) {
-                replace(alias, pinned(image));
-            }
+            onAlias(alias);
             endNode("");
         }
-        if (path.size() > MAX_DEPTH || images + imagesByAnchor.size() > MAX_IMAGES) {
+        if (path.size() > MAX_DEPTH || kept + imagesByAnchor.size() > MAX_KEPT) {
             throw new HelmException("The rendered chart is too deeply nested, or has too many containers");
+        }
+    }
+
+    /** An anchor can be redefined. */
+    private void forget(@Nullable String anchor) {
+        imagesByAnchor.remove(anchor);
+        nodesByAnchor.remove(anchor);
+    }
+
+    private void onCollection(Node node) {
+        if (node.edits.isEmpty() && node.parts.isEmpty()) {
+            return;
+        }
+        if (node.anchor != null) {
+            nodesByAnchor.put(node.anchor, node);
+        }
+        attach(node);
+    }
+
+    private void onAlias(AliasEvent alias) {
+        String image = imagesByAnchor.get(alias.getAnchor());
+        if (image != null && isAtImage()) {
+            addEdit(alias, pinned(image));
+        }
+        Node node = nodesByAnchor.get(alias.getAnchor());
+        if (node != null) {
+            attach(node);
+        }
+    }
+
+    private void attach(Node node) {
+        Node parent = path.peek();
+        if (parent == null) {
+            return;
+        }
+        if (!parent.mapping || parent.field().equals("<<")) {
+            parent.parts.add(node);
+            kept++;
+        } else if (!node.mapping && CONTAINER_LISTS.contains(parent.field())) {
+            containerLists.add(node);
         }
     }
 
@@ -107,7 +154,6 @@ final class ImagePinner {
         String image = scalar.getValue().strip();
         String anchor = scalar.getAnchor();
         if (!digests.containsKey(image)) {
-            imagesByAnchor.remove(anchor); // an anchor can be redefined
             return;
         }
         if (anchor != null) {
@@ -116,38 +162,60 @@ final class ImagePinner {
         if (isAtImage()) {
             String prefix = anchor == null ? "" : "&" + anchor + " ";
             String lineBreak = scalar.isLiteral() || scalar.isFolded() ? "\n" : ""; // part of a block scalar
-            replace(scalar, prefix + pinned(image) + lineBreak);
+            addEdit(scalar, prefix + pinned(image) + lineBreak);
         }
     }
 
     private void endNode(String text) {
         if (!path.isEmpty()) {
-            Level parent = ancestor(1);
+            Node parent = path.element();
             parent.key = text;
             parent.children++;
         }
     }
 
     private boolean isAtImage() {
-        return path.size() >= 3
-                && ancestor(1).field().equals("image")
-                && !ancestor(2).mapping
-                && CONTAINER_LISTS.contains(ancestor(3).field());
-    }
-
-    private Level ancestor(int distance) {
-        return path.get(path.size() - distance);
+        return !path.isEmpty() && path.element().field().equals("image");
     }
 
     private String pinned(String image) {
         return "'" + image.replace("'", "''") + "@" + digests.get(image) + "'";
     }
 
-    private void replace(Event event, String replacement) {
-        int start = yaml.offsetByCodePoints(chars, event.getStartMark().getIndex() - codePoints);
-        result.append(yaml, chars, start).append(replacement);
-        chars = yaml.offsetByCodePoints(chars, event.getEndMark().getIndex() - codePoints);
-        codePoints = event.getEndMark().getIndex();
-        images++;
+    private void addEdit(Event event, String replacement) {
+        path.element()
+                .edits
+                .add(new Edit(
+                        event.getStartMark().getIndex(), event.getEndMark().getIndex(), replacement));
+        kept++;
+    }
+
+    /** Returns the edits that a container list leads to, in the order of the text. */
+    private Set<Edit> containerEdits() {
+        Set<Edit> edits = new TreeSet<>(Comparator.comparingInt(Edit::start));
+        Set<Node> visited = new HashSet<>();
+        Deque<Node> remaining = new ArrayDeque<>(containerLists);
+        while (!remaining.isEmpty()) {
+            Node node = remaining.pop();
+            if (visited.add(node)) {
+                edits.addAll(node.edits);
+                remaining.addAll(node.parts);
+            }
+        }
+        return edits;
+    }
+
+    private static String apply(Set<Edit> edits, String yaml) {
+        StringBuilder result = new StringBuilder();
+        // How much of the text has been consumed. The parser counts code points, and strings count chars.
+        int codePoints = 0;
+        int chars = 0;
+        for (Edit edit : edits) {
+            int start = yaml.offsetByCodePoints(chars, edit.start() - codePoints);
+            result.append(yaml, chars, start).append(edit.text());
+            chars = yaml.offsetByCodePoints(chars, edit.end() - codePoints);
+            codePoints = edit.end();
+        }
+        return result.append(yaml, chars, yaml.length()).toString();
     }
 }

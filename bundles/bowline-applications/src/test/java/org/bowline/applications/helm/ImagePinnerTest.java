@@ -43,6 +43,8 @@ class ImagePinnerTest {
                 "containers: [{args: [image, web], name: image, web: 1}]",
                 "containers: {main: {image: web}}",
                 "items: [{image: web}]",
+                "{labels: &x {image: web}, containers: [{labels: *x}]}",
+                "{a: &x {image: web}, b: &x {}, containers: [*x]}",
                 "containers: [{image: 'web:2'}]",
                 "{a: &x web, b: &x other, containers: [{image: *x}]}"
             })
@@ -66,5 +68,18 @@ class ImagePinnerTest {
                     .isInstanceOf(HelmException.class)
                     .hasMessageNotContaining("hunter22");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{a: &x {image: %s}, containers: [*x, *x]}",
+                "{a: &x [{image: %s}], initContainers: *x}",
+                "{a: &x {image: %1$s}, containers: [{image: %1$s}, {<<: *x}]}",
+                "{a: &x {image: %s}, b: &y {<<: [*x]}, containers: [{<<: *y}]}",
+                "containers: [{<<: {image: %s}}]"
+            })
+    void anAliasedOrMergedContainerIsPinnedWhereItIsDefined(String yaml) throws IOException {
+        assertThat(ImagePinner.pin(yaml.formatted("web"), DIGESTS)).isEqualTo(yaml.formatted(PINNED));
     }
 }
