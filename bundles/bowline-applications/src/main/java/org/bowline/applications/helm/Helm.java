@@ -71,14 +71,13 @@ public final class Helm {
             String arguments = "template --skip-tests" + (upgrade ? " --is-upgrade" : "");
             byte[] output;
             try {
-                output = run(arguments + " --dry-run=server", input, RENDER_LIMIT, () -> {});
+                output = run(arguments + " --dry-run=server", input, RENDER_LIMIT, () -> {}, budget);
             } catch (HelmException e) {
                 if (!e.getMessage().contains("ensure CRDs are installed first")) {
                     throw e;
                 }
-                output = renderOffline(arguments, input, e);
+                output = renderOffline(arguments, input, e, budget);
             }
-            budget.charge(output.length);
             return Rendered.parse(
                     new InputStreamReader(new ByteArrayInputStream(output), StandardCharsets.UTF_8),
                     input.release().namespace(),
@@ -91,7 +90,8 @@ public final class Helm {
     }
 
     /** The server cannot validate a custom resource whose definition is in the chart's own {@code crds} directory. */
-    private byte[] renderOffline(String arguments, Input input, HelmException original) throws IOException {
+    private byte[] renderOffline(String arguments, Input input, HelmException original, MemoryBudget budget)
+            throws IOException {
         KubernetesClient api = kubernetes.api();
         String version = ApiCalls.get(api::getKubernetesVersion).getGitVersion();
         List<String> groups = ApiCalls.get(api::getApiGroups).getGroups().stream()
@@ -102,7 +102,8 @@ public final class Helm {
                 arguments + " --include-crds --kube-version=" + version + " --api-versions=" + String.join(",", groups),
                 input,
                 RENDER_LIMIT,
-                () -> {});
+                () -> {},
+                budget);
         if (!new String(output, StandardCharsets.ISO_8859_1).contains("CustomResourceDefinition")) {
             throw original;
         }
@@ -152,7 +153,14 @@ public final class Helm {
         return timeout.multipliedBy(3).plus(RENDER_LIMIT);
     }
 
-    private byte[] run(String arguments, Input input, Duration limit, Attempt attempt) throws IOException {
+    private void run(String arguments, Input input, Duration limit, Attempt attempt) throws IOException {
+        try (MemoryBudget budget = MemoryBudget.open("Helm's output")) {
+            run(arguments, input, limit, attempt, budget);
+        }
+    }
+
+    private byte[] run(String arguments, Input input, Duration limit, Attempt attempt, MemoryBudget budget)
+            throws IOException {
         Path work = Files.createTempDirectory(Files.createDirectories(directory), "run");
         try {
             Path chart = Files.write(work.resolve("chart.tgz"), input.chart());
@@ -161,7 +169,7 @@ public final class Helm {
             // Jackson's byte output escapes surrogate pairs, which Helm's YAML parser rejects.
             byte[] values = input.values().unmasked().toString().getBytes(StandardCharsets.UTF_8);
             if (input.digests().isEmpty()) {
-                return HelmProcess.run(helm, values, limit, attempt, redactor(input.values()));
+                return HelmProcess.run(helm, values, limit, attempt, redactor(input.values()), budget);
             }
             helm.command().add("--post-renderer=" + PostRenderer.NAME);
             try (PostRenderer pinning = new PostRenderer(work, input.digests())) {
@@ -169,7 +177,7 @@ public final class Helm {
                     pinning.check();
                     attempt.check();
                 };
-                return HelmProcess.run(helm, values, limit, both, redactor(input.values()));
+                return HelmProcess.run(helm, values, limit, both, redactor(input.values()), budget);
             }
         } finally {
             FileTree.delete(work);
@@ -179,7 +187,9 @@ public final class Helm {
     private void run(String arguments, ReleaseName release, Values values, Duration limit, Attempt attempt)
             throws IOException {
         Path work = Files.createDirectories(directory.resolve("no-plugins"));
-        HelmProcess.run(command(arguments, release, work), new byte[0], limit, attempt, redactor(values));
+        try (MemoryBudget budget = MemoryBudget.open("Helm's output")) {
+            HelmProcess.run(command(arguments, release, work), new byte[0], limit, attempt, redactor(values), budget);
+        }
     }
 
     private static Redactor redactor(Values values) {

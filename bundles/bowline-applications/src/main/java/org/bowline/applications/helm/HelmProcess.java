@@ -14,6 +14,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
 import org.bowline.applications.values.Redactor;
 import org.bowline.base.operation.Attempt;
 import org.bowline.base.thread.NamedThreads;
@@ -35,10 +37,12 @@ final class HelmProcess {
 
     /**
      * @param input the standard input, which keeps secrets out of the arguments and off the disk
+     * @param budget charged for the output as it arrives
      * @return the standard output
-     * @throws HelmException if Helm fails; other exceptions come from the attempt
+     * @throws HelmException if Helm fails; other exceptions come from the attempt or the budget
      */
-    static byte[] run(ProcessBuilder helm, byte[] input, Duration limit, Attempt attempt, Redactor redactor)
+    static byte[] run(
+            ProcessBuilder helm, byte[] input, Duration limit, Attempt attempt, Redactor redactor, MemoryBudget budget)
             throws IOException {
         // The signal is sent when the starting thread exits, so this thread must wait for the process.
         helm.command().addAll(0, List.of("prlimit", "--data=" + MAX_MEMORY, "setpriv", "--pdeathsig", "KILL"));
@@ -46,8 +50,8 @@ final class HelmProcess {
         attempt.check();
         Process process = helm.start();
         try {
-            Future<byte[]> output = read(process, process.getInputStream(), MAX_OUTPUT);
-            Future<byte[]> errors = read(process, process.getErrorStream(), MAX_ERRORS);
+            Future<byte[]> output = start(() -> readOutput(process, budget));
+            Future<byte[]> errors = start(() -> readErrors(process.getErrorStream()));
             Future<Boolean> written = start(() -> {
                 try (OutputStream in = process.getOutputStream()) {
                     in.write(input);
@@ -72,6 +76,9 @@ final class HelmProcess {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for Helm");
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof RefusedException refused) {
+                throw refused;
+            }
             throw new IOException("cannot communicate with Helm", e.getCause());
         } finally {
             process.destroyForcibly().onExit().join();
@@ -82,16 +89,25 @@ final class HelmProcess {
         return new HelmException("The chart produces more than " + (MAX_OUTPUT >> 20) + " MiB");
     }
 
-    /** Reads one byte more than the limit at most. Excess errors are discarded, and excess output kills Helm. */
-    private static Future<byte[]> read(Process process, InputStream in, int limit) {
-        return start(() -> {
-            byte[] bytes = in.readNBytes(limit + 1);
+    /** Reads one byte more than the limit at most. Kills Helm if its output exceeds the limit or the budget. */
+    private static byte[] readOutput(Process process, MemoryBudget budget) throws IOException {
+        try {
+            byte[] bytes = budget.read(process.getInputStream(), MAX_OUTPUT + 1);
             if (bytes.length > MAX_OUTPUT) {
                 process.toHandle().destroyForcibly();
             }
-            in.transferTo(OutputStream.nullOutputStream());
             return bytes;
-        });
+        } catch (RefusedException e) {
+            process.toHandle().destroyForcibly();
+            throw e;
+        }
+    }
+
+    /** Discards what exceeds the limit. */
+    private static byte[] readErrors(InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(MAX_ERRORS);
+        in.transferTo(OutputStream.nullOutputStream());
+        return bytes;
     }
 
     private static <T> Future<T> start(Callable<T> work) {

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
 import org.bowline.applications.values.Redactor;
 import org.bowline.base.operation.Attempt;
 import org.junit.jupiter.api.Test;
@@ -19,12 +21,15 @@ class HelmProcessTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private static byte[] run(String input, Duration limit, Attempt attempt, String... command) throws IOException {
-        return HelmProcess.run(
-                new ProcessBuilder(command),
-                input.getBytes(StandardCharsets.UTF_8),
-                limit,
-                attempt,
-                new Redactor(List.of()));
+        try (MemoryBudget budget = MemoryBudget.open("The output")) {
+            return HelmProcess.run(
+                    new ProcessBuilder(command),
+                    input.getBytes(StandardCharsets.UTF_8),
+                    limit,
+                    attempt,
+                    new Redactor(List.of()),
+                    budget);
+        }
     }
 
     @Test
@@ -52,6 +57,18 @@ class HelmProcessTest {
         try (PostRenderer renderer = new PostRenderer(plugins, Map.of())) {
             assertThatThrownBy(() -> run("a: [", LIMIT, renderer::check, "sh", plugins + "/pin/relay"))
                     .hasMessageContaining("not valid YAML");
+        }
+    }
+
+    @Test
+    void aProgramIsKilledWhenItsOutputExhaustsTheBudget() throws IOException {
+        try (MemoryBudget budget = MemoryBudget.open("The output")) {
+            budget.charge(47 << 20);
+
+            assertThatThrownBy(() -> HelmProcess.run(
+                            new ProcessBuilder("yes"), new byte[0], LIMIT, () -> {}, new Redactor(List.of()), budget))
+                    .isInstanceOfSatisfying(
+                            RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(MemoryBudget.TOO_LARGE));
         }
     }
 }
