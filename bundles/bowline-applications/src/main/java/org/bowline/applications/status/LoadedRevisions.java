@@ -23,6 +23,11 @@ record LoadedRevisions(Map<String, Revision> revisions, Map<String, String> erro
 
     private static final long MAX_BYTES = 24 << 20;
 
+    /** See {@link Releases#read}. */
+    interface Reader {
+        Revision read(Stored stored) throws IOException;
+    }
+
     Optional<Revision> get(Stored stored) {
         return Optional.ofNullable(revisions.get(stored.uid()));
     }
@@ -31,8 +36,12 @@ record LoadedRevisions(Map<String, Revision> revisions, Map<String, String> erro
         return errors.getOrDefault(stored.uid(), "The Helm release has not been read yet");
     }
 
-    /** Returns the revisions of the given releases. Blocks on the API server for those that are not loaded yet. */
-    LoadedRevisions update(Collection<List<Stored>> installed, Releases releases) {
+    /**
+     * Returns the revisions of the given releases. Blocks on the API server for those that are not loaded yet.
+     *
+     * @param retry whether to read the revisions that have an error again
+     */
+    LoadedRevisions update(Collection<List<Stored>> installed, Reader releases, boolean retry) {
         List<Stored> wanted = installed.stream()
                 .flatMap(all -> Stream.of(Releases.current(all).orElseThrow(), all.get(0)))
                 .distinct()
@@ -42,6 +51,11 @@ record LoadedRevisions(Map<String, Revision> revisions, Map<String, String> erro
         Map<String, String> failed = new HashMap<>();
         long bytes = 0;
         for (Stored stored : wanted) {
+            String error = errors.get(stored.uid());
+            if (error != null && !retry) {
+                failed.put(stored.uid(), error);
+                continue;
+            }
             try {
                 Optional<Revision> known = get(stored);
                 Revision revision = known.isPresent() ? known.get() : releases.read(stored);

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Revision;
@@ -70,20 +69,29 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
                         cluster, application, task, current, newest, ownsNamespace(release, all))
                 .status(id(release, all));
         // The problems may quote secrets of the newest revision, which cannot be removed without reading it.
-        Optional<String> error = last.map(one -> loaded.errors().get(one.uid()));
-        return error.isPresent() && !status.problems().isEmpty() ? status.unknown(error.get()) : status;
+        Optional<String> unread = last.filter(one -> loaded.get(one).isEmpty()).map(loaded::whyMissing);
+        return unread.isPresent() && !status.problems().isEmpty() ? status.unknown(unread.get()) : status;
     }
 
-    /** Lists what Bowline has installed or is installing, for a node that has not been able to read the cluster. */
-    List<ApplicationStatus> withoutCluster(String why) {
-        List<Application> installed = records.stream()
-                .filter(one -> tasks.containsKey(one.release())
-                        || one.history().stream()
-                                .anyMatch(done -> !done.revisions().isEmpty()))
-                .sorted(Comparator.comparing(Application::release, ORDER))
+    /**
+     * Lists what Bowline has installed or is installing, for a node that cannot read the cluster.
+     *
+     * @param lastSeen further releases to list, which were installed when the cluster was last read
+     */
+    List<ApplicationStatus> withoutCluster(Set<ReleaseName> lastSeen, String why) {
+        Map<ReleaseName, Application> listed = new TreeMap<>(ORDER);
+        lastSeen.forEach(release -> listed.put(release, Application.of(clusterId, release)));
+        for (Application application : records) {
+            ReleaseName release = application.release();
+            boolean installed = application.history().stream()
+                    .anyMatch(done -> !done.revisions().isEmpty());
+            if (installed || tasks.containsKey(release) || lastSeen.contains(release)) {
+                listed.put(release, application);
+            }
+        }
+        return listed.values().stream()
+                .map(one -> placeholder(one, listed.keySet()).unknown(why))
                 .toList();
-        Set<ReleaseName> all = installed.stream().map(Application::release).collect(Collectors.toSet());
-        return installed.stream().map(one -> placeholder(one, all).unknown(why)).toList();
     }
 
     private ApplicationStatus placeholder(Application application, Set<ReleaseName> all) {

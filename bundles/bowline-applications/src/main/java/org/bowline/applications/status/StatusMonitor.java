@@ -3,7 +3,9 @@ package org.bowline.applications.status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
@@ -11,7 +13,9 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.group.Group;
 import org.bowline.applications.helm.Releases;
+import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.base.thread.Backoff;
@@ -50,6 +54,13 @@ public final class StatusMonitor implements AutoCloseable {
             List<Volume> volumes,
             LoadedRevisions revisions) {}
 
+    /** The releases that were last in the cache. They stay listed while it reloads. */
+    private record Seen(Optional<String> clusterId, Set<ReleaseName> releases) {
+        Set<ReleaseName> in(String cluster) {
+            return clusterId.equals(Optional.of(cluster)) ? releases : Set.of();
+        }
+    }
+
     private final KubernetesAccess kubernetes;
     private final Group group;
     private final ApplicationSlice slice;
@@ -57,6 +68,7 @@ public final class StatusMonitor implements AutoCloseable {
     private final Releases releases;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-applications-status", this::loadRevisions);
     private final Subscription watch;
+    private volatile Seen lastSeen = new Seen(Optional.empty(), Set.of());
     private volatile LoadedRevisions revisions = LoadedRevisions.NONE;
 
     // Confined to the loop's thread.
@@ -113,7 +125,7 @@ public final class StatusMonitor implements AutoCloseable {
             if (e instanceof RefusedException refused && refused.refusal() == Refusal.USE_THE_LEADER) {
                 throw refused;
             }
-            return list(clusterId.get()).withoutCluster(String.valueOf(e.getMessage()));
+            return list(clusterId.get()).withoutCluster(lastSeen.in(clusterId.get()), String.valueOf(e.getMessage()));
         }
     }
 
@@ -186,12 +198,18 @@ public final class StatusMonitor implements AutoCloseable {
         }
         boolean retryDue = !revisions.errors().isEmpty() && retry.remaining().isZero();
         if (retryDue || !state.helmReleases().equals(loadedFor)) {
-            revisions = revisions.update(
-                    Releases.byRelease(state.helmReleases().all()).values(), releases);
+            Map<ReleaseName, List<Stored>> installed =
+                    Releases.byRelease(state.helmReleases().all());
+            lastSeen = new Seen(kubernetes.clusterId(), Set.copyOf(installed.keySet()));
+            LoadedRevisions before = revisions;
+            revisions = before.update(installed.values(), releases::read, retryDue);
             loadedFor = state.helmReleases();
-            if (revisions.errors().isEmpty()) {
+            boolean newError =
+                    !before.errors().keySet().containsAll(revisions.errors().keySet());
+            if (newError) { // it may be brief, so it must not inherit the delay of a corrupt release
                 retry.reset();
-            } else {
+            }
+            if (newError || retryDue) {
                 retry.recordFailure();
             }
         }

@@ -239,21 +239,22 @@ class StatusBuilderTest {
         assertThat(list(NEW.finish(rolledBack(0)))).containsExactly("shop NOT_INSTALLED");
     }
 
-    @Test
-    void noMessageOfAPodIsShownIfTheSecretsOfTheNewestRevisionCannotBeRead() {
+    @ParameterizedTest
+    @CsvSource({"next, Too large", "other, The Helm release has not been read yet"})
+    void noMessageOfAPodIsShownUntilTheSecretsOfTheNewestRevisionAreRead(String unreadable, String problem) {
         startAll();
         webPod("a", "{containerStatuses: [{state: {waiting: {reason: RunError, message: bad new-password}}}]}");
         HasMetadata next = releaseSecret("shop", "shop", "pending-upgrade");
         next.getMetadata().setName("sh.helm.release.v1.shop.v2");
         next.getMetadata().setUid("next");
         objects.addAll(List.of(releaseSecret("shop", "shop", "deployed"), next));
-        LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@shop", CHART), Map.of("next", "Too large"));
+        LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@shop", CHART), Map.of(unreadable, "Too large"));
 
         ApplicationStatus status = new StatusList("cluster", Map.of(), List.of())
                 .derive(cluster(), List.of(), loaded)
                 .get(0);
 
-        assertThat(status.problems()).extracting(Reason::detail).containsExactly("Too large");
+        assertThat(status.problems()).extracting(Reason::detail).containsExactly(problem);
         assertThat(status.health()).isEqualTo(Health.UNKNOWN);
     }
 
@@ -303,5 +304,14 @@ class StatusBuilderTest {
 
     private List<Pod> stuck(Duration age) {
         return StuckPods.find(ClusterState.of(objects).withAge(age), nodes, CHART.rendered());
+    }
+
+    @Test
+    void theSecretsOfBothRevisionsAreRemovedDuringAnUpgrade() {
+        startAll();
+        webPod("a", "{containerStatuses: [{state: {waiting: {reason: RunError, message: hunter22 or swordfish}}}]}");
+        Revision next = revision("{kind: Secret, metadata: {name: db}, stringData: {password: swordfish}}");
+
+        assertThat(status(CHART, next).problems().get(0).detail()).endsWith(Settings.MASK + " or " + Settings.MASK);
     }
 }
