@@ -20,6 +20,7 @@ import org.bowline.applications.chart.ChartFiles;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.Releases;
+import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.DeployRequest;
@@ -201,6 +202,15 @@ public final class Applications {
                 values.maskedYaml(),
                 List.copyOf(secrets),
                 List.copyOf(schema.generated()));
+    }
+
+    /** Reads the current revision, which the status lacks until it has been loaded in the background. */
+    public Revision installed(ReleaseName release) throws IOException {
+        ReleaseState state = state(release);
+        if (state.current().isEmpty()) {
+            throw new RefusedException(ApplicationRefusals.NOT_INSTALLED, release.name() + " is not installed");
+        }
+        return state.currentRevision(releases);
     }
 
     /** Returns the finished operations, newest first. */

@@ -7,6 +7,7 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.bowline.api.Actor;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
@@ -80,6 +81,7 @@ public final class Fixtures {
                 true,
                 List.of(),
                 action == Action.UPGRADE ? "snapshot-" + base : "",
+                Map.of(),
                 300,
                 Actor.SYSTEM,
                 Instant.EPOCH);

@@ -1,7 +1,6 @@
 package org.bowline.applications;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,10 +8,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.VolumeSnapshots;
 
 /** Snapshots of a volume whose data is one string. As in the real service, a repeated id has no further effect. */
 final class MemorySnapshots implements VolumeSnapshots {
+    volatile HostId target = Fixtures.HOST;
     volatile String data = "old rows";
     volatile Optional<String> failure = Optional.empty();
     final Map<String, String> snapshots = new ConcurrentHashMap<>();
@@ -35,8 +37,12 @@ final class MemorySnapshots implements VolumeSnapshots {
     }
 
     @Override
-    public List<String> describeRestore(String namespace, String snapshot, Predicate<String> claims) {
-        return List.of("Returns to " + snapshots.get(snapshot));
+    public Restore planRestore(String namespace, String snapshot, Predicate<String> claims) {
+        return new Restore(
+                Plan.titled("Restore")
+                        .change("rows", "is restored on " + target)
+                        .build(),
+                Map.of("rows", target));
     }
 
     @Override
@@ -44,10 +50,13 @@ final class MemorySnapshots implements VolumeSnapshots {
             String id,
             String namespace,
             String snapshot,
-            Predicate<String> claims,
+            Map<String, HostId> targets,
             Actor actor,
             VolumeSnapshots.Watcher watcher)
             throws IOException {
+        if (!targets.equals(Map.of("rows", target))) {
+            return Optional.of("Another host was confirmed");
+        }
         if (failure.isEmpty() && restores.add(id)) {
             data = Objects.requireNonNull(snapshots.get(snapshot));
         }

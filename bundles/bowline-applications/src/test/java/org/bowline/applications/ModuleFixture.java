@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -71,6 +73,7 @@ public abstract class ModuleFixture {
     final MemorySnapshots snapshots = new MemorySnapshots();
     final ApplicationData data = new ApplicationData();
     final List<Volume> volumes = new CopyOnWriteArrayList<>();
+    final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
     volatile String clusterId = "cluster";
     volatile Optional<Reason> unavailable = Optional.empty();
 
@@ -167,7 +170,10 @@ public abstract class ModuleFixture {
             case "kubeconfig" -> server.kubeconfig();
             case "nodes" -> List.of(self);
             case "volumes", "currentVolumes" -> List.copyOf(volumes);
-            case "eraseVolume" -> volumes.remove((Volume) arguments[0]);
+            case "eraseVolume" -> {
+                RefusedException.throwIf(Optional.ofNullable(eraseRefusals.poll()));
+                yield volumes.remove((Volume) arguments[0]);
+            }
             default -> throw new UnsupportedOperationException(method.getName());
         });
     }

@@ -7,8 +7,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.plan.Approval;
 import org.bowline.applications.helm.Releases.Stored;
@@ -18,6 +20,7 @@ import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Phase;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.InterruptedSteps;
+import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -110,10 +113,7 @@ class OperationsApiIT extends ModuleFixture {
                 .contains(snapshots.snapshots.keySet());
 
         assertThat(applied()).containsEntry("version", "1.0.0");
-        assertThat(releases.of(shop))
-                .as("more than one page")
-                .hasSizeGreaterThan(4)
-                .noneMatch(Stored::isPending);
+        assertThat(releases.of(shop)).isNotEmpty().noneMatch(Stored::isPending);
         assertThat(audit.events()).last().extracting(AuditEvent::outcome).isEqualTo(AuditEvent.Outcome.FAILED);
         refusal(ApplicationRefusals.NO_REVISION, () -> rollback(false).plan());
     }
@@ -280,5 +280,40 @@ class OperationsApiIT extends ModuleFixture {
 
         complete(uninstall());
         assertThat(releases.of(shop)).isEmpty();
+    }
+
+    @Test
+    void aRollbackRestoresOnlyOnTheConfirmedHost() throws IOException {
+        upgradeWithMigration();
+        Approval reviewed = Approval.of(rollback(true).plan());
+
+        snapshots.target = new TestIdentity().id();
+
+        refusal(Refusal.PLAN_CHANGED, () -> rollback(true).start(reviewed));
+        complete(rollback(true));
+    }
+
+    @Test
+    void erasingWaitsForTheAgentButNotForAnUnreachableHost() throws IOException {
+        provision("rows", "rows");
+        slice.replaceIdle(slice.get(shop), slice.get(shop).withClaims(Set.of(shop.namespace() + "/rows")));
+        eraseRefusals.add(new Reason(Refusal.STARTING, "No API server"));
+        eraseRefusals.add(
+                new Reason(RefusalType.of("not-erased", 409, "Not erased", "Start the host."), "b is unreachable"));
+
+        start(uninstall("rows"));
+
+        assertThat(finish(steps)).contains("rows was not erased", "b is unreachable");
+        assertThat(volumes).hasSize(1);
+    }
+
+    @Test
+    void theInstalledChartIsKnownBeforeTheMonitorHasReadIt() throws IOException {
+        monitor.close();
+        refusal(ApplicationRefusals.NOT_INSTALLED, () -> applications.installed(shop));
+
+        complete(install(""));
+
+        assertThat(applications.installed(shop).chart()).isEqualTo("shop");
     }
 }

@@ -3,6 +3,7 @@ package org.bowline.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.chart.ChartPackage;
+import org.bowline.applications.helm.SecretMetadata;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus.Health;
@@ -166,5 +168,49 @@ class RequestsApiIT extends ModuleFixture {
         try (cleanup) {
             eventually(() -> assertThat(slice.orphans()).isEmpty());
         }
+    }
+
+    private void createCorruptRelease(String namespace) {
+        String yaml = """
+                metadata:
+                  name: sh.helm.release.v1.shop.v1
+                  namespace: %s
+                  labels: {owner: helm, name: shop, status: deployed}
+                type: helm.sh/release.v1
+                stringData: {release: junk}
+                """;
+        api.resource(Fixtures.object(Secret.class, yaml.formatted(namespace))).create();
+    }
+
+    @Test
+    void anUnreadableReleaseIsRefusedWithAFix() {
+        createCorruptRelease(shop.namespace());
+
+        refusal(ApplicationRefusals.UNREADABLE, () -> uninstall().plan());
+    }
+
+    @Test
+    void onlyTheMetadataOfOneNamespaceIsDownloaded() throws IOException {
+        createCorruptRelease(shop.namespace());
+        createCorruptRelease(SERVER.newNamespace());
+
+        assertThat(SecretMetadata.list(api, shop.namespace(), "owner=helm,name=shop"))
+                .singleElement()
+                .extracting(Secret::getType)
+                .isNull();
+        assertThat(SecretMetadata.list(api, shop.namespace(), "name=other")).isEmpty();
+    }
+
+    @Test
+    void aForeignReleaseStaysListedWhileTheCacheOfItsClusterReloads() throws IOException {
+        createCorruptRelease(shop.namespace());
+        eventually(() ->
+                assertThat(monitor.find(shop.toString()).problems().toString()).contains("corrupt"));
+
+        unavailable = Optional.of(new Reason(Refusal.STARTING, "Not loaded"));
+        assertThat(monitor.find(shop.toString()).health()).isEqualTo(Health.UNKNOWN);
+
+        clusterId = "next";
+        assertThat(monitor.current()).isEmpty();
     }
 }

@@ -1,15 +1,16 @@
 package org.bowline.snapshots;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
-import org.bowline.api.plan.Plan;
+import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.VolumeSnapshots;
 import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
 import org.bowline.snapshots.control.ClusterReader;
@@ -17,6 +18,7 @@ import org.bowline.snapshots.control.Replacement;
 import org.bowline.snapshots.control.Replacements;
 import org.bowline.snapshots.state.Job;
 import org.bowline.snapshots.state.Jobs;
+import org.bowline.snapshots.state.Snapshot.Source;
 import org.bowline.snapshots.state.Snapshot.Trigger;
 import org.bowline.snapshots.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
@@ -27,8 +29,12 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 public final class ApplicationSnapshots implements VolumeSnapshots {
     /** These end the caller's operation. It retries after any other error. */
-    private static final List<RefusalType> PERMANENT =
-            List.of(Refusal.NOT_FOUND, SnapshotRefusals.NO_COPY, SnapshotRefusals.NO_NODE, SnapshotRefusals.FAILED);
+    private static final List<RefusalType> PERMANENT = List.of(
+            Refusal.NOT_FOUND,
+            Refusal.PLAN_CHANGED,
+            SnapshotRefusals.NO_COPY,
+            SnapshotRefusals.NO_NODE,
+            SnapshotRefusals.FAILED);
 
     private final ClusterReader reader;
     private final Jobs jobs;
@@ -58,26 +64,16 @@ public final class ApplicationSnapshots implements VolumeSnapshots {
     }
 
     @Override
-    public List<String> describeRestore(String namespace, String snapshot, Predicate<String> claims)
-            throws IOException {
-        Plan plan = prepareRestore(namespace, snapshot, claims).plan();
-        List<String> sentences = new ArrayList<>();
-        plan.changes().forEach(change -> sentences.add((change.subject() + " " + change.what()).strip()));
-        sentences.addAll(plan.warnings());
-        sentences.addAll(plan.stays());
-        return sentences;
+    public Restore planRestore(String namespace, String snapshot, Predicate<String> claims) throws IOException {
+        Replacements.Prepared prepared = prepareRestore(namespace, snapshot, volume -> claims.test(volume.claim()));
+        return new Restore(prepared.plan(), targets(prepared.job()));
     }
 
     @Override
     public Optional<String> restore(
-            String id, String namespace, String snapshot, Predicate<String> claims, Actor actor, Watcher watcher)
+            String id, String namespace, String snapshot, Map<String, HostId> targets, Actor actor, Watcher watcher)
             throws IOException {
-        return runOnce(
-                jobId(id),
-                namespace,
-                actor,
-                watcher,
-                () -> prepareRestore(namespace, snapshot, claims).job());
+        return runOnce(jobId(id), namespace, actor, watcher, () -> confirmedRestore(namespace, snapshot, targets));
     }
 
     @Override
@@ -90,10 +86,25 @@ public final class ApplicationSnapshots implements VolumeSnapshots {
         return jobs.find(jobId(id)).filter(run -> !run.failed()).isPresent();
     }
 
-    private Replacements.Prepared prepareRestore(String namespace, String snapshot, Predicate<String> claims)
+    private Job confirmedRestore(String namespace, String snapshot, Map<String, HostId> confirmed) throws IOException {
+        Job job = prepareRestore(namespace, snapshot, volume -> confirmed.containsKey(volume.volume()))
+                .job();
+        if (!targets(job).equals(confirmed)) {
+            throw new RefusedException(
+                    Refusal.PLAN_CHANGED, "The volumes or their hosts have changed since the restore was confirmed");
+        }
+        return job;
+    }
+
+    private static Map<String, HostId> targets(Job job) {
+        return job.items().stream()
+                .collect(Collectors.toMap(
+                        item -> item.from().volume(), item -> item.to().host()));
+    }
+
+    private Replacements.Prepared prepareRestore(String namespace, String snapshot, Predicate<Source> volumes)
             throws IOException {
-        return replacements.prepare(
-                new Replacement(Job.Type.RESTORE, namespace, volume -> claims.test(volume.claim()), snapshot, ""));
+        return replacements.prepare(new Replacement(Job.Type.RESTORE, namespace, volumes, snapshot, ""));
     }
 
     private static String jobId(String callerId) {

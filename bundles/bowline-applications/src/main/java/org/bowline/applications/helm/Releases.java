@@ -19,6 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
@@ -131,10 +133,16 @@ public final class Releases {
     }
 
     private Revision load(Stored stored) throws IOException {
+        Secret secret = fetch(stored);
         try (MemoryBudget budget = MemoryBudget.open("The Helm release")) {
-            Revision revision = ReleaseCodec.toRevision(stored, decode(fetch(stored), budget), budget);
+            Revision revision = ReleaseCodec.toRevision(stored, decode(secret, budget), budget);
             remember(stored, revision);
             return revision;
+        } catch (IOException e) {
+            if (e instanceof RefusedException refused && refused.refusal().equals(MemoryBudget.BUSY)) {
+                throw e;
+            }
+            throw new RefusedException(ApplicationRefusals.UNREADABLE, String.valueOf(e.getMessage()), e);
         }
     }
 

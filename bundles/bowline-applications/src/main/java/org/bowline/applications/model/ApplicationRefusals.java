@@ -13,6 +13,11 @@ public final class ApplicationRefusals {
             "Wait until it has finished, and review the plan again.");
     public static final RefusalType NOT_INSTALLED =
             RefusalType.of("application-not-installed", 409, "The application is not installed", "Install it first.");
+    public static final RefusalType UNREADABLE = RefusalType.of(
+            "application-unreadable",
+            409,
+            "Bowline cannot read the Helm release",
+            "Use Helm directly, such as helm uninstall NAME --namespace NAMESPACE. Helm deletes the release's claims, so first check that their volumes have the reclaim policy Retain.");
     public static final RefusalType NO_REVISION = RefusalType.of(
             "application-revision-unknown",
             409,

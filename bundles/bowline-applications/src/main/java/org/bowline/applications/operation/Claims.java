@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Actor;
-import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.base.operation.Attempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
@@ -70,13 +69,7 @@ record Claims(KubernetesAccess kubernetes) {
         }
         attempt.await(() -> ApiCalls.get(
                 () -> !isBound(api.persistentVolumes().withName(volume.name()).get())));
-        try {
-            kubernetes.eraseVolume(volume, actor);
-        } catch (RefusedException e) {
-            throw new IOException(
-                    "The release was deleted, but the volume " + volume.claimName() + " was not erased: " + e.detail(),
-                    e);
-        }
+        kubernetes.eraseVolume(volume, actor);
     }
 
     private static boolean isBound(@Nullable PersistentVolume volume) {

@@ -1,12 +1,14 @@
 package org.bowline.applications.operation;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.Helm;
@@ -85,7 +87,7 @@ public final class OperationSteps implements StepAction<Task> {
         return switch (task.phase()) {
             case SNAPSHOT -> volumes.snapshot(task, attempt);
             case STOP -> stop(task, state, attempt);
-            case RESTORE -> volumes.restore(task, state.application(), attempt);
+            case RESTORE -> volumes.restore(task, attempt);
             case APPLY -> apply(task, state, run.progress().attempts() > 1, attempt);
             case REVERT -> Outcome.next(task.at(Phase.RECORD)).withFailure(revert(task, state, attempt));
             case UNINSTALL -> uninstall(task, state, attempt);
@@ -222,7 +224,16 @@ public final class OperationSteps implements StepAction<Task> {
     private Outcome<Task> erase(Task task, Attempt attempt) throws IOException {
         for (Volume volume : kubernetes.volumes()) {
             if (task.request().erase().contains(volume.name())) {
-                claims.erase(volume, task.request().actor(), attempt);
+                try {
+                    claims.erase(volume, task.request().actor(), attempt);
+                } catch (RefusedException e) {
+                    String failure = "The release was deleted, but the volume " + volume.claimName()
+                            + " was not erased: " + e.detail();
+                    if (isTransient(e)) {
+                        throw new IOException(failure, e);
+                    }
+                    return Outcome.failed(failure);
+                }
             }
         }
         return Outcome.next(task.at(Phase.RECORD));
@@ -267,5 +278,10 @@ public final class OperationSteps implements StepAction<Task> {
         if (failure.isTransient()) {
             throw failure;
         }
+    }
+
+    /** The core's refusals, such as a lost quorum, and an outage of the API server are worth a retry. */
+    private static boolean isTransient(RefusedException failure) {
+        return failure.refusal() instanceof Refusal || failure.refusal().status() == HttpURLConnection.HTTP_UNAVAILABLE;
     }
 }

@@ -72,6 +72,11 @@ final class PlanBuilder {
         findings.basedOn(value);
     }
 
+    /** See {@link Plan.Builder#include}. */
+    void include(Plan other) {
+        findings.include(other);
+    }
+
     /** Lists volumes with their effect: reused, snapshotted, kept or erased. */
     void addVolumes(List<Volume> volumes, String effect) {
         for (Volume volume :

@@ -15,6 +15,7 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.ApplicationSettings;
@@ -42,6 +43,7 @@ import org.bowline.applications.values.SchemaSecrets;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -70,7 +72,12 @@ public final class Planner {
             boolean signed,
             int revision,
             List<String> erase,
-            String snapshot) {}
+            SnapshotUse snapshot) {}
+
+    /** See {@link Request#snapshot} and {@link Request#restoreTargets}. */
+    private record SnapshotUse(String name, Map<String, HostId> restoreTargets) {
+        static final SnapshotUse NONE = new SnapshotUse("", Map.of());
+    }
 
     @Activate
     public Planner(
@@ -132,7 +139,13 @@ public final class Planner {
         check(plan, state, rendered);
         String snapshot = action == Action.UPGRADE ? planSnapshot(plan, state) : "";
         Target target = new Target(
-                source.version(), source.id(), source.layer(), trusted && unsigned.isEmpty(), 0, List.of(), snapshot);
+                source.version(),
+                source.id(),
+                source.layer(),
+                trusted && unsigned.isEmpty(),
+                0,
+                List.of(),
+                new SnapshotUse(snapshot, Map.of()));
         return new Planned(
                 plan.build(source.version(), signature.text(), values, rendered),
                 state.application(),
@@ -195,7 +208,7 @@ public final class Planner {
         if (!signed && requiresSignature()) {
             plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
         }
-        String snapshot = planData(plan, state.application(), to.number(), withData);
+        SnapshotUse snapshot = planData(plan, state.application(), to.number(), withData);
         return new Planned(
                 plan.build(
                         to.version(),
@@ -212,14 +225,14 @@ public final class Planner {
                 OperationData.of(to.values(), Map.of(), to.rendered().claims()));
     }
 
-    /** Returns the snapshot that a rollback restores, or an empty string. */
-    private String planData(PlanBuilder plan, Application application, int revision, boolean withData)
+    /** Returns the snapshot that a rollback restores, if any. */
+    private SnapshotUse planData(PlanBuilder plan, Application application, int revision, boolean withData)
             throws IOException {
         if (!withData) {
             if (!plan.from().rendered().claims().isEmpty()) {
                 plan.warn("The data in the volumes is not reverted, unless you roll back with data");
             }
-            return "";
+            return SnapshotUse.NONE;
         }
         String snapshot = application
                 .lastSnapshotOf(revision)
@@ -227,14 +240,10 @@ public final class Planner {
                         Refusal.NOT_FOUND,
                         "No snapshot was taken when revision " + revision
                                 + " was replaced. Roll back without data, and use volume:restore"));
-        plan.basedOn(snapshot);
-        application.volumes(kubernetes.currentVolumes()).stream()
-                .map(Volume::name)
-                .sorted()
-                .forEach(plan::basedOn);
-        data.describeRestore(application, snapshot).forEach(plan::warn);
+        VolumeSnapshots.Restore restore = data.planRestore(application, snapshot);
+        plan.include(restore.plan());
         plan.warn("The application is down during the rollback, and the chart's rollback hooks are skipped");
-        return snapshot;
+        return new SnapshotUse(snapshot, restore.targets());
     }
 
     /** Plans an uninstallation that erases the volumes of the named claims. */
@@ -253,7 +262,7 @@ public final class Planner {
                 request(
                         Action.UNINSTALL,
                         state,
-                        new Target(plan.from().version(), null, null, false, 0, names, ""),
+                        new Target(plan.from().version(), null, null, false, 0, names, SnapshotUse.NONE),
                         Optional.empty(),
                         actor),
                 OperationData.of(state.values(releases, kubernetes), Map.of(), claims));
@@ -318,7 +327,8 @@ public final class Planner {
                 target.revision(),
                 !hasFailedToUninstall(state),
                 target.erase(),
-                target.snapshot(),
+                target.snapshot().name(),
+                target.snapshot().restoreTargets(),
                 Preconditions.timeoutSeconds(timeout),
                 actor,
                 Instant.now());

@@ -13,13 +13,11 @@ import org.bowline.api.content.Digest;
 import org.bowline.applications.Applications;
 import org.bowline.applications.PackageLibrary;
 import org.bowline.applications.chart.Packages;
-import org.bowline.applications.model.ApplicationRefusals;
-import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.PackageRow;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.ApplicationSlice;
-import org.bowline.applications.status.StatusMonitor;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
@@ -78,26 +76,24 @@ public final class ChangeCommands {
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            ApplicationStatus status = service(StatusMonitor.class).find(required(words, "application"));
-            if (status.health() == ApplicationStatus.Health.NOT_INSTALLED) {
-                throw new RefusedException(ApplicationRefusals.NOT_INSTALLED, status.id() + " is not installed");
-            }
-            String to = version != null ? version : installedPackage(status);
+            ReleaseName release = application(required(words, "application"));
+            Revision current = service(Applications.class).installed(release);
+            String to = version != null ? version : installedPackage(release, current);
             DeployRequest request = request(
-                    out, to.contains(":") ? to : status.chart() + ":" + to, Optional.empty(), Optional.empty(), reset);
-            return execute(out, () -> service(Applications.class).upgrade(status.release(), request, out.actor()));
+                    out, to.contains(":") ? to : current.chart() + ":" + to, Optional.empty(), Optional.empty(), reset);
+            return execute(out, () -> service(Applications.class).upgrade(release, request, out.actor()));
         }
 
         /** Prefers the very package that was installed to a later upload of the same version. */
-        private String installedPackage(ApplicationStatus status) throws RefusedException {
+        private String installedPackage(ReleaseName release, Revision current) throws RefusedException {
             List<Digest> installed =
-                    service(ApplicationSlice.class).get(status.release()).packages();
+                    service(ApplicationSlice.class).get(release).packages();
             return service(Packages.class).all().stream()
                     .filter(one ->
-                            installed.indexOf(one.id()) == 0 && one.version().equals(status.version()))
+                            installed.indexOf(one.id()) == 0 && one.version().equals(current.version()))
                     .map(one -> one.id().value())
                     .findFirst()
-                    .orElse(status.version());
+                    .orElse(current.version());
         }
     }
 

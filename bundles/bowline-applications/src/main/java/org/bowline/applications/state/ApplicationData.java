@@ -1,7 +1,6 @@
 package org.bowline.applications.state;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -59,19 +58,19 @@ public final class ApplicationData {
         return Outcome.next(task.at(Phase.APPLY));
     }
 
-    public List<String> describeRestore(Application application, String snapshot) throws IOException {
-        return requireSnapshots().describeRestore(application.release().namespace(), snapshot, claims(application));
+    public VolumeSnapshots.Restore planRestore(Application application, String snapshot) throws IOException {
+        return requireSnapshots().planRestore(application.release().namespace(), snapshot, claims(application));
     }
 
     /** Performs {@link Phase#RESTORE}. */
-    public Outcome<Task> restore(Task task, Application application, Attempt attempt) throws IOException {
+    public Outcome<Task> restore(Task task, Attempt attempt) throws IOException {
         Request request = task.request();
         Optional<String> failure = requireSnapshots()
                 .restore(
                         request.id(),
                         task.release().namespace(),
                         request.snapshot(),
-                        claims(application),
+                        request.restoreTargets(),
                         request.actor(),
                         attempt::check);
         return failure.isPresent() ? Outcome.failed(failure.get()) : Outcome.next(task.at(Phase.APPLY));

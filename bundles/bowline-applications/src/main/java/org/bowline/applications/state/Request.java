@@ -3,8 +3,10 @@ package org.bowline.applications.state;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.bowline.api.Actor;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
 import org.bowline.applications.model.Action;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param hooks whether an uninstallation runs the chart's hooks
  * @param erase the names of the volumes to erase after uninstalling
  * @param snapshot the snapshot of the volumes that an upgrade takes or a rollback restores; empty if there is none
+ * @param restoreTargets the confirmed host for each volume that a rollback restores, by the volume's name
  */
 public record Request(
         String id,
@@ -35,12 +38,14 @@ public record Request(
         boolean hooks,
         List<String> erase,
         String snapshot,
+        Map<String, HostId> restoreTargets,
         int timeoutSeconds,
         Actor actor,
         Instant startedAt) {
 
     public Request {
         erase = List.copyOf(erase);
+        restoreTargets = Map.copyOf(restoreTargets);
     }
 
     public boolean restoresData() {

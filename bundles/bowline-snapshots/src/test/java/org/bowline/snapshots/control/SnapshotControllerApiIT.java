@@ -245,16 +245,20 @@ class SnapshotControllerApiIT extends VolumeScenario {
         Files.writeString(rows(original), "migrated");
         assertThat(service.take("upgrade", namespace, USER, () -> {})).isEmpty();
         await().until(this::states, List.of(State.PROTECTED)::equals);
-        assertThat(service.describeRestore(namespace, "upgrade", claim -> true))
-                .anyMatch(text -> text.contains("loses the changes since"));
-        assertThat(service.restore("rollback", namespace, "unknown", claim -> true, USER, () -> {}))
+        VolumeSnapshots.Restore planned = service.planRestore(namespace, "upgrade", claim -> true);
+        assertThat(planned.plan().warnings()).anyMatch(text -> text.contains("loses the changes since"));
+        assertThat(planned.targets()).isEqualTo(Map.of(original.volume(), b.id));
+        assertThat(service.restore("rollback", namespace, "upgrade", Map.of(original.volume(), a.id), USER, () -> {}))
+                .as("another host was confirmed")
+                .isPresent();
+        assertThat(service.restore("rollback", namespace, "unknown", planned.targets(), USER, () -> {}))
                 .isPresent();
         assertThat(service.cancelRestore("rollback", namespace, () -> {})).isFalse();
 
-        assertThat(service.restore("rollback", namespace, "upgrade", claim -> true, USER, () -> {}))
+        assertThat(service.restore("rollback", namespace, "upgrade", planned.targets(), USER, () -> {}))
                 .isEmpty();
         Source restored = current();
-        assertThat(service.restore("rollback", namespace, "upgrade", claim -> true, USER, () -> {}))
+        assertThat(service.restore("rollback", namespace, "upgrade", planned.targets(), USER, () -> {}))
                 .isEmpty();
 
         assertThat(current()).isEqualTo(restored);

@@ -1,10 +1,12 @@
 package org.bowline.driver.kubernetes.api;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -31,17 +33,31 @@ public interface VolumeSnapshots {
     Optional<String> take(String id, String namespace, Actor actor, Watcher watcher) throws IOException;
 
     /**
-     * Returns sentences that describe a {@link #restore}, including which changes it reverts.
+     * What a restore would do.
+     *
+     * @param targets the host that each volume is restored on, by the name of the volume that is replaced
+     */
+    record Restore(Plan plan, Map<String, HostId> targets) {
+        public Restore {
+            targets = Map.copyOf(targets);
+        }
+    }
+
+    /**
+     * Plans a {@link #restore}. The caller includes the plan in its own.
      *
      * @throws org.bowline.api.RefusedException if the restore is not possible
      */
-    List<String> describeRestore(String namespace, String snapshot, Predicate<String> claims) throws IOException;
+    Restore planRestore(String namespace, String snapshot, Predicate<String> claims) throws IOException;
 
     /**
      * Binds the claims to new volumes with the snapshot's data, and returns why that failed. The old volumes are kept.
+     *
+     * @param targets the confirmed {@link Restore#targets}; the restore fails without a change if they differ now. The
+     *     plan's fingerprint cannot serve here, because it also covers pods, which the caller has stopped since
      */
     Optional<String> restore(
-            String id, String namespace, String snapshot, Predicate<String> claims, Actor actor, Watcher watcher)
+            String id, String namespace, String snapshot, Map<String, HostId> targets, Actor actor, Watcher watcher)
             throws IOException;
 
     /**
