@@ -48,7 +48,8 @@ public record Reason(@JsonIgnore RefusalType refusal, String detail) {
         if (builtIn.code().equals(code)) {
             return new Reason(builtIn, safeDetail);
         }
-        return new Reason(RefusalType.of(code, status, UntrustedText.wellFormed(title), safeFix), safeDetail);
+        int httpStatus = status == 0 ? Refusal.INTERNAL.status() : status; // 0: a built-in type of a newer release
+        return new Reason(RefusalType.of(code, httpStatus, UntrustedText.wellFormed(title), safeFix), safeDetail);
     }
 
     /** Returns whether this reason has the given type. Unlike {@code ==}, this also works after reading JSON. */

@@ -29,6 +29,18 @@ class ReasonJsonTest {
     }
 
     @Test
+    void aBuiltInTypeOfANewerReleaseIsReadable() throws IOException {
+        String known = Json.MAPPER.writeValueAsString(new Reason(Refusal.TOKEN_USED, "by b"));
+        String newer = known.replace(Refusal.TOKEN_USED.code(), "token-lost");
+
+        Reason reason = Json.MAPPER.readValue(newer, Reason.class);
+
+        assertThat(reason.code()).isEqualTo("token-lost");
+        assertThat(reason.detail()).isEqualTo("by b");
+        assertThat(reason.fix()).isEqualTo(Refusal.TOKEN_USED.fix());
+    }
+
+    @Test
     void aReasonWithoutATypeKeepsItsFix() throws IOException {
         Reason reason = new Reason("Full", "Delete.");
 
