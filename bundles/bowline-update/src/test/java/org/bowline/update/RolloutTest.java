@@ -80,7 +80,7 @@ class RolloutTest {
         fleet.board.reachable(all.get(2).identity.id(), true);
 
         assertThat(PlanLines.of(leader.updates().plan(release, first), "Rollout order"))
-                .containsExactly("Canary: edge-3", "Canary: edge-1", "Wave 1: edge-2");
+                .containsExactly("Canary: edge-1", "Canary: edge-3", "Wave 1: edge-2");
         Approval otherOrder = Approval.of(leader.updates().plan(release));
         Fleet.refused(Refusal.PLAN_CHANGED, () -> leader.updates().start(release, 0, first, otherOrder, ADMIN));
         leader.updates().start(release, 0, first, Approval.ANY, ADMIN);
@@ -89,6 +89,21 @@ class RolloutTest {
         assertThat(all.get(1).installer.orders()).isEmpty();
         leader.installer.sleep(false);
         soon(() -> assertThat(all).allMatch(node -> node.installer.features().equals(CONTENT_NEXT)));
+    }
+
+    @Test
+    void aChangeOfHealthChangesThePlanOnlyIfAHostMovesToAnotherWave() throws Exception {
+        List<Fleet.Node> all = fleet.group("edge-1", "edge-2", "edge-3", "edge-4");
+        Fleet.Node leader = all.get(0);
+        Digest release = fleet.share(next());
+        fleet.awaitUpToDate(leader);
+        String confirmed = leader.updates().plan(release).fingerprint();
+
+        fleet.board.reachable(all.get(2).identity.id(), false);
+        assertThat(leader.updates().plan(release).fingerprint()).isEqualTo(confirmed);
+
+        fleet.board.reachable(all.get(1).identity.id(), false); // the canary
+        assertThat(leader.updates().plan(release).fingerprint()).isNotEqualTo(confirmed);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.bowline.update.leader;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -110,7 +111,12 @@ record RolloutPlans(RolloutChecks checks, ReleaseSlice.Snapshot now, List<Rollou
 
     private Plan finish(Plan.Builder plan, Optional<VerifiedRelease> release, RolloutChecks.Check check) {
         plan.section("Rollout order");
-        for (RolloutSequence.Slot slot : order) {
+        // The order within a wave depends on the hosts' health, which must not change the fingerprint.
+        List<RolloutSequence.Slot> listed = new ArrayList<>(order);
+        listed.sort(Comparator.comparingInt(RolloutSequence.Slot::wave)
+                .thenComparing(RolloutSequence.Slot::name)
+                .thenComparing(RolloutSequence.Slot::host));
+        for (RolloutSequence.Slot slot : listed) {
             String wave = slot.wave() == 0 ? "Canary" : "Wave " + slot.wave();
             plan.change(wave, slot.name(), note(slot.host(), release).orElse(""));
             plan.basedOn(slot.host().value());
