@@ -38,6 +38,7 @@ class ArchitectureTest {
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
             Map.entry("spi", 7),
             Map.entry("operation", 0),
+            Map.entry("plan", 0),
             Map.entry("kubernetes", 0),
             Map.entry("kubernetes-client", 0),
             Map.entry("identity", 1),

@@ -140,6 +140,6 @@ class WaitingCommandsTest {
 
         Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(result.code()).as(result.error()).isZero();
-        assertThat(result.out()).startsWith("bowline 0.2.0, warm:");
+        assertThat(result.out()).startsWith("bowline 0.2.0\n");
     }
 }
