@@ -14,7 +14,7 @@ essential=(
     BackupSlowIT StorePowerCutNetnsIT PurgeNetnsIT TakeoverSlowIT # data
     KillLinkSlowIT UnlinkSlowIT                                   # linking
     UpdateSlowIT AgentUpdateSlowIT ModuleReplacementSlowIT        # updates
-    HostileSlowIT UsersSlowIT IsolationNetnsIT                    # security
+    HostileSlowIT RouteAttackSlowIT UsersSlowIT IsolationNetnsIT  # security
 )
 
 # The Debian packages that both gates need.

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * have the shipped heap, and exit if it is exhausted.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-class RouteAttackIT {
+class RouteAttackSlowIT {
     private static final int MORE_THAN_THREADS = 66;
     private static final int MORE_THAN_HEAP = 200; // MiB
     private static final int AT_ONCE = 12; // as many bodies as the agent admits
