@@ -9,6 +9,7 @@ import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +79,36 @@ class ChartUploadTest extends ContentSiteFixture {
 
     private byte[] layer(CatalogItem item) throws IOException {
         return part(item, "/layers/0", "chart.content.v1.tar+gzip");
+    }
+
+    @Test
+    void anArchiveThatNeedsTooMuchMemoryIsInvalidAndItsUploadIsDiscarded() throws Exception {
+        // Each part is just within its own limit: references, manifest size, files, and the charts' metadata.
+        TestImages images = new TestImages();
+        var blob = images.blob("application/octet-stream", new byte[1]);
+        for (int i = 0; i < 30; i++) {
+            Map<String, Object> fields = Map.of(
+                    "config",
+                    blob,
+                    "layers",
+                    Collections.nCopies(990, blob),
+                    "padding",
+                    Collections.nCopies(500 + i, "x".repeat(1000)));
+            images.list("app:" + i, images.manifest(TestImages.MANIFEST, fields));
+        }
+        Map<String, byte[]> files = new TreeMap<>(images.layout("images/"));
+        for (int i = 0; i < 49_900; i++) {
+            files.put("z%078d".formatted(i), "{".repeat(20).getBytes(UTF_8));
+        }
+        byte[] expanding = chart(WEB + "a: &a %s\nb: [%s]".formatted("\u00fc".repeat(1000), "*a,".repeat(500)));
+        byte[] lengthy = chart(WEB + "# comment\n".repeat(52_000));
+        byte[] archive = zarf(Map.of("app/charts/a.tgz", expanding, "app/charts/b.tgz", lengthy), files);
+
+        assertThatThrownBy(() -> upload(archive))
+                .hasMessageContaining("MiB of memory")
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.IMAGE_INVALID));
+        assertThat(a.uploads.all()).isEmpty();
     }
 
     @Test

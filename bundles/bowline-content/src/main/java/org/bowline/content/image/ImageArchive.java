@@ -16,6 +16,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.bowline.api.MemoryBudget;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
@@ -51,7 +53,7 @@ public final class ImageArchive {
      * @param name the file name, used to derive a name for any image that lacks one
      * @param skipped receives the reason for each chart that cannot be served
      * @return the images; empty if the archive lists none
-     * @throws org.bowline.api.RefusedException {@code IMAGE_INVALID}, or a refusal of the {@link MemoryBudget}
+     * @throws RefusedException {@code IMAGE_INVALID} or {@link MemoryBudget#BUSY}
      */
     public static List<Image> verify(String name, long size, Source source, Consumer<String> skipped)
             throws IOException {
@@ -70,6 +72,8 @@ public final class ImageArchive {
                 }
             }
             return List.copyOf(archive.images);
+        } catch (RefusedException e) {
+            throw invalidIfTooLarge(e);
         }
     }
 
@@ -78,7 +82,16 @@ public final class ImageArchive {
         try (MemoryBudget budget = MemoryBudget.open(name)) {
             Consumer<String> reportedAtUpload = reason -> {};
             return new ImageArchive(name, new ArchiveFiles(name, size, source, budget), source, reportedAtUpload);
+        } catch (RefusedException e) {
+            throw invalidIfTooLarge(e);
         }
+    }
+
+    /** An archive that exceeds the memory budget fails on every attempt, like one that exceeds any other limit. */
+    private static RefusedException invalidIfTooLarge(RefusedException failure) {
+        return failure.reason().is(MemoryBudget.TOO_LARGE)
+                ? new RefusedException(Refusal.IMAGE_INVALID, failure.detail(), failure)
+                : failure;
     }
 
     private ImageArchive(String name, ArchiveFiles files, Source source, Consumer<String> skipped) throws IOException {
