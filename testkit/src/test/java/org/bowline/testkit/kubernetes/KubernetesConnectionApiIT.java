@@ -12,10 +12,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bowline.kubernetes.client.api.ApiCalls;
@@ -38,6 +40,54 @@ class KubernetesConnectionApiIT {
     void eachTestStartsWithAnEmptyCluster() {
         assertThat(SERVER.state().pods().all()).isEmpty();
         api.resource(pod("default", "web")).create();
+    }
+
+    @Test
+    void aPageWithTooManyBytesExceedsTheLimit() throws IOException {
+        createPodsWithArguments(List.of("<".repeat(1_400_000))); // six bytes each in the server's JSON
+
+        try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
+            await().atMost(TIMEOUT).until(connection::isOverLimit);
+            assertThat(connection.state()).isEmpty();
+        }
+    }
+
+    @Test
+    void anEventWithTooManyCachedEntriesExceedsTheLimitUntilItsObjectIsDeleted() throws IOException {
+        Pod pod = pod("default", "web");
+        pod.getMetadata().setLabels(new TreeMap<>());
+        for (int i = 0; i < 51_000; i++) {
+            pod.getMetadata().getLabels().put("a%05d".formatted(i), "");
+        }
+        try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
+            await().atMost(TIMEOUT).until(connection::state, Optional::isPresent);
+
+            api.resource(pod).create();
+            await().atMost(TIMEOUT).until(connection::isOverLimit);
+            assertThat(connection.state()).isEmpty();
+
+            api.resource(pod).delete();
+            await().atMost(TIMEOUT).until(() -> connection.state().isPresent() && !connection.isOverLimit());
+        }
+    }
+
+    @Test
+    void loadsAFullPageOfPodsThatConsistOfTinyEntries() throws IOException {
+        createPodsWithArguments(Collections.nCopies(380_000, "a"));
+
+        try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
+            ClusterState state = await().atMost(TIMEOUT)
+                    .until(connection::state, Optional::isPresent)
+                    .orElseThrow();
+            assertThat(state.pods().all()).hasSize(10);
+            Pod live = connection
+                    .client()
+                    .pods()
+                    .inNamespace("default")
+                    .withName("web-0")
+                    .require();
+            assertThat(live.getSpec().getContainers().get(0).getArgs()).hasSize(380_000);
+        }
     }
 
     @Test
@@ -188,6 +238,14 @@ class KubernetesConnectionApiIT {
                     .filter(thread -> !before.contains(thread))
                     .filter(thread -> thread.getName().matches("bowline-kubernetes-cache|.*SelectorManager"))
                     .toList();
+        }
+    }
+
+    private void createPodsWithArguments(List<String> arguments) {
+        for (int i = 0; i < 10; i++) {
+            Pod pod = pod("default", "web-" + i);
+            pod.getSpec().getContainers().get(0).setArgs(arguments);
+            api.resource(pod).create();
         }
     }
 

@@ -36,6 +36,11 @@ final class CacheBudget {
         return !exceeded;
     }
 
+    /** Records that a response was too large to be read, so the cache is incomplete. */
+    synchronized void markExceeded() {
+        exceeded = true;
+    }
+
     synchronized void release(long bytes) {
         used -= bytes;
     }

@@ -52,13 +52,7 @@ public final class Clients {
      * @throws IOException if the file is missing or its credentials are invalid
      */
     public static KubernetesClient open(Path kubeconfig) throws IOException {
-        ObjectMapper mapper = new ObjectMapper();
-        // Go writes some empty lists as null.
-        mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
-        KubernetesSerialization serialization = new KubernetesSerialization(mapper, false);
-        serialization.registerKubernetesResource(Status.class);
-        ClusterState.KINDS.forEach(kind -> serialization.registerKubernetesResource(kind.type()));
-
+        KubernetesSerialization serialization = withKinds(new KubernetesSerialization(newMapper(), false));
         var file = serialization.unmarshal(Files.readString(kubeconfig), io.fabric8.kubernetes.api.model.Config.class);
         Cluster cluster = file.getClusters().get(0).getCluster();
         AuthInfo user = file.getUsers().get(0).getUser();
@@ -78,6 +72,44 @@ public final class Clients {
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot load the credentials in " + kubeconfig, e);
         }
+    }
+
+    /**
+     * Returns a client for informers, whose objects are incomplete. It shares the connections of the given client, so
+     * do not close it.
+     */
+    static KubernetesClient forCache(KubernetesClient client, CacheBudget budget) {
+        HttpClient.Factory shared = new JdkHttpClientFactory() {
+            @Override
+            public HttpClient.Builder newBuilder(Config config) {
+                return (HttpClient.Builder) client.getHttpClient()
+                        .newBuilder()
+                        .addOrReplaceInterceptor("page-limit", new PageLimit(budget));
+            }
+        };
+        return new KubernetesClientBuilder()
+                .withConfig(client.getConfiguration())
+                .withKubernetesSerialization(withKinds(new CacheSerialization(newMapper(), budget)))
+                .withHttpClientFactory(shared)
+                .withTaskExecutor(ThreadPools.queued("bowline-kubernetes-informer", 2))
+                .build();
+    }
+
+    static boolean isWatch(HttpRequest request) {
+        return String.valueOf(request.uri().getQuery()).contains("watch=true");
+    }
+
+    private static ObjectMapper newMapper() {
+        ObjectMapper mapper = new ObjectMapper();
+        // Go writes some empty lists as null.
+        mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+        return mapper;
+    }
+
+    private static KubernetesSerialization withKinds(KubernetesSerialization serialization) {
+        serialization.registerKubernetesResource(Status.class);
+        ClusterState.KINDS.forEach(kind -> serialization.registerKubernetesResource(kind.type()));
+        return serialization;
     }
 
     /** fabric8 would register Bouncy Castle for the whole JVM to read an EC key. */
@@ -147,8 +179,7 @@ public final class Clients {
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
             builder.setHeader("User-Agent", "bowline");
             if (request.uri().getPath().equals("/api/v1/secrets")) { // each of Helm's Secrets can have 1 MiB
-                boolean watch = String.valueOf(request.uri().getQuery()).contains("watch=true");
-                String kind = watch ? "PartialObjectMetadata" : "PartialObjectMetadataList";
+                String kind = isWatch(request) ? "PartialObjectMetadata" : "PartialObjectMetadataList";
                 builder.setHeader("Accept", "application/json;as=" + kind + ";g=meta.k8s.io;v=v1");
             }
         }

@@ -20,8 +20,9 @@ final class Informers {
     /** @param failed receives the description of each error, after which the informer tries again */
     Informers(KubernetesClient client, Runnable changed, Consumer<String> failed) {
         budget = new CacheBudget(client.getKubernetesSerialization());
+        KubernetesClient limited = Clients.forCache(client, budget);
         for (CachedKind<?> kind : ClusterState.KINDS) {
-            add(kind, client, changed).exceptionHandler((started, error) -> {
+            add(kind, limited, changed).exceptionHandler((started, error) -> {
                 failed.accept("cannot watch " + HasMetadata.getPlural(kind.type()) + ": " + error);
                 return true; // retry
             });

@@ -37,6 +37,7 @@ public final class KubernetesConnection implements Closeable {
     private volatile Informers informers;
     private volatile long confirmedAt; // System.nanoTime()
     private volatile boolean loaded;
+    private volatile boolean overflowed; // stays set during a reload
     private volatile boolean closed;
     private volatile String lastError = "the API server does not respond";
 
@@ -73,7 +74,7 @@ public final class KubernetesConnection implements Closeable {
 
     /**
      * Returns the cached objects, which may be stale, or empty until all kinds have been loaded once. Also empty while
-     * the objects need more than 48 MiB. Does not block.
+     * {@link #isOverLimit}. Does not block.
      */
     public Optional<ClusterState> state() {
         if (!loaded) {
@@ -81,6 +82,14 @@ public final class KubernetesConnection implements Closeable {
         }
         Duration age = age();
         return informers.indexes().map(indexes -> new ClusterState(indexes, age));
+    }
+
+    /**
+     * Returns whether the objects need more than 48 MiB, or some are too large to parse. That lasts until the cache has
+     * been loaded again. Does not block.
+     */
+    public boolean isOverLimit() {
+        return overflowed || informers.hasOverflowed();
     }
 
     /**
@@ -105,9 +114,11 @@ public final class KubernetesConnection implements Closeable {
     private synchronized Duration reload() {
         if (!informers.isStopped()) {
             LOG.error(
-                    "The Kubernetes objects do not fit in the cache of {} MiB. Use bowline kubectl to delete or scale down the largest workloads",
+                    "The Kubernetes objects do not fit in the cache of {} MiB, or some are too large to read. Use bowline kubectl to delete or scale down the largest workloads",
                     CacheBudget.LIMIT_MIB);
             informers.stop();
+            overflowed = true;
+            changed.run();
             return reloads.recordFailure();
         }
         if (reloads.isDue() && check.isDone() && !closed) {
@@ -138,6 +149,7 @@ public final class KubernetesConnection implements Closeable {
             reportedCurrent = current;
             if (current) {
                 reloads.reset();
+                overflowed = false;
                 LOG.info("The cache of Kubernetes objects is current");
             } else {
                 LOG.warn("The cache of Kubernetes objects is stale: {}", lastError);
