@@ -1,5 +1,8 @@
 package org.bowline.driver.kubernetes;
 
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Instant;
@@ -85,14 +88,25 @@ public final class KubernetesVolumes {
                 .orElse(VolumeRules.State.UNKNOWN);
     }
 
-    /** Asks the API server, because the cache may not know yet that a claim is bound to the volume. */
+    /**
+     * Asks the API server, because the cache may not know yet that a claim is bound to the volume. Refuses if a claim
+     * is about to be bound to it.
+     */
     private VolumeRules.State liveState(Volumes.HostVolume volume) throws IOException {
         if (!isAttached(volume)) {
             return VolumeRules.State.DETACHED;
         }
         KubernetesClient api = driver.controlPlane().api();
-        return ApiCalls.get(() -> VolumeRules.stateOf(
-                api.persistentVolumes().withName(volume.name()).get()));
+        PersistentVolume object = ApiCalls.get(api.persistentVolumes().withName(volume.name())::get);
+        if (object != null && object.getSpec().getClaimRef() != null) {
+            ObjectReference reference = object.getSpec().getClaimRef();
+            PersistentVolumeClaim claim = ApiCalls.get(() -> api.persistentVolumeClaims()
+                    .inNamespace(reference.getNamespace())
+                    .withName(reference.getName())
+                    .get());
+            RefusedException.throwIf(VolumeRules.cannotEraseReserved(object, claim, Instant.now()));
+        }
+        return VolumeRules.stateOf(object);
     }
 
     private boolean isAttached(Volumes.HostVolume volume) {
@@ -106,8 +120,8 @@ public final class KubernetesVolumes {
      * Erases a volume that no claim in the cluster can use. Its host must be reachable.
      *
      * @param confirmation the volume's claim
-     * @throws RefusedException {@code NOT_FOUND}, {@code not-confirmed}, {@code volume-in-use} or
-     *     {@code volume-not-erased}
+     * @throws RefusedException {@code NOT_FOUND}, {@code not-confirmed}, {@code volume-in-use}, {@code volume-reserved}
+     *     or {@code volume-not-erased}
      */
     public void deleteVolume(String name, String confirmation, Actor actor) throws IOException {
         audit.run(actor, "kubernetes.volume-delete", name, "Erased the data of " + confirmation, () -> {

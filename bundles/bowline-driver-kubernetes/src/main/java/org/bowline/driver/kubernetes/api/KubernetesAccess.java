@@ -64,7 +64,8 @@ public interface KubernetesAccess {
     /**
      * Erases a volume whose claim has been deleted, and records that in the audit log. Blocks on the volume's host.
      *
-     * @throws org.bowline.api.RefusedException also {@code volume-in-use} or {@code volume-not-erased}
+     * @throws org.bowline.api.RefusedException also {@code volume-in-use}, {@code volume-reserved} or
+     *     {@code volume-not-erased}
      */
     void eraseVolume(Volume volume, Actor actor) throws IOException;
 

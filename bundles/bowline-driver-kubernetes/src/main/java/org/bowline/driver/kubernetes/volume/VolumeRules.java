@@ -2,6 +2,9 @@ package org.bowline.driver.kubernetes.volume;
 
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +24,12 @@ public final class VolumeRules {
             409,
             "The volume is in use",
             "Uninstall the application and delete its PersistentVolumeClaim first.");
+    private static final RefusalType RESERVED = RefusalType.of(
+            "volume-reserved",
+            503,
+            "The volume is about to be used",
+            "Wait for the restore, move or installation to finish, and try again in a minute.");
+    private static final Duration RESERVATION_TIME = Duration.ofMinutes(1);
 
     private VolumeRules() {}
 
@@ -62,6 +71,32 @@ public final class VolumeRules {
             case UNKNOWN -> Optional.of(new Reason(KubernetesRefusals.UNAVAILABLE, detail));
             case RELEASED, DETACHED -> Optional.empty();
         };
+    }
+
+    /**
+     * Returns why a volume that is reserved for the next claim with some name must not be erased. A failed installation
+     * can leave a reservation behind, so one without a claim protects the volume only briefly.
+     *
+     * @param claim the claim that has that name now; null if there is none
+     */
+    public static Optional<Reason> cannotEraseReserved(
+            PersistentVolume volume, @Nullable PersistentVolumeClaim claim, Instant now) {
+        ObjectReference reference = volume.getSpec().getClaimRef();
+        if (reference == null || !hasPhase(volume, "Available")) {
+            return Optional.empty();
+        }
+        String detail = "The volume is reserved for " + reference.getNamespace() + "/" + reference.getName();
+        if (claim != null) {
+            String requested = claim.getSpec().getVolumeName();
+            boolean waiting =
+                    requested == null || requested.equals(volume.getMetadata().getName());
+            boolean beingReplaced = claim.isMarkedForDeletion();
+            return waiting || beingReplaced ? Optional.of(new Reason(IN_USE, detail)) : Optional.empty();
+        }
+        return Optional.ofNullable(volume.getStatus().getLastPhaseTransitionTime())
+                .map(since -> Duration.between(Instant.parse(since), now).abs())
+                .filter(age -> age.compareTo(RESERVATION_TIME) < 0)
+                .map(age -> new Reason(RESERVED, detail));
     }
 
     /**

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
@@ -20,6 +23,28 @@ class VolumeRulesTest {
 
     private static Optional<String> refusal(State state, String confirmation) {
         return VolumeRules.cannotErase(OLDER, state, confirmation).map(Reason::code);
+    }
+
+    @Test
+    void aReservedVolumeIsErasedOnlyIfNoClaimIsAboutToUseIt() {
+        PersistentVolume volume = TestObjects.volume("pv", "db", "Available", 2020);
+        volume.getStatus().setLastPhaseTransitionTime(Instant.EPOCH.toString());
+        Instant later = Instant.EPOCH.plusSeconds(60);
+        PersistentVolumeClaim claim = TestObjects.claim("db", FIRST);
+
+        assertThat(VolumeRules.cannotEraseReserved(volume, null, later.minusSeconds(1)))
+                .map(Reason::code)
+                .contains("volume-reserved");
+        assertThat(VolumeRules.cannotEraseReserved(volume, null, later)).isEmpty();
+        assertThat(VolumeRules.cannotEraseReserved(volume, claim, later)).isPresent();
+        claim.getSpec().setVolumeName("pv");
+        assertThat(VolumeRules.cannotEraseReserved(volume, claim, later)).isPresent();
+        claim.getSpec().setVolumeName("other");
+        assertThat(VolumeRules.cannotEraseReserved(volume, claim, later)).isEmpty();
+        claim.getMetadata().setDeletionTimestamp(later.toString());
+        assertThat(VolumeRules.cannotEraseReserved(volume, claim, later)).isPresent();
+        volume.getStatus().setPhase("Released");
+        assertThat(VolumeRules.cannotEraseReserved(volume, claim, later)).isEmpty();
     }
 
     @Test
