@@ -23,6 +23,7 @@ import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.driver.kubernetes.status.StatusRules;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +36,7 @@ final class ActiveNode {
     private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(30); // leaves the CPU to starting daemons
     private static final Duration SNAPSHOT_CHECK = Duration.ofMinutes(10); // the schedule uses a clock that can jump
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(15);
+    private static final Duration SNAPSHOT_RETRY = Duration.ofSeconds(15);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /** What other modules can see of the nodes. */
@@ -62,8 +63,7 @@ final class ActiveNode {
     private @Nullable Intent lastIntent;
 
     // Confined to the control thread.
-    private final Backoff retries = new Backoff(System::nanoTime, RETRY_DELAY, MAX_RETRY_DELAY);
-    private final Backoff snapshotCheck = new Backoff(System::nanoTime, MAX_RETRY_DELAY, MAX_RETRY_DELAY);
+    private final Backoff snapshotCheck = new Backoff(System::nanoTime, SNAPSHOT_RETRY, SNAPSHOT_RETRY);
 
     /** @param changes notified when the cached objects change; this class adds the changes of the topology */
     ActiveNode(
@@ -142,14 +142,10 @@ final class ActiveNode {
         }
         if (snapshotCheck.isDue()) {
             boolean checked = servesApi() && attempts.run("take an etcd snapshot", node.snapshots()::takeIfDue);
-            snapshotCheck.pauseFor(checked ? SNAPSHOT_CHECK : MAX_RETRY_DELAY);
+            snapshotCheck.pauseFor(checked ? SNAPSHOT_CHECK : SNAPSHOT_RETRY);
         }
         boolean done = !isActing(now) || runControllers(now);
-        if (!done) {
-            return retries.recordFailure();
-        }
-        retries.reset();
-        return snapshotCheck.remaining();
+        return done ? snapshotCheck.remaining() : RETRY_DELAY; // each failed step has its own backoff
     }
 
     private boolean runControllers(NodeSpec now) {
@@ -187,7 +183,7 @@ final class ActiveNode {
                 .state()
                 .orElseThrow(() -> new RefusedException(
                         KubernetesRefusals.UNAVAILABLE,
-                        spec.self().name() + " has not read the cluster's objects yet"));
+                        StatusRules.whyNotCached(spec.self(), node.connection().isOverLimit())));
     }
 
     List<KubernetesAccess.Node> nodes() {

@@ -13,6 +13,7 @@ import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.base.release.Pem;
 import org.bowline.base.rpc.Rpc;
+import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.model.KubernetesRefusals;
@@ -76,7 +77,8 @@ public final class Kubernetes {
 
     KubernetesStatus statusFromThisNode() throws IOException {
         ActiveNode self = driver.active();
-        return StatusRules.evaluate(self.hosts(), self.node().connection().state(), volumes.all());
+        ApiConnection connection = self.node().connection();
+        return StatusRules.evaluate(self.hosts(), connection.state(), connection.isOverLimit(), volumes.all());
     }
 
     public List<Kubeconfig> kubeconfigs() throws IOException {

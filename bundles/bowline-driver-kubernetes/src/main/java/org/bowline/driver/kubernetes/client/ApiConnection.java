@@ -70,6 +70,12 @@ public final class ApiConnection {
         return now.client();
     }
 
+    /** Returns whether {@link #state} is empty because the objects exceed the limits of the cache. */
+    public boolean isOverLimit() {
+        KubernetesConnection now = connection;
+        return now != null && now.isOverLimit();
+    }
+
     /** Returns the cached objects, which may be stale, or empty until they have been loaded. */
     public Optional<ClusterState> state() {
         KubernetesConnection now = connection;

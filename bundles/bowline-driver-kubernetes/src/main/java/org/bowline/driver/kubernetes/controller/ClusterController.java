@@ -28,8 +28,8 @@ public final class ClusterController {
     }
 
     /**
-     * Runs every step, unless the cache is stale. A step that fails does not block the others. Blocks on the API server
-     * and on other hosts.
+     * Runs every step, unless the cache is stale. A step that fails is retried with a backoff, and does not block the
+     * others. Blocks on the API server and on other hosts.
      *
      * @return whether everything is done; otherwise, call again soon
      */
@@ -38,11 +38,11 @@ public final class ClusterController {
             return false;
         }
         LoadBalancers loadBalancers = LoadBalancers.of(spec, lost, host.facts());
-        boolean done = attempts.run("update the nodes", () -> NodeObjects.reconcile(spec, state, api));
-        done &= attempts.run("apply the add-ons", () -> addons.reconcile(spec, state, api));
-        done &= attempts.run("update the load balancers", () -> loadBalancers.reconcile(state, api));
-        done &= attempts.run("create a volume", () -> provisioner.reconcile(spec, lost, state, api));
-        done &= attempts.run(
+        boolean done = attempts.runWithBackoff("update the nodes", () -> NodeObjects.reconcile(spec, state, api));
+        done &= attempts.runWithBackoff("apply the add-ons", () -> addons.reconcile(spec, state, api));
+        done &= attempts.runWithBackoff("update the load balancers", () -> loadBalancers.reconcile(state, api));
+        done &= attempts.runWithBackoff("create a volume", () -> provisioner.reconcile(spec, lost, state, api));
+        done &= attempts.runWithBackoff(
                 "record the images in use",
                 () -> imagesInUse.update(spec.assignment().cluster(), state));
         return done;

@@ -25,6 +25,9 @@ import org.bowline.kubernetes.client.api.ClusterState;
  * first.
  */
 public final class StatusRules {
+    private static final String OVER_LIMIT_FIX =
+            "Use bowline kubectl to delete or scale down the largest workloads. Bowline tries again within two minutes.";
+
     private final ClusterHosts hosts;
     private final NodeSpec spec;
     private final NodeReports.Snapshot reports;
@@ -45,27 +48,39 @@ public final class StatusRules {
      * Returns the status. Stale objects are not used, so nothing appears healthy because of them.
      *
      * @param cache this node's cached objects; empty if it has none
+     * @param overLimit whether the objects exceed the limits of the cache
      * @param volumes the volumes of all linked hosts
      */
     public static KubernetesStatus evaluate(
-            ClusterHosts hosts, Optional<ClusterState> cache, List<Volumes.HostVolume> volumes) {
-        Optional<Reason> apiProblem = whyUnavailable(hosts, cache)
-                .map(cause -> new Reason(
-                        "The Kubernetes API is unavailable, so the state of the workloads is unknown: " + cause, ""));
+            ClusterHosts hosts, Optional<ClusterState> cache, boolean overLimit, List<Volumes.HostVolume> volumes) {
+        Optional<Reason> apiProblem = whyUnavailable(hosts, cache, overLimit);
         long age = cache.map(state -> state.age().toSeconds()).orElse(0L);
         return new StatusRules(hosts, apiProblem.isEmpty() ? cache : Optional.empty(), volumes).status(apiProblem, age);
     }
 
-    private static Optional<String> whyUnavailable(ClusterHosts hosts, Optional<ClusterState> cache) {
+    /** Explains why a node has no cached objects. */
+    public static String whyNotCached(Peer node, boolean overLimit) {
+        return overLimit
+                ? "The cluster's objects exceed the size limit of the cache on " + node.name()
+                : node.name() + " has not read the cluster's objects yet";
+    }
+
+    private static Optional<Reason> whyUnavailable(
+            ClusterHosts hosts, Optional<ClusterState> cache, boolean overLimit) {
         Peer self = hosts.spec().self();
         if (!hosts.reports().of(self).servesApi()) {
-            return Optional.of(self.name() + " has no working API server");
+            return Optional.of(apiUnavailable(self.name() + " has no working API server"));
         }
         if (cache.isEmpty()) {
-            return Optional.of(self.name() + " has not read the cluster's objects yet");
+            String cause = whyNotCached(self, overLimit);
+            return Optional.of(overLimit ? new Reason(cause, OVER_LIMIT_FIX) : apiUnavailable(cause));
         }
         return cache.filter(ClusterState::isStale)
-                .map(stale -> self.name() + " no longer receives updates from its API server");
+                .map(stale -> apiUnavailable(self.name() + " no longer receives updates from its API server"));
+    }
+
+    private static Reason apiUnavailable(String cause) {
+        return new Reason("The Kubernetes API is unavailable, so the state of the workloads is unknown: " + cause, "");
     }
 
     private KubernetesStatus status(Optional<Reason> apiProblem, long ageSeconds) {

@@ -106,6 +106,26 @@ class ClusterControllerApiIT {
     }
 
     @Test
+    void aFailedStepIsNotRepeatedForEveryEvent() throws IOException {
+        AtomicInteger applied = new AtomicInteger();
+        Addons broken = new Addons(kubectl, bundle -> {
+            applied.incrementAndGet();
+            throw new IOException("the bundle is missing");
+        });
+        var failing = new ClusterController(broken, volumes, imagesInUse, TestHost.linkable("a", root));
+        NodeSpec spec = cluster.spec(FIRST);
+
+        for (int event = 0; event < 20; event++) {
+            assertThat(failing.reconcile(spec, List.of(), ClusterState.of(), api))
+                    .isFalse();
+        }
+
+        int before = applied.get();
+        assertThat(before).isLessThan(20);
+        await().until(() -> !failing.reconcile(spec, List.of(), ClusterState.of(), api) && applied.get() > before);
+    }
+
+    @Test
     void aNewClusterConvergesAndThenNeedsNoRequests() throws IOException {
         create(TestObjects.node(FIRST, "True"));
         create(TestObjects.claim("db", FIRST));
@@ -198,11 +218,14 @@ class ClusterControllerApiIT {
 
     @Test
     void aRestoredVolumeThatIsNotCachedYetPreventsAnEmptyOne() throws IOException {
+        for (int i = 0; i < 10; i++) { // fills the first page
+            create(TestObjects.volume("other-" + i, "other", "Available", 2020));
+        }
         create(TestObjects.volume("restored", "db", "Available", 2020));
 
         provision(create(TestObjects.claim("db", FIRST)));
 
-        assertThat(api.persistentVolumes().list().getItems()).hasSize(1);
+        assertThat(api.persistentVolumes().list().getItems()).hasSize(11);
         assertThat(root).isEmptyDirectory();
     }
 

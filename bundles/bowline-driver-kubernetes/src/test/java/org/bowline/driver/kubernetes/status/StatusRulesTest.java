@@ -48,7 +48,7 @@ class StatusRulesTest {
     private KubernetesStatus status(Duration age) throws IOException {
         ClusterState state =
                 ClusterState.of(objects.toArray(HasMetadata[]::new)).withAge(age);
-        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), volumes);
+        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), false, volumes);
     }
 
     private KubernetesStatus status() throws IOException {
@@ -73,6 +73,15 @@ class StatusRulesTest {
                 .withReadyReplicas(ready)
                 .endStatus()
                 .build());
+    }
+
+    @Test
+    void aCacheOverItsLimitIsReportedWithTheRemedy() throws IOException {
+        KubernetesStatus status = StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.empty(), true, volumes);
+
+        assertThat(status.health()).isEqualTo(Health.DOWN);
+        assertThat(status.problems().get(0).detail()).contains("size limit");
+        assertThat(status.problems().get(0).fix()).contains("bowline kubectl");
     }
 
     @Test
@@ -111,7 +120,7 @@ class StatusRulesTest {
     @Test
     void aNodeWithoutACacheIsNotHealthy() throws IOException {
         for (Peer self : List.of(FIRST, WORKER)) {
-            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), volumes)
+            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), false, volumes)
                             .health())
                     .isEqualTo(Health.DOWN);
         }
