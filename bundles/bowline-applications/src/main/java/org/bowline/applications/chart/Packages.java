@@ -62,8 +62,12 @@ public final class Packages {
         publishers = host.etc().resolve("publishers");
     }
 
-    /** Returns all charts, most recently uploaded first. Items that are still syncing to this host are omitted. */
-    public List<ChartPackage> all() {
+    /**
+     * Returns all charts, most recently uploaded first. Items that are still syncing to this host are omitted.
+     *
+     * @throws RefusedException {@code memory-busy}, because a partial list could select an older version
+     */
+    public List<ChartPackage> all() throws RefusedException {
         List<CatalogItem> archives = images.archives();
         byItem.keySet().retainAll(archives.stream().map(CatalogItem::digest).collect(Collectors.toSet()));
         Map<Digest, ChartPackage> found = new LinkedHashMap<>();
@@ -73,6 +77,9 @@ public final class Packages {
                     byItem.put(archive.digest(), scan(archive));
                 }
             } catch (IOException e) {
+                if (e instanceof RefusedException refused && refused.reason().is(MemoryBudget.BUSY)) {
+                    throw refused;
+                }
                 LOG.debug("Cannot search {} for charts yet: {}", archive.name(), e.toString());
             }
             byItem.getOrDefault(archive.digest(), List.of()).forEach(one -> found.putIfAbsent(one.id(), one));
@@ -82,7 +89,7 @@ public final class Packages {
 
     /**
      * @param source an id, {@code NAME} or {@code NAME:VERSION}
-     * @throws RefusedException {@code NOT_FOUND}
+     * @throws RefusedException {@code NOT_FOUND} or {@code memory-busy}
      */
     public ChartPackage find(String source) throws RefusedException {
         return all().stream()

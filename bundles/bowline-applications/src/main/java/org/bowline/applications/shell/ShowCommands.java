@@ -9,8 +9,10 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.api.console.CommandLine;
+import org.bowline.api.RefusedException;
 import org.bowline.applications.Applications;
 import org.bowline.applications.PackageLibrary;
+import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.model.ApplicationEvent;
 import org.bowline.applications.model.ApplicationStatus;
@@ -294,7 +296,15 @@ public final class ShowCommands {
     public static final class PackageName extends WordCompleter {
         @Override
         protected Stream<String> words(CommandLine line) {
-            return query(Packages.class, Packages::all).map(one -> one.name() + ":" + one.version());
+            return query(Packages.class, PackageName::candidates).map(one -> one.name() + ":" + one.version());
+        }
+
+        private static List<ChartPackage> candidates(Packages packages) {
+            try {
+                return packages.all();
+            } catch (RefusedException e) {
+                return List.of(); // completion cannot show an error; the command itself reports it
+            }
         }
     }
 }

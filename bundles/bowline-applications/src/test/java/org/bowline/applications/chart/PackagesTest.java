@@ -1,6 +1,7 @@
 package org.bowline.applications.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,6 +20,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PackagesTest {
     private final Map<Digest, byte[]> blobs = new HashMap<>();
     private final List<CatalogItem> archives = new ArrayList<>();
+    private boolean memoryBusy;
     private KeyPair acme;
     private Packages packages;
 
@@ -62,7 +66,12 @@ class PackagesTest {
                 List.of());
         Images images = TestServices.proxy(Images.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "archives" -> List.copyOf(archives);
-            case "open" -> new ByteArrayInputStream(blobs.get(((Images.Blob) arguments[1]).digest()));
+            case "open" -> {
+                if (memoryBusy) {
+                    throw new RefusedException(MemoryBudget.BUSY, "shop.tar needs memory");
+                }
+                yield new ByteArrayInputStream(blobs.get(((Images.Blob) arguments[1]).digest()));
+            }
             default ->
                 blobs.keySet().stream()
                         .collect(Collectors.toMap(
@@ -72,6 +81,22 @@ class PackagesTest {
                 images,
                 TestServices.proxy(Updates.class, (proxy, method, arguments) -> view),
                 TestHost.linkable("edge-1", base.resolve("data")));
+    }
+
+    @Test
+    void anOlderPackageIsNotChosenWhileMemoryIsBusy() throws Exception {
+        upload(chart("shop", "older"));
+        packages.all();
+        Digest newer = chart("shop", "newer");
+        upload(newer);
+
+        memoryBusy = true;
+        assertThatThrownBy(() -> packages.find("shop"))
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(MemoryBudget.BUSY));
+
+        memoryBusy = false;
+        assertThat(packages.find("shop").id()).isEqualTo(newer);
     }
 
     @Test
