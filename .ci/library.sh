@@ -61,6 +61,8 @@ itests() { maven -pl itests failsafe:integration-test failsafe:verify "-P$1" "-D
 lab_tests() { itests "$@" -Dmaven.test.redirectTestOutputToFile=false; }
 
 kubernetes_inputs() {
+    # kubernetes-bundles finds the mirror in apt's lists, which can be empty if all packages were preinstalled.
+    [ -n "${DEBIAN_MIRROR:-$(apt-get indextargets 'Label: Debian')}" ] || apt-get update -q
     itests/kubernetes-bundles "$KUBERNETES_BUNDLES"
     itests/application-packages "$KUBERNETES_BUNDLES"
 }
