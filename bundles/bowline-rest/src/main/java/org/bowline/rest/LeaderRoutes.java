@@ -121,7 +121,7 @@ public final class LeaderRoutes implements Routes, EventSource {
 
     private void text(Exchange exchange) throws IOException {
         byte[] line = (token(exchange).text() + "\n").getBytes(StandardCharsets.US_ASCII);
-        exchange.stream("text/plain; charset=utf-8", out -> out.write(line));
+        exchange.respond("text/plain; charset=utf-8", line);
     }
 
     /** Never renews the token, because the QR code must match the token that is displayed next to it. */
@@ -130,7 +130,7 @@ public final class LeaderRoutes implements Routes, EventSource {
                 .token()
                 .orElseThrow(() -> new RefusedException(Refusal.NOT_LEADING, "This host has no current pairing token"));
         byte[] svg = QrPicture.svg(token.text()).getBytes(StandardCharsets.US_ASCII);
-        exchange.stream("image/svg+xml", out -> out.write(svg));
+        exchange.respond("image/svg+xml", svg);
     }
 
     private LeaderView leader(Exchange exchange) {

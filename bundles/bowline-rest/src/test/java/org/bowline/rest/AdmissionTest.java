@@ -41,6 +41,14 @@ class AdmissionTest {
                     route("leader", this::count).withBody(BYTES),
                     route("any", this::count).withBody(BYTES).onAnyHost(),
                     route("undeclared", this::count),
+                    route(
+                            "endless",
+                            exchange -> exchange.stream(BYTES, out -> {
+                                while (true) {
+                                    out.write(new byte[8192]);
+                                }
+                            })),
+                    route("text", exchange -> exchange.respond("text/plain", new byte[] {'a'})),
                     route("large", exchange -> exchange.respond(LARGE)));
         }
 
@@ -68,6 +76,16 @@ class AdmissionTest {
     void stop() throws Exception {
         disconnect();
         api.close();
+    }
+
+    @Test
+    void runningExportsDoNotBlockAResponseThatIsAlreadyInMemory() throws Exception {
+        for (int i = 0; i < 8; i++) {
+            assertThat(status(sendHead("operator", "endless", 0))).isEqualTo("HTTP/1.1 200");
+        }
+
+        assertThat(status(sendHead("operator", "endless", 0))).isEqualTo("HTTP/1.1 429");
+        assertThat(post("operator", "text", 0).body()).isEqualTo("a");
     }
 
     @Test

@@ -79,7 +79,7 @@ public final class MetricsRoutes implements Routes {
 
     private void respond(Exchange exchange) throws IOException {
         byte[] text = scrape().getBytes(StandardCharsets.UTF_8);
-        exchange.stream(MetricsText.MEDIA_TYPE, out -> out.write(text));
+        exchange.respond(MetricsText.MEDIA_TYPE, text);
     }
 
     String scrape() throws IOException {

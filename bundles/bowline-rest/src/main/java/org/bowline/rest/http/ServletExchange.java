@@ -224,6 +224,11 @@ public record ServletExchange(
         send(status, status / 100 == 4 ? Problem.MEDIA_TYPE : "application/json", ApiJson.bytes(value));
     }
 
+    @Override
+    public void respond(String mediaType, byte[] body) throws IOException {
+        send(HttpServletResponse.SC_OK, mediaType, body);
+    }
+
     /**
      * Like {@link #respond(Object)}, but for a value whose size grows with the catalog. Only one such value is built at
      * a time; other callers block.

@@ -73,6 +73,12 @@ public interface Exchange {
     void respond(int status, Object value) throws IOException;
 
     /**
+     * Responds with status 200 and a body that is already in memory. Unlike {@link #stream}, it does not count as an
+     * export.
+     */
+    void respond(String mediaType, byte[] body) throws IOException;
+
+    /**
      * Responds with status 200 and streams the body. The writer is not called for {@code HEAD}. If the writer fails
      * partway through, the connection is dropped.
      *
