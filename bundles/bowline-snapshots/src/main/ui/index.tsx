@@ -8,7 +8,6 @@ import {
   dateTime,
   Link,
   Loading,
-  many,
   Notice,
   PageHead,
   PlanConfirm,
@@ -102,6 +101,7 @@ function VolumesPage() {
         ))}
         {!volumes && !failed && <Loading text="Reading the volumes" />}
         {volumes && all.length === 0 && <p>No application has a volume.</p>}
+        {typeof age === 'number' && <p>Status age: {age} s</p>}
         {all.length > 0 && (
           <Table label="Volumes" columns={['Claim', 'Node', 'State', 'Newest copy']} actions>
             {all.map((volume) => (
@@ -109,7 +109,6 @@ function VolumesPage() {
             ))}
           </Table>
         )}
-        {typeof age === 'number' && <small>Updated {many(age, 'second')} ago.</small>}
       </Card>
       {snapshots && snapshots.items.length > 0 && <Snapshots page={page} all={snapshots.items} />}
       {change && <ChangeDialog page={page} change={change} onClose={() => open(null)} />}
