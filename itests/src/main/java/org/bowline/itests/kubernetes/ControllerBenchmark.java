@@ -52,8 +52,11 @@ public final class ControllerBenchmark {
             double small = benchmark.measureIdle("1 application");
             benchmark.installApplications();
             double large = benchmark.measureIdle((APPLICATIONS + 1) + " applications");
-            System.out.printf(Locale.ROOT, "Idle CPU ratio: %.2f%n", large / small);
             benchmark.measureFailures();
+            // The first measurement can include the JIT compiler's work, which would flatter the ratio.
+            benchmark.removeApplications();
+            double warm = benchmark.measureIdle("1 application again, with the released volumes");
+            System.out.printf(Locale.ROOT, "Idle CPU ratio: %.2f%n", large / Math.min(small, warm));
         }
     }
 
@@ -92,6 +95,9 @@ public final class ControllerBenchmark {
                 .toList()) {
             counts.merge(line.group(1), Long.parseLong(line.group(2)), Long::sum);
         }
+        if (counts.isEmpty()) {
+            throw new IOException("the API server's metrics contain no LIST requests, not even those of its start");
+        }
         return counts;
     }
 
@@ -116,6 +122,14 @@ public final class ControllerBenchmark {
                                         .size()
                                 == PODS
                         && agent.rest().get("/volumes").path("items").size() > APPLICATIONS);
+    }
+
+    private void removeApplications() throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("delete", "namespace"));
+        for (int i = 0; i < APPLICATIONS; i++) {
+            arguments.add("app-" + i);
+        }
+        site.kubectl(arguments.toArray(String[]::new));
     }
 
     /** The times include kubectl's start and its request, so they are upper bounds. */
