@@ -1,12 +1,16 @@
 package org.bowline.snapshots.files;
 
+import com.sun.jna.Function;
 import com.sun.jna.Native;
+import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The Linux system calls that Java 17 lacks, for amd64 and arm64 with glibc 2.30 or later. Java cannot open a file
@@ -32,10 +36,13 @@ final class Libc {
     static final int ENODATA = 61;
     static final int EOPNOTSUPP = 95;
 
+    private static final Map<String, Function> FUNCTIONS = new ConcurrentHashMap<>();
+    private static final NativeLibrary LIBRARY;
+
     static {
         // By default, JNA unpacks its library into the user's home directory.
         System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
-        Native.register(Libc.class, Platform.C_LIBRARY_NAME);
+        LIBRARY = NativeLibrary.getInstance(Platform.C_LIBRARY_NAME);
     }
 
     private Libc() {}
@@ -63,43 +70,98 @@ final class Libc {
         return result;
     }
 
-    static native String strerror(int error);
+    static String strerror(int error) {
+        return function("strerror").invokeString(new Object[] {error}, false);
+    }
 
-    static native int openat(int directory, byte[] path, int flags, int mode);
+    static int openat(int directory, byte[] path, int flags, int mode) {
+        return callInt("openat", directory, path, flags, mode);
+    }
 
-    static native int close(int file);
+    static int close(int file) {
+        return callInt("close", file);
+    }
 
-    static native int statx(int directory, byte[] path, int flags, int mask, byte[] status);
+    static int statx(int directory, byte[] path, int flags, int mask, byte[] status) {
+        return callInt("statx", directory, path, flags, mask, status);
+    }
 
-    static native long getdents64(int directory, byte[] entries, long size);
+    static long getdents64(int directory, byte[] entries, long size) {
+        return callLong("getdents64", directory, entries, size);
+    }
 
-    static native long readlinkat(int directory, byte[] path, byte[] target, long size);
+    static long readlinkat(int directory, byte[] path, byte[] target, long size) {
+        return callLong("readlinkat", directory, path, target, size);
+    }
 
-    static native long listxattr(byte[] path, byte[] names, long size);
+    static long listxattr(byte[] path, byte[] names, long size) {
+        return callLong("listxattr", path, names, size);
+    }
 
-    static native long getxattr(byte[] path, byte[] name, byte[] value, long size);
+    static long getxattr(byte[] path, byte[] name, byte[] value, long size) {
+        return callLong("getxattr", path, name, value, size);
+    }
 
-    static native long lseek(int file, long offset, int whence);
+    static long lseek(int file, long offset, int whence) {
+        return callLong("lseek", file, offset, whence);
+    }
 
-    static native long pread(int file, ByteBuffer data, long size, long offset);
+    static long pread(int file, ByteBuffer data, long size, long offset) {
+        return callLong("pread", file, data, size, offset);
+    }
 
-    static native int ioctl(int file, long request, long argument);
+    static int ioctl(int file, long request, long argument) {
+        return callInt("ioctl", file, request, argument);
+    }
 
-    static native int syncfs(int file);
+    static int syncfs(int file) {
+        return callInt("syncfs", file);
+    }
 
-    static native int mkdir(byte[] path, int mode);
+    static int mkdir(byte[] path, int mode) {
+        return callInt("mkdir", path, mode);
+    }
 
-    static native int mkfifo(byte[] path, int mode);
+    static int mkfifo(byte[] path, int mode) {
+        return callInt("mkfifo", path, mode);
+    }
 
-    static native int symlink(byte[] target, byte[] path);
+    static int symlink(byte[] target, byte[] path) {
+        return callInt("symlink", target, path);
+    }
 
-    static native int link(byte[] existing, byte[] path);
+    static int link(byte[] existing, byte[] path) {
+        return callInt("link", existing, path);
+    }
 
-    static native int lchown(byte[] path, int user, int group);
+    static int lchown(byte[] path, int user, int group) {
+        return callInt("lchown", path, user, group);
+    }
 
-    static native int chmod(byte[] path, int mode);
+    static int chmod(byte[] path, int mode) {
+        return callInt("chmod", path, mode);
+    }
 
-    static native int lsetxattr(byte[] path, byte[] name, byte[] value, long size, int flags);
+    static int lsetxattr(byte[] path, byte[] name, byte[] value, long size, int flags) {
+        return callInt("lsetxattr", path, name, value, size, flags);
+    }
 
-    static native int utimensat(int directory, byte[] path, long[] times, int flags);
+    static int utimensat(int directory, byte[] path, long[] times, int flags) {
+        return callInt("utimensat", directory, path, times, flags);
+    }
+
+    private static int callInt(String name, Object... arguments) {
+        return function(name).invokeInt(arguments);
+    }
+
+    private static long callLong(String name, Object... arguments) {
+        return function(name).invokeLong(arguments);
+    }
+
+    /**
+     * JNA keeps a class that is mapped with {@code Native.register} forever, and with it every version of this module.
+     */
+    private static Function function(String name) {
+        return FUNCTIONS.computeIfAbsent(name, LIBRARY::getFunction);
+    }
 }
