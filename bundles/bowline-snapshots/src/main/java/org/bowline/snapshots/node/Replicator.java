@@ -206,6 +206,9 @@ public final class Replicator implements ProtocolHandler {
                     unfinished.add(snapshot.source().claim());
                 }
             } catch (IOException e) {
+                if (e instanceof RefusedException refused && refused.refusal() == Refusal.BEING_UPDATED) {
+                    return Duration.ofSeconds(1); // this module has not registered its settings again yet
+                }
                 recordFailure(snapshot, last, SnapshotRefusals.detail(e));
             }
         }
