@@ -200,7 +200,7 @@ class PluginSlowIT {
                 Map.of(
                         "Bundle-Activator", "com.example.reader.Reader",
                         "Import-Package",
-                                "org.osgi.framework,org.bowline.spi.monitoring,com.example.motto;version=\"[1,2)\""));
+                                "org.osgi.framework,org.bowline.api,org.bowline.spi.monitoring,com.example.motto;version=\"[1,2)\""));
         assertThat(rollouts.refusal(rollouts.upload(site.releases().plugin("early", consumer))))
                 .isEqualTo("release-unfit");
 
