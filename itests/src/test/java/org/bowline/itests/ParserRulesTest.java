@@ -56,6 +56,8 @@ class ParserRulesTest {
                             "4 MiB and 100 000 tokens",
                             "spi/ApiJson",
                             "request bodies are parsed through Json.read",
+                            "kubernetes-client/CacheSerialization",
+                            "100 000 tokens, within the budget of the cache",
                             "kubernetes-client/Clients",
                             "responses of the cluster's own API server, whose objects etcd limits",
                             "content/ImageJson",
