@@ -161,8 +161,7 @@ public final class Applications {
                 approval.check(planned.plan());
                 Request request = planned.request();
                 planned.data().write(kubernetes.api(), request.id());
-                Application next =
-                        planned.before().withClaims(planned.data().claims().keySet());
+                Application next = planned.withClaims();
                 operations.submit(Task.of(release, request), slice.replacement(planned.before(), next, actor));
                 return new StartedChange(request.id(), release.name(), release.namespace());
             } catch (IOException e) {

@@ -149,6 +149,7 @@ public final class Planner {
         return new Planned(
                 plan.build(source.version(), signature.text(), values, rendered),
                 state.application(),
+                plan.from().rendered().claims().keySet(),
                 request(action, state, target, request.timeoutSeconds(), actor),
                 OperationData.of(values, digests, rendered.claims()));
     }
@@ -216,6 +217,7 @@ public final class Planner {
                         to.values(),
                         to.rendered()),
                 state.application(),
+                plan.from().rendered().claims().keySet(),
                 request(
                         Action.ROLLBACK,
                         state,
@@ -259,6 +261,7 @@ public final class Planner {
         return new Planned(
                 plan.buildUninstall(),
                 state.application(),
+                plan.from().rendered().claims().keySet(),
                 request(
                         Action.UNINSTALL,
                         state,
