@@ -15,6 +15,8 @@ import org.bowline.driver.kubernetes.api.VolumeSnapshots;
 /** Snapshots of a volume whose data is one string. As in the real service, a repeated id has no further effect. */
 final class MemorySnapshots implements VolumeSnapshots {
     volatile HostId target = Fixtures.HOST;
+    volatile boolean excluded;
+    volatile Predicate<String> plannedClaims = claim -> false;
     volatile String data = "old rows";
     volatile Optional<String> failure = Optional.empty();
     final Map<String, String> snapshots = new ConcurrentHashMap<>();
@@ -23,7 +25,7 @@ final class MemorySnapshots implements VolumeSnapshots {
 
     @Override
     public boolean covers(String namespace) {
-        return true;
+        return !excluded;
     }
 
     @Override
@@ -38,6 +40,7 @@ final class MemorySnapshots implements VolumeSnapshots {
 
     @Override
     public Restore planRestore(String namespace, String snapshot, Predicate<String> claims) {
+        plannedClaims = claims;
         return new Restore(
                 Plan.titled("Restore")
                         .change("rows", "is restored on " + target)

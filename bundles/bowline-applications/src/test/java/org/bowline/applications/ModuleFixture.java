@@ -28,6 +28,7 @@ import org.bowline.api.group.Member;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.update.Updates;
+import org.bowline.api.update.UpdatesView;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.Releases;
@@ -50,6 +51,7 @@ import org.bowline.base.operation.StepAction;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
@@ -74,11 +76,15 @@ public abstract class ModuleFixture {
     final ApplicationData data = new ApplicationData();
     final List<Volume> volumes = new CopyOnWriteArrayList<>();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
+    final List<UpdatesView.Publisher> publishers = new CopyOnWriteArrayList<>();
+    volatile boolean stale;
     volatile String clusterId = "cluster";
     volatile Optional<Reason> unavailable = Optional.empty();
 
     protected KubernetesClient api;
     protected ReleaseName shop;
+    TestHost host;
+    Path kubeconfig;
     MemoryGroup group;
     MemoryAudit audit;
     protected KubernetesAccess kubernetes;
@@ -108,19 +114,28 @@ public abstract class ModuleFixture {
     @BeforeEach
     protected void activate(@TempDir Path directory) throws IOException {
         api = server.client();
+        kubeconfig = server.kubeconfig();
         shop = new ReleaseName(server.newNamespace(), "shop");
         TestIdentity identity = new TestIdentity();
-        TestHost host = TestHost.linkable("a", directory.resolve("data"));
+        host = TestHost.linkable("a", directory.resolve("data"));
         Presence presence = new MemoryPresence(new MemoryPresence.Board(), identity.id(), "boot");
         group = new MemoryGroup(new MemoryGroup.World(), new Member(identity.id(), identity.key(), host.facts(), 0));
         audit = new MemoryAudit(identity.id());
         kubernetes = access(new Node("a", identity.id(), "a", "192.0.2.1", false, true, true));
         operations = new ApplicationOperations(group, presence, kubernetes, audit);
         slice = new ApplicationSlice(group, kubernetes, operations);
-        Updates unused = TestServices.proxy(Updates.class, (proxy, method, arguments) -> {
-            throw new UnsupportedOperationException("no package is signed");
-        });
-        packages = new Packages(content, unused, host);
+        Updates updates = TestServices.proxy(
+                Updates.class,
+                (proxy, method, arguments) -> new UpdatesView(
+                        Map.of(),
+                        List.of(),
+                        Optional.empty(),
+                        List.copyOf(publishers),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of()));
+        packages = new Packages(content, updates, host);
         releases = new Releases(kubernetes);
         monitor = new StatusMonitor(kubernetes, group, slice, operations, releases);
         logs = new PodLogs(kubernetes, releases);
@@ -163,11 +178,11 @@ public abstract class ModuleFixture {
             }
             case "state" -> {
                 RefusedException.throwIf(unavailable);
-                yield server.state();
+                yield stale ? server.state().withAge(ClusterState.MAX_AGE) : server.state();
             }
             case "watch" -> server.watch((Runnable) arguments[0]);
             case "helm" -> TestApiServer.program("helm");
-            case "kubeconfig" -> server.kubeconfig();
+            case "kubeconfig" -> kubeconfig;
             case "nodes" -> List.of(self);
             case "volumes", "currentVolumes" -> List.copyOf(volumes);
             case "eraseVolume" -> {

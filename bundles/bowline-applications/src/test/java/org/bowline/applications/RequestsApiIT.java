@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -25,6 +28,10 @@ import org.bowline.applications.operation.Cleanup;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Task;
+import org.bowline.applications.status.ApplicationReports;
+import org.bowline.spi.metrics.Metrics;
+import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.testkit.TestServices;
 import org.bowline.testkit.TestTar;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
@@ -199,6 +206,59 @@ class RequestsApiIT extends ModuleFixture {
                 .extracting(Secret::getType)
                 .isNull();
         assertThat(SecretMetadata.list(api, shop.namespace(), "name=other")).isEmpty();
+    }
+
+    @Test
+    void aPackageThatAnotherApplicationCanReturnToIsNotRemoved() throws IOException {
+        configure(false, 1);
+        content.addPackage("3.0.0");
+        List<Digest> installed = packages.all().stream().map(ChartPackage::id).toList();
+        Application other = slice.get(Fixtures.SHOP);
+        slice.replaceIdle(other, other.withPackages(List.of(installed.get(2))));
+        slice.replaceIdle(slice.get(shop), slice.get(shop).withPackages(installed));
+
+        Cleanup cleanup = new Cleanup(kubernetes, slice, operations, group, packages, content.catalog(), settings);
+        try (cleanup) {
+            eventually(() -> assertThat(slice.get(shop).packages()).hasSize(2));
+        }
+
+        assertThat(packages.all()).extracting(ChartPackage::version).contains("1.0.0");
+    }
+
+    @Test
+    void aChartThatIsUploadedAfterTheReviewIsNotInstalled() throws IOException {
+        Approval reviewed = Approval.of(install("").plan());
+
+        content.addPackage("1.0.0", new TestTar().file("shop/README.md", new byte[1]));
+
+        refusal(Refusal.PLAN_CHANGED, () -> install("").start(reviewed));
+    }
+
+    @Test
+    void anUnknownStateIsAnOutageInAlertsAndMetrics() throws IOException {
+        slice.replaceIdle(slice.get(shop), slice.get(shop).finish(Fixtures.rolledBack(1)));
+        unavailable = Optional.of(new Reason(Refusal.STARTING, "Not loaded"));
+        ApplicationReports reports = new ApplicationReports(monitor, logs);
+        Map<Object, Object> gauges = new HashMap<>();
+
+        reports.collect(TestServices.proxy(
+                Metrics.class, (proxy, method, arguments) -> gauges.put(arguments[0], arguments[2])));
+
+        assertThat(gauges)
+                .containsEntry("bowline_application_up", 0)
+                .containsEntry("bowline_application_last_operation_failed", 1);
+        assertThat(reports.problems()).singleElement().matches(SiteCheck.Finding::outage);
+    }
+
+    @Test
+    void snapshotsCoverNeitherAnExcludedNamespaceNorTheClaimsOfANeighbour() throws IOException {
+        data.bindSnapshots(snapshots);
+
+        data.planRestore(Fixtures.NEW.withClaims(Set.of("shop/data-db-#")), "upgrade");
+        assertThat(snapshots.plannedClaims).accepts("shop/data-db-0").rejects("shop/wiki");
+
+        snapshots.excluded = true;
+        assertThat(data.isCovered(shop)).isFalse();
     }
 
     @Test

@@ -4,6 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.Signature;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,8 @@ import org.bowline.api.content.Images;
 import org.bowline.api.content.Kind;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.json.Json;
+import org.bowline.base.release.Envelope;
+import org.bowline.base.release.PublisherKey;
 import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestServices;
 import org.bowline.testkit.TestTar;
@@ -107,6 +112,36 @@ public final class TestContent implements Images {
 
     /** Adds a package whose chart also has the given files. */
     Digest addPackage(String version, TestTar files) throws IOException {
+        return addPackage(
+                version, files, chart -> new ApplicationManifest("shop", version, chart, List.of()).toEnvelope());
+    }
+
+    /** Adds a package whose signature covers the chart and one digest of its image. */
+    void addSignedPackage(String version, Digest image, KeyPair key) throws IOException {
+        var images = List.of(new ApplicationManifest.PackedImage(IMAGE, image));
+        addPackage(
+                version,
+                new TestTar(),
+                chart -> sign(new ApplicationManifest("shop", version, chart, images).toEnvelope(), key));
+    }
+
+    private static Envelope sign(Envelope envelope, KeyPair key) throws IOException {
+        try {
+            Signature signer = Signature.getInstance("Ed25519");
+            signer.initSign(key.getPrivate());
+            signer.update(envelope.toSign());
+            var signature = new Envelope.Signature(new PublisherKey(key.getPublic()).id(), signer.sign());
+            return new Envelope(envelope.payloadType(), envelope.payload(), List.of(signature));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("Cannot sign the package", e);
+        }
+    }
+
+    private interface EnvelopeFactory {
+        Envelope create(Digest chart) throws IOException;
+    }
+
+    private Digest addPackage(String version, TestTar files, EnvelopeFactory envelopes) throws IOException {
         byte[] archive = TestImages.gzip(files.file(
                         "shop/Chart.yaml", Json.bytes(Map.of("apiVersion", "v2", "name", "shop", "version", version)))
                 .file("shop/values.yaml", VALUES.getBytes(StandardCharsets.UTF_8))
@@ -117,9 +152,7 @@ public final class TestContent implements Images {
                 "application/vnd.cncf.helm.config.v1+json", Json.bytes(Map.of("name", "shop", "version", version)));
         Map<String, ?> layer = descriptor("application/vnd.cncf.helm.chart.content.v1.tar+gzip", archive);
         Digest chart = blob(Json.bytes(Map.of("config", config, "layers", List.of(layer))));
-        byte[] envelope = new ApplicationManifest("shop", version, chart, List.of())
-                .toEnvelope()
-                .json();
+        byte[] envelope = envelopes.create(chart).json();
         Digest id = blob(Json.bytes(
                 Map.of("artifactType", ApplicationManifest.TYPE, "layers", List.of(descriptor("", envelope)))));
         add("shop-" + version + ".tar", artifact(chart), artifact(id));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.bowline.applications.Fixtures.HOST;
 import static org.bowline.applications.Fixtures.NEW;
 import static org.bowline.applications.Fixtures.revision;
+import static org.bowline.applications.Fixtures.rolledBack;
 import static org.bowline.applications.Fixtures.stored;
 import static org.bowline.applications.Fixtures.volume;
 
@@ -148,6 +149,28 @@ class PlanTest {
 
     private static void checkSignature(Signature.Status status, boolean required) throws RefusedException {
         Preconditions.checkSignature("shop.tar", new Signature(status, List.of(), "Signed"), required);
+    }
+
+    @Test
+    void anOperationThatEndsWithoutARevisionInvalidatesTheApproval() {
+        ReleaseState later = new ReleaseState(NEW.finish(rolledBack(3)), INSTALLED.revisions());
+
+        assertThat(plan(builder(later)).fingerprint())
+                .isNotEqualTo(plan(builder).fingerprint());
+    }
+
+    @Test
+    void aPendingRevisionOfAnotherClientIsAnnounced() {
+        ReleaseState state = new ReleaseState(NEW, List.of(stored(2, "pending-upgrade"), stored(1, "deployed")));
+
+        assertThat(plan(builder(state)).warnings()).singleElement().asString().contains("Another Helm client");
+    }
+
+    @Test
+    void aRollbackNeedsAnInstalledRelease() {
+        assertRefused(
+                ApplicationRefusals.NOT_INSTALLED,
+                () -> Preconditions.checkInstalled(Action.ROLLBACK, new ReleaseState(NEW, List.of())));
     }
 
     @Test

@@ -3,13 +3,16 @@ package org.bowline.applications.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.applications.Fixtures.NEW;
 import static org.bowline.applications.Fixtures.digest;
+import static org.bowline.applications.Fixtures.request;
 import static org.bowline.applications.Fixtures.rolledBack;
 import static org.bowline.applications.Fixtures.stored;
 import static org.bowline.applications.Fixtures.succeeded;
 
+import java.time.Instant;
 import java.util.List;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.Action;
+import org.bowline.applications.state.Application.Finished;
 import org.junit.jupiter.api.Test;
 
 class HistoryTest {
@@ -48,6 +51,13 @@ class HistoryTest {
         assertThat(upgraded.lastSnapshotOf(1)).contains("snapshot-1");
         assertThat(upgraded.lastSnapshotOf(2)).contains("snapshot-4");
         assertThat(upgraded.lastSnapshotOf(5)).isEmpty();
+    }
+
+    @Test
+    void aFailedUninstallationKeepsTheRevisionNumbers() {
+        Finished failed = new Finished(request(Action.UNINSTALL, 1), List.of(), Instant.EPOCH, "A hook failed");
+
+        assertThat(INSTALLED.finish(failed).creatorOf(1)).isPresent();
     }
 
     @Test

@@ -3,8 +3,10 @@ package org.bowline.applications.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.applications.Fixtures.HOST;
 import static org.bowline.applications.Fixtures.NEW;
+import static org.bowline.applications.Fixtures.SHOP;
 import static org.bowline.applications.Fixtures.object;
 import static org.bowline.applications.Fixtures.releaseSecret;
+import static org.bowline.applications.Fixtures.request;
 import static org.bowline.applications.Fixtures.revision;
 import static org.bowline.applications.Fixtures.rolledBack;
 import static org.bowline.applications.Fixtures.volume;
@@ -25,11 +27,13 @@ import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.ApplicationStatus.Link;
 import org.bowline.applications.model.ApplicationStatus.Workload;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.Task;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.TestIdentity;
@@ -304,6 +308,47 @@ class StatusBuilderTest {
 
     private List<Pod> stuck(Duration age) {
         return StuckPods.find(ClusterState.of(objects).withAge(age), nodes, CHART.rendered());
+    }
+
+    @Test
+    void aSurplusPodThatIsStartingIsNoProblem() {
+        startAll();
+        webPod("a", STARTING);
+
+        assertThat(status().health()).isEqualTo(Health.HEALTHY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INSTALL, 0, PENDING", "UNINSTALL, 1, PENDING", "UPGRADE, 1, DOWN", "ROLLBACK, 2, DOWN"})
+    void onlyInstallingAndUninstallingExcuseAnOutage(Action action, int base, Health health) {
+        Task task = Task.of(SHOP, request(action, base));
+
+        assertThat(new StatusBuilder(cluster(), NEW, task, CHART, CHART, true)
+                        .status("shop")
+                        .health())
+                .isEqualTo(health);
+    }
+
+    @Test
+    void thePodsOfOthersInTheDefaultNamespaceDoNotCount() {
+        pod("Cluster", "queue", "a", CRASHING).getMetadata().setNamespace("default");
+        objects.add(releaseSecret("default", "shop", "deployed"));
+        LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@default", revision()), Map.of());
+
+        assertThat(new StatusList("cluster", Map.of(), List.of()).derive(cluster(), List.of(), loaded))
+                .extracting(ApplicationStatus::health)
+                .containsExactly(Health.HEALTHY);
+    }
+
+    @Test
+    void withoutTheClusterAnApplicationIsListedOnceItsInstallationHasStarted() {
+        Task task = Task.of(SHOP, request(Action.INSTALL, 0));
+
+        assertThat(new StatusList("cluster", Map.of(), List.of(NEW)).withoutCluster(Set.of(), "Not loaded"))
+                .isEmpty();
+        assertThat(new StatusList("cluster", Map.of(SHOP, task), List.of(NEW)).withoutCluster(Set.of(), "Not loaded"))
+                .extracting(ApplicationStatus::health)
+                .containsExactly(Health.UNKNOWN);
     }
 
     @Test

@@ -1,0 +1,223 @@
+package org.bowline.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.api.Refusal;
+import org.bowline.api.update.UpdatesView;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.state.Phase;
+import org.bowline.applications.state.Task;
+import org.bowline.base.operation.Run;
+import org.bowline.base.release.PublisherKey;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what protects data and signatures on the less common paths of an operation. */
+@Timeout(300)
+class SafeguardsApiIT extends ModuleFixture {
+    @RegisterExtension
+    static final TestApiServer SERVER = serverWithControllers();
+
+    private static final String UNSIGNED_IMAGE = "image: " + TestContent.IMAGE + "@" + Fixtures.digest(2);
+
+    SafeguardsApiIT() {
+        super(SERVER);
+    }
+
+    private void uploadSignedPackageAndAnotherImage() throws IOException, GeneralSecurityException {
+        KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        PublisherKey key = new PublisherKey(pair.getPublic());
+        Files.writeString(
+                Files.createDirectories(host.etc().resolve("publishers")).resolve("acme.pem"), key.pem());
+        publishers.add(new UpdatesView.Publisher("acme", key.id()));
+        content.addSignedPackage("1.0.0", Fixtures.digest(1), pair);
+        content.addImage(Fixtures.digest(2));
+    }
+
+    private String reclaimPolicy(Volume volume) {
+        return api.persistentVolumes()
+                .withName(volume.name())
+                .require()
+                .getSpec()
+                .getPersistentVolumeReclaimPolicy();
+    }
+
+    @Test
+    void anImageOutsideTheSignatureMakesTheRevisionUnsigned() throws Exception {
+        uploadSignedPackageAndAnotherImage();
+        configure(true, 3);
+        refusal(ApplicationRefusals.UNTRUSTED, () -> start(install(UNSIGNED_IMAGE)));
+
+        configure(false, 3);
+        assertThat(install(UNSIGNED_IMAGE).plan().warnings()).anyMatch(text -> text.contains(TestContent.IMAGE));
+        complete(install(UNSIGNED_IMAGE));
+        complete(upgrade(""));
+
+        configure(true, 3);
+        refusal(ApplicationRefusals.UNTRUSTED, () -> start(rollback(false)));
+    }
+
+    @Test
+    void aRollbackNeedsACurrentCacheAndAPublisherThatIsStillTrusted() throws Exception {
+        uploadSignedPackageAndAnotherImage();
+        complete(install(""));
+        complete(upgrade(""));
+        configure(true, 3);
+        assertThat(rollback(false).plan().refused()).isEmpty();
+
+        stale = true;
+        refusal(Refusal.STARTING, () -> start(rollback(false)));
+
+        stale = false;
+        publishers.clear();
+        refusal(ApplicationRefusals.UNTRUSTED, () -> start(rollback(false)));
+    }
+
+    @Test
+    void revertingAnUpgradeThatRenamedAClaimReturnsTheOldVolumeAndKeepsTheNew() throws IOException {
+        Volume old = provision("rows", "rows");
+        complete(install("claims: [rows]"));
+        var claim = api.persistentVolumeClaims().inNamespace(shop.namespace()).withName("rows");
+        String id = start(upgrade("claims: [renamed]"));
+        Volume added = provision("renamed", "renamed");
+        steps.perform(lastRun(), () -> {}); // the cancellation arrives just before the outcome
+        eventually(() -> assertThat(claim.get()).isNull());
+        assertThat(reclaimPolicy(old)).isEqualTo("Retain");
+        // A volume that is provisioned during the upgrade has the policy of its storage class.
+        api.persistentVolumes()
+                .withName(added.name())
+                .accept(volume -> volume.getSpec().setPersistentVolumeReclaimPolicy("Delete"));
+
+        operations.cancel(id, USER);
+        String failure = finish(steps);
+
+        assertThat(claim.require().getSpec().getVolumeName()).isEqualTo(old.name());
+        assertThat(reclaimPolicy(added)).isEqualTo("Retain");
+        assertThat(failure).contains("Rolled back to 1.0.0");
+    }
+
+    @Test
+    void aVolumeThatWasProvisionedDuringAFailedInstallationIsKept() throws IOException {
+        start(install("{mode: rejected, claims: [rows]}"));
+        advanceTo(Phase.REVERT);
+        Volume volume = provision("rows", "rows");
+
+        assertThat(finish(steps)).contains("removed again");
+
+        assertThat(reclaimPolicy(volume)).isEqualTo("Retain");
+    }
+
+    @Test
+    void aVolumeThatWasProvisionedAfterTheInstallationSurvivesUninstalling() throws IOException {
+        slice.replaceIdle(slice.get(shop), slice.get(shop).withClaims(Set.of(shop.namespace() + "/rows")));
+        Volume volume = provision("rows", "rows");
+
+        complete(uninstall());
+
+        assertThat(reclaimPolicy(volume)).isEqualTo("Retain");
+    }
+
+    @Test
+    void theFirstUpgradeOfAForeignReleaseKeepsTheVolumeOfAClaimThatItDrops() throws IOException {
+        Volume volume = provision("rows", "rows");
+        complete(install("claims: [rows]"));
+        slice.replaceIdle(slice.get(shop), null);
+        api.persistentVolumes()
+                .withName(volume.name())
+                .accept(live -> live.getSpec().setPersistentVolumeReclaimPolicy("Delete"));
+
+        complete(upgrade("claims: []"));
+
+        assertThat(reclaimPolicy(volume)).isEqualTo("Retain");
+        assertThat(slice.get(shop).volumes(volumes)).containsExactly(volume);
+    }
+
+    @Test
+    void aFailingRollbackHookIsReportedAndOnlyARollbackWithDataSkipsIt() throws IOException {
+        data.bindSnapshots(snapshots);
+        complete(install("{mode: rejected, hook: pre-rollback}"));
+        complete(upgrade(""));
+
+        start(rollback(false));
+        assertThat(finish(steps)).contains("The rollback also failed");
+        assertThat(releases.of(shop)).noneMatch(Stored::isPending);
+
+        complete(rollback(true));
+        assertThat(applied()).containsEntry("version", "1.0.0");
+    }
+
+    @Test
+    void aStepIsRepeatedIfHelmCannotReachTheApiServer(@TempDir Path directory) throws IOException {
+        start(install(""));
+        Task task = lastRun().state();
+        String closedPort = Files.readString(kubeconfig).replaceAll("https://[0-9.:]+", "https://127.0.0.1:1");
+        kubeconfig = Files.writeString(directory.resolve("kubeconfig"), closedPort);
+
+        for (Phase phase : List.of(Phase.APPLY, Phase.REVERT, Phase.UNINSTALL)) {
+            Run<Task> run =
+                    Run.of(lastRun().id(), shop.toString(), USER, group.view().self(), task.at(phase));
+            assertThatIOException()
+                    .as("%s", phase)
+                    .isThrownBy(() -> steps.perform(run, () -> {}))
+                    .withMessageContaining("cluster unreachable");
+        }
+    }
+
+    @Test
+    void aVolumeIsNotErasedWhileItsClaimIsTerminating() throws IOException {
+        Volume volume = provision("rows", "rows");
+        complete(install("claims: [rows]"));
+        api.persistentVolumeClaims()
+                .inNamespace(shop.namespace())
+                .withName("rows")
+                .accept(claim -> claim.addFinalizer("example.com/in-use"));
+        start(uninstall("rows"));
+        Task erasing = lastRun().state().at(Phase.ERASE);
+        Run<Task> run =
+                Run.of(lastRun().id(), shop.toString(), USER, group.view().self(), erasing);
+        AtomicInteger checks = new AtomicInteger();
+
+        assertThatIOException()
+                .isThrownBy(() -> steps.perform(run, () -> {
+                    if (checks.incrementAndGet() > 4) {
+                        throw new IOException("deadline");
+                    }
+                }))
+                .withMessage("deadline");
+
+        assertThat(volumes).containsExactly(volume);
+    }
+
+    @Test
+    void nothingIsStoppedForARestoreThatCannotRun() throws IOException {
+        data.bindSnapshots(snapshots);
+        complete(install(""));
+        complete(upgrade(""));
+        start(rollback(true));
+        data.unbindSnapshots(snapshots);
+
+        refusal(Refusal.STARTING, () -> steps.perform(lastRun(), () -> {}));
+
+        assertThat(api.apps()
+                        .statefulSets()
+                        .inNamespace(shop.namespace())
+                        .list()
+                        .getItems())
+                .hasSize(1);
+    }
+}
