@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -279,6 +280,39 @@ class ClusterControllerApiIT {
         balancers.reconcile(ClusterState.of(live(second)), api);
         assertThat(LoadBalancers.conflictOf(live(second))).isEmpty();
         assertThat(live(second).getStatus().getLoadBalancer().getIngress()).hasSize(1);
+    }
+
+    @Test
+    void aLostHostGetsNeitherTrafficNorVolumes() throws IOException {
+        cluster.parameters.remove("virtual-ip");
+        Service web = create(TestObjects.loadBalancer("web", 2020, 80));
+        new LoadBalancers(List.of(WORKER.address()), Set.of()).reconcile(ClusterState.of(web), api);
+        ClusterState state = ClusterState.of(live(web), create(TestObjects.claim("db", WORKER)));
+
+        assertThat(controller.reconcile(cluster.spec(FIRST), List.of(WORKER), state, api))
+                .isTrue();
+
+        assertThat(live(web).getStatus().getLoadBalancer().getIngress())
+                .extracting(LoadBalancerIngress::getIp)
+                .containsExactly(FIRST.address(), SECOND.address(), THIRD.address());
+        assertThat(controller.reconcile(cluster.spec(FIRST), List.of(), state, api))
+                .as("while the volume cannot be created")
+                .isFalse();
+    }
+
+    @Test
+    void anUpgradeOfTheAddOnsThatFailsIsRepeated() {
+        Addons failing = new Addons(new Kubectl(Path.of("/bin/false"), SERVER.kubeconfig()), bundle -> "coredns:2");
+        ClusterState installed = ClusterState.of(new DaemonSetBuilder()
+                .withNewMetadata()
+                .withNamespace("kube-system")
+                .withName("coredns")
+                .endMetadata()
+                .build());
+
+        for (int round = 0; round < 2; round++) {
+            assertThatIOException().isThrownBy(() -> failing.reconcile(cluster.spec(FIRST), installed, api));
+        }
     }
 
     @Test

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
+import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestObjects;
 import org.bowline.testkit.TestHost;
@@ -76,6 +78,15 @@ class LoadBalancersTest {
 
         newer.getSpec().setType("NodePort");
         assertThat(allocate(newer)).isEmpty();
+    }
+
+    @Test
+    void thePortsOfTheAgentAndTheKubeletAreReserved() throws IOException {
+        HostFacts host = TestHost.linkableFacts("a", new Endpoint("tls", "192.0.2.1", 7001));
+
+        assertThat(LoadBalancers.of(new TestCluster().spec(FIRST), List.of(), host)
+                        .reservedPorts())
+                .contains(7001, NodeSpec.KUBELET_PORT);
     }
 
     @Test

@@ -14,13 +14,16 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -104,6 +107,25 @@ class NodeLossApiIT {
         lostHosts.forgetReturned(List.of());
         lostHosts.report(api, List.of(WORKER));
         assertThat(conditions(affected)).contains("False");
+    }
+
+    @Test
+    void aReportThatFailsIsRepeated() throws IOException {
+        KubernetesClient unavailable = TestServices.proxy(KubernetesClient.class, (self, method, arguments) -> {
+            throw new KubernetesClientException("etcd has no leader");
+        });
+        assertThatIOException().isThrownBy(() -> lostHosts.report(unavailable, List.of(WORKER)));
+
+        lostHosts.report(api, List.of(WORKER));
+
+        assertThat(conditions(affected)).contains("False");
+    }
+
+    @Test
+    void aDrainThatFailsBlocksTheRemoval() {
+        NodeRemoval removal = new NodeRemoval(new Kubectl(Path.of("/bin/false"), SERVER.kubeconfig()));
+
+        assertThatIOException().isThrownBy(() -> removal.drain(WORKER, api)).withMessageContaining("pods to stop");
     }
 
     @Test

@@ -1,11 +1,18 @@
 package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.driver.kubernetes.model.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +54,26 @@ class UpgradeRulesTest {
                                 unfinished ? List.of(NodeRole.WORKER) : List.of())
                         .isEmpty())
                 .isEqualTo(allowed);
+    }
+
+    @Test
+    void halfOfFourMembersAreNoQuorum() throws IOException {
+        TestCluster cluster = new TestCluster();
+        Peer fourth = new Peer(new HostId("e".repeat(HostId.LENGTH)), "e", "192.0.2.5", NodeRole.CONTROL_PLANE, 4);
+        cluster.nodes.add(fourth);
+
+        assertThat(UpgradeRules.restartCostsQuorum(cluster.spec(FIRST), List.of(FIRST, SECOND, THIRD)))
+                .isTrue();
+        assertThat(UpgradeRules.restartCostsQuorum(cluster.spec(FIRST), List.of(SECOND, THIRD, fourth)))
+                .isFalse();
+    }
+
+    @Test
+    void etcdCanBeRolledBackWhileAMemberHasNotBeenUpgraded() {
+        List<NodeRole> pending = List.of(NodeRole.CONTROL_PLANE);
+
+        assertThat(UpgradeRules.problem(bundle("1.35.0", "3.6.0"), bundle("1.34.3", "3.5.9"), false, pending))
+                .isEmpty();
     }
 
     @Test

@@ -269,6 +269,39 @@ class RecoveriesTest {
     }
 
     @Test
+    void aTakeoverByAnotherHostEndsTheRecovery() throws IOException {
+        MemoryGroup rival = new MemoryGroup(cluster.world, TestCluster.member(THIRD));
+        rival.follow(cluster.group.invitation(THIRD.host()));
+        rival.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
+        loseQuorum();
+        start("");
+
+        group.onTakeover(rival.takeOver(Actor.SYSTEM), THIRD.host());
+
+        assertNothingRequested(attempt(), "Another host has taken over");
+    }
+
+    @Test
+    void anAttemptThatHasEndedDoesNotTakeOver() throws IOException {
+        loseQuorum();
+        start("");
+
+        attempt(new InterruptedSteps<>(steps(host.bootId()), 1));
+
+        assertThat(group.view().origin()).isEmpty();
+    }
+
+    @Test
+    void aRequestForAnotherSnapshotDoesNotCompleteTheRecovery() throws IOException {
+        becomeVoter();
+        start(SNAPSHOT);
+
+        requests.commit(TestCluster.ID, "000002-manual", Actor.SYSTEM);
+
+        assertThat(attempt().progress().failure()).contains("Another recovery");
+    }
+
+    @Test
     void aRecoveryFromAnotherNodeIsNeverOverwritten() throws IOException {
         becomeVoter();
         RecoveryRequests other = new RecoveryRequests(cluster.group);

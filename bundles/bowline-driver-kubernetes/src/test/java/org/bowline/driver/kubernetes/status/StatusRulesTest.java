@@ -233,6 +233,38 @@ class StatusRulesTest {
     }
 
     @Test
+    void memoryPressureIsAProblemOfAReadyNode() throws IOException {
+        worker.getStatus()
+                .getConditions()
+                .add(new NodeConditionBuilder()
+                        .withType("MemoryPressure")
+                        .withStatus("True")
+                        .build());
+
+        assertThat(problems()).singleElement().asString().contains("MemoryPressure");
+    }
+
+    @Test
+    void aMissingDaemonIsAProblemEvenIfItsNodeReportsNone() throws IOException {
+        cluster.reports(WORKER).publish(new NodeReports.Report(Map.of(), EtcdState.UNKNOWN, true, ""));
+
+        assertThat(problems()).singleElement().asString().contains("host-c", "not started");
+        assertThat(status().nodes().get(3).components())
+                .extracting(KubernetesStatus.Component::state)
+                .containsOnly(ComponentState.UNKNOWN);
+    }
+
+    @Test
+    void aWorkerDoesNotClaimThatAnUnreachableHostResponds() throws IOException {
+        cluster.stopAgent(SECOND);
+
+        KubernetesStatus status = StatusRules.evaluate(cluster.seenFrom(WORKER), Optional.empty(), false, volumes);
+
+        assertThat(status.problems().get(0).detail()).isEqualTo("host-b is unreachable");
+        assertThat(status.api()).isEmpty();
+    }
+
+    @Test
     void allKindsOfWorkloadsAndPortConflictsAreReported() throws IOException {
         objects.add(new DaemonSetBuilder()
                 .withMetadata(TestObjects.named("dns"))
