@@ -120,6 +120,24 @@ class ProtectionTest {
     }
 
     @Test
+    void anOldSecondCopyDoesNotCount() {
+        cluster.add(SCHEDULED, 40, A, B, C);
+        cluster.add(SCHEDULED, 1, A, B);
+
+        assertThat(state("")).isEqualTo(State.DEGRADED);
+    }
+
+    @Test
+    void anOldCopyIsAProblemUnlessTheVolumeIsUnused() {
+        cluster.add(SCHEDULED, 40, A, B, C);
+        cluster.add(cluster.addVolume("wiki/data", B, VolumeIndex.Use.UNUSED), SCHEDULED, 40, B, C);
+
+        assertThat(problem().detail()).contains("no recent copy");
+        assertThat(status(1, "").state()).isEqualTo(State.UNUSED);
+        assertThat(status(1, "").problem()).isEmpty();
+    }
+
+    @Test
     void aReplacedVolumeOffersOnlyItsLastState() {
         Source old = cluster.addVolume("shop/data", B, VolumeIndex.Use.REPLACED);
         cluster.add(old, SCHEDULED, 9, B, C);

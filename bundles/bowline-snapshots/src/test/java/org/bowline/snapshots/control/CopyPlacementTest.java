@@ -123,6 +123,25 @@ class CopyPlacementTest {
     }
 
     @Test
+    void theLastStateOfAnOldVolumeDoesNotPreventCopiesOfTheCurrentOne() {
+        Snapshot current = cluster.add(SCHEDULED, 2, A, B, C);
+        cluster.add(cluster.addVolume("shop/data", B, VolumeIndex.Use.REPLACED), RELEASED, 1, B);
+        cluster.lost.add(C);
+
+        assertThat(place().get(current)).contains(D);
+    }
+
+    @Test
+    void aFullNodeSkipsTheSnapshotsThatItDoesNotHold() {
+        cluster.add(SCHEDULED, 31, A, C);
+        Snapshot held = cluster.add(SCHEDULED, 16, A, B);
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.full.add(B);
+
+        assertThat(place().get(held)).containsOnly(A);
+    }
+
+    @Test
     void aSnapshotWithoutAReachableCopyGetsNoNewHolders() {
         Snapshot snapshot = cluster.add(SCHEDULED, 1, A);
         cluster.lost.add(A);

@@ -135,6 +135,40 @@ class VolumePlannerTest {
     }
 
     @Test
+    void aStoppedAgentOrARemovedHostDoesNotRevertTheHealthyVolumes() throws Exception {
+        cluster.add(cluster.addVolume("shop/healthy", B, Use.BOUND), SCHEDULED, 1, B);
+        cluster.add(SCHEDULED, 1, A, B);
+
+        cluster.agentDown.add(A);
+        assertThat(restore("shop", "", "").transfers())
+                .extracting(Transfer::from)
+                .containsExactly(cluster.data);
+
+        cluster.agentDown.clear();
+        cluster.nodes.remove(A);
+        assertThat(restore("shop", "", "").transfers())
+                .extracting(Transfer::from)
+                .containsExactly(cluster.data);
+    }
+
+    @Test
+    void aRestoreStaysOnItsHostEvenIfThatTakesNoNewWorkloads() throws Exception {
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.withoutWorkloads.add(A);
+
+        assertThat(restore("shop", "", "").transfers()).extracting(Transfer::to).containsExactly(A);
+    }
+
+    @Test
+    void theReplicasOfALostHostAreSpreadOverTheOtherNodes() throws Exception {
+        cluster.add(cluster.addVolume("shop/replica", A, Use.BOUND), SCHEDULED, 1, A, B);
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.lost.add(A);
+
+        assertThat(restore("shop", "", "").transfers()).extracting(Transfer::to).containsExactly(B, C);
+    }
+
+    @Test
     void namesAPodThatNothingWillCreateAgain() throws Exception {
         pods.add(Fixtures.pod("shop", "bare", "data"));
         pods.get(0).getMetadata().getOwnerReferences().clear();

@@ -1,0 +1,40 @@
+package org.bowline.snapshots.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.snapshots.TestCluster.A;
+import static org.bowline.snapshots.TestCluster.B;
+import static org.bowline.snapshots.TestCluster.C;
+
+import java.util.List;
+import java.util.Map;
+import org.bowline.api.Actor;
+import org.bowline.base.operation.Run;
+import org.bowline.base.operation.Step;
+import org.bowline.snapshots.state.Job.Phase;
+import org.bowline.snapshots.state.Snapshot.Source;
+import org.bowline.testkit.MemoryAudit;
+import org.junit.jupiter.api.Test;
+
+class JobRulesTest {
+    private static Step<Job> step(Phase phase) {
+        Job job = Job.replace(Job.Type.MOVE, "shop", List.of()).in(phase);
+        return new JobRules(new MemoryAudit(A)).step(Run.of("job-1", "shop", Actor.SYSTEM, A, job));
+    }
+
+    @Test
+    void bindingTheClaimsIsNeitherGivenUpNorCancelled() {
+        assertThat(Phase.values())
+                .filteredOn(phase -> step(phase).mandatory())
+                .containsExactly(Phase.SWITCHING, Phase.REVERTING)
+                .allMatch(phase -> step(phase).cancelling() == null);
+    }
+
+    @Test
+    void aJobInvolvesTheOldAndTheNewHost() {
+        Job.Item item =
+                new Job.Item(new Source("shop/data", "old", A), new Source("shop/data", "new", B), 0, "uid", Map.of());
+        Job job = Job.replace(Job.Type.MOVE, "shop", List.of(item));
+
+        assertThat(List.of(A, B, C)).filteredOn(job::involves).containsExactly(A, B);
+    }
+}
