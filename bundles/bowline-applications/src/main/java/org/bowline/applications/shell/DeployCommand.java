@@ -62,25 +62,7 @@ public abstract class DeployCommand extends OperationCommand {
             single.put(pointer(path), TextNode.valueOf(out.promptSecret(path + ": ")));
         }
         try (MemoryBudget budget = MemoryBudget.open("The chart with its values")) {
-            for (String assignment : orNone(assignments)) {
-                String[] parts = assignment.split("=", 2);
-                if (parts.length < 2) {
-                    throw new UsageException("--set needs PATH=VALUE.");
-                }
-                String pointer = pointer(parts[0]);
-                List<String> secrets = service(Applications.class)
-                        .form(source, Optional.empty(), budget)
-                        .secrets();
-                if (secrets.contains(pointer) && !parts[1].equals("null")) {
-                    throw new UsageException(
-                            parts[0]
-                                    + " is secret, and other users can see command lines. Use --secret, --generate or --values.");
-                }
-                boolean typed = parts[1].matches("true|false|null|-?(0|[1-9]\\d{0,17})|\\[.*]|\\{.*}|\".*\"");
-                single.put(
-                        pointer,
-                        typed ? Values.parse("value: " + parts[1], budget).get("value") : TextNode.valueOf(parts[1]));
-            }
+            single.putAll(assignedValues(source, budget));
             ObjectNode values = Values.parse(readFile(), budget);
             for (Map.Entry<String, JsonNode> value : single.entrySet()) {
                 Values.put(values, value.getKey(), value.getValue());
@@ -96,6 +78,37 @@ public abstract class DeployCommand extends OperationCommand {
                             .toList()),
                     Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE)));
         }
+    }
+
+    /** Returns the values of {@code --set} by their JSON pointer. */
+    private Map<String, JsonNode> assignedValues(String source, MemoryBudget budget)
+            throws IOException, UsageException {
+        if (orNone(assignments).isEmpty()) {
+            return Map.of();
+        }
+        List<String> secrets = service(Applications.class)
+                .form(source, Optional.empty(), budget)
+                .secrets();
+        Map<String, JsonNode> values = new LinkedHashMap<>();
+        for (String assignment : orNone(assignments)) {
+            String[] parts = assignment.split("=", 2);
+            if (parts.length < 2) {
+                throw new UsageException("--set needs PATH=VALUE.");
+            }
+            String path = parts[0];
+            String text = parts[1];
+            if (secrets.contains(pointer(path)) && !text.equals("null")) {
+                throw new UsageException(path
+                        + " is secret, and other users can see command lines. Use --secret, --generate or --values.");
+            }
+            values.put(pointer(path), parseValue(text, budget));
+        }
+        return values;
+    }
+
+    private static JsonNode parseValue(String text, MemoryBudget budget) throws IOException {
+        boolean typed = text.matches("true|false|null|-?(0|[1-9]\\d{0,17})|\\[.*]|\\{.*}|\".*\"");
+        return typed ? Values.parse("value: " + text, budget).get("value") : TextNode.valueOf(text);
     }
 
     private String readFile() throws IOException, UsageException {
