@@ -114,8 +114,8 @@ class RpcTest {
     void messagesOverTheLimitsAreRejected() throws IOException {
         Rpc rpc = receiving(responseTo("ECHO"));
 
-        assertThat(call(rpc.withMaxResponse(7))).isEqualTo("hello");
-        assertThatIOException().isThrownBy(() -> call(rpc.withMaxResponse(6)));
+        assertThat(call(new Rpc(rpc.peers(), rpc.protocol(), rpc.timeout(), 7))).isEqualTo("hello");
+        assertThatIOException().isThrownBy(() -> call(new Rpc(rpc.peers(), rpc.protocol(), rpc.timeout(), 6)));
         assertThatIOException().isThrownBy(() -> serve(frame("ECHO " + " ".repeat(256 << 10))));
     }
 

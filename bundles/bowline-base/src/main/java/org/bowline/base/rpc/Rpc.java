@@ -65,11 +65,6 @@ public record Rpc(Peers peers, String protocol, Duration timeout, int maxRespons
                     .array();
         }
 
-        /** Returns the name of the operation. */
-        public String operation() {
-            return operation;
-        }
-
         /**
          * Returns the operation.
          *
@@ -117,16 +112,6 @@ public record Rpc(Peers peers, String protocol, Duration timeout, int maxRespons
     /** Creates a client that waits 30 s for a result of at most 1 MiB. */
     public Rpc(Peers peers, String protocol) {
         this(peers, protocol, Duration.ofSeconds(30), 1 << 20);
-    }
-
-    /** Returns a client with a different timeout. */
-    public Rpc withTimeout(Duration other) {
-        return new Rpc(peers, protocol, other, maxResponse);
-    }
-
-    /** Returns a client with a different size limit. */
-    public Rpc withMaxResponse(int bytes) {
-        return new Rpc(peers, protocol, timeout, bytes);
     }
 
     /**

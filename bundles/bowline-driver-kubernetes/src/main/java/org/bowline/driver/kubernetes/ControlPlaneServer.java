@@ -41,7 +41,7 @@ public final class ControlPlaneServer implements ProtocolHandler {
         ActiveNode self = driver.active();
         NodeSpec spec = self.spec();
         Peer peer = spec.node(client).orElseThrow(() -> new IOException("the host is not in the cluster"));
-        Operation operation = Operation.valueOf(request.operation());
+        Operation operation = request.operation(Operation.class);
         if (!operation.isAllowed(spec, peer)) {
             throw new IOException("the request is allowed only between control-plane nodes");
         }

@@ -192,7 +192,7 @@ public final class NodeTasks implements ProtocolHandler {
             if (!group.view().voters().contains(client)) {
                 throw new IOException(client + " is not a leader");
             }
-            return poll(Method.valueOf(request.operation()), request.argument(Call.class));
+            return poll(request.operation(Method.class), request.argument(Call.class));
         });
     }
 

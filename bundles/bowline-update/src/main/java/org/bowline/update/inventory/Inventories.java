@@ -31,6 +31,7 @@ public final class Inventories implements ProtocolHandler {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    private static final int MAX_RESPONSE = 1 << 20; // bytes
     private static final Duration CACHE_TTL = Duration.ofSeconds(1);
 
     private enum Operation {
@@ -55,7 +56,7 @@ public final class Inventories implements ProtocolHandler {
     public Inventories(Supplier<Inventory> own, Group group, Peers peers) {
         this.own = own;
         this.group = group;
-        this.rpc = new Rpc(peers, PROTOCOL).withTimeout(TIMEOUT);
+        this.rpc = new Rpc(peers, PROTOCOL, TIMEOUT, MAX_RESPONSE);
     }
 
     /**

@@ -201,7 +201,7 @@ public final class Volumes implements ProtocolHandler {
         if (!group.view().voters().contains(client)) {
             throw new IOException(client + " is not a leader");
         }
-        Operation operation = Operation.valueOf(request.operation());
+        Operation operation = request.operation(Operation.class);
         if (operation == Operation.LIST) {
             return own;
         }
