@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.applications.helm.Rendered;
+import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which volume belongs to which claim. Claims are written as {@code namespace/name}. Pure functions. */
@@ -49,14 +50,7 @@ final class ClaimRules {
 
     /** Returns a copy that the next claim with the same name binds to, if it requests the given size. */
     static PersistentVolume reserved(PersistentVolume volume, String size) {
-        PersistentVolume copy = volume.edit()
-                .editSpec()
-                .editClaimRef()
-                .withUid(null)
-                .withResourceVersion(null)
-                .endClaimRef()
-                .endSpec()
-                .build();
+        PersistentVolume copy = ClaimRefs.reserved(volume);
         if (copy.getSpec().getLocal() != null) { // its capacity is nominal, but a smaller volume would not be bound
             copy.getSpec().setCapacity(Map.of("storage", new Quantity(size)));
         }

@@ -2,10 +2,12 @@ package org.bowline.applications.status;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.status.Cause.Rank;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
@@ -42,7 +44,7 @@ record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volu
         if (own.isEmpty() || hasHost) {
             return own;
         }
-        List<String> claims = pod.claims();
+        Set<String> claims = ClaimRefs.mountedBy(pod.pod());
         return volumes.stream()
                 .filter(volume -> claims.contains(volume.claim()))
                 .flatMap(volume -> missingHost(volume, pod).stream())

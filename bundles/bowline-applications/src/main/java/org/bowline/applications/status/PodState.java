@@ -49,14 +49,6 @@ record PodState(Pod pod, String hostName, boolean lost) {
         return new ObjectKey(owner.getKind(), metadata.getNamespace(), owner.getName());
     }
 
-    /** Returns the claims that the pod mounts, as {@code namespace/name}. */
-    List<String> claims() {
-        return pod.getSpec().getVolumes().stream()
-                .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
-                .map(claim -> pod.getMetadata().getNamespace() + "/" + claim.getClaimName())
-                .toList();
-    }
-
     boolean isReady() {
         return !lost && !pod.isMarkedForDeletion() && PodDiagnosis.of(pod).isReady();
     }

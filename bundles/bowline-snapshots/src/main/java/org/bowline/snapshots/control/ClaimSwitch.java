@@ -25,6 +25,7 @@ import java.util.UUID;
 import org.bowline.api.RefusedException;
 import org.bowline.base.operation.Attempt;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.snapshots.state.Job;
 import org.bowline.snapshots.state.Snapshot.Source;
@@ -150,7 +151,7 @@ record ClaimSwitch(KubernetesClient api, ClusterState cache, Job.Item item, bool
                 .orElseThrow(() ->
                         new IOException("The PersistentVolume " + item.from().volume() + " does not exist"));
         if (volume.equals(item.from())) {
-            return write(() -> api.resource(PersistentVolumes.reserved(old)).update());
+            return write(() -> api.resource(ClaimRefs.reserved(old)).update());
         }
         return write(
                 () -> api.resource(PersistentVolumes.successor(old, volume)).create());

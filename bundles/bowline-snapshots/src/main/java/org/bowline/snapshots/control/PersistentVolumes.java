@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.snapshots.control.VolumeIndex.Use;
 import org.bowline.snapshots.control.VolumeIndex.Volume;
 import org.bowline.snapshots.state.Snapshot.Source;
@@ -109,21 +109,9 @@ final class PersistentVolumes {
         return "Bound".equals(claim.getStatus().getPhase());
     }
 
-    /** Returns a copy that the next claim with the same name binds to. */
-    static PersistentVolume reserved(PersistentVolume volume) {
-        return new PersistentVolumeBuilder(volume)
-                .editSpec()
-                .editClaimRef()
-                .withUid(null)
-                .withResourceVersion(null)
-                .endClaimRef()
-                .endSpec()
-                .build();
-    }
-
-    /** Returns a {@link #reserved} volume like the old one, with another name and host. */
+    /** Returns a {@linkplain ClaimRefs#reserved reserved} volume like the old one, with another name and host. */
     static PersistentVolume successor(PersistentVolume old, Source next) {
-        PersistentVolume volume = reserved(old);
+        PersistentVolume volume = ClaimRefs.reserved(old);
         volume.setStatus(null);
         volume.setMetadata(new ObjectMetaBuilder()
                 .withName(next.volume())

@@ -12,14 +12,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.snapshots.node.NodeTasks;
 import org.bowline.snapshots.state.Snapshot.Source;
 import org.bowline.snapshots.state.SnapshotRefusals;
@@ -33,18 +31,10 @@ final class Pods {
 
     private Pods() {}
 
-    /** Returns the claims that a pod mounts, as {@code namespace/name}. */
-    static Set<String> claims(Pod pod) {
-        return pod.getSpec().getVolumes().stream()
-                .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
-                .map(claim -> pod.getMetadata().getNamespace() + "/" + claim.getClaimName())
-                .collect(Collectors.toSet());
-    }
-
     /** Returns the pods that mount one of the claims, sorted by name. */
     static List<Pod> mounting(Collection<Pod> pods, Collection<String> claims) {
         return pods.stream()
-                .filter(pod -> !Collections.disjoint(claims(pod), claims))
+                .filter(pod -> !Collections.disjoint(ClaimRefs.mountedBy(pod), claims))
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
                 .toList();
     }

@@ -17,6 +17,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.snapshots.state.Job;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.Snapshot.Source;
@@ -107,7 +108,7 @@ final class VolumePlanner {
         while (grown) {
             grown = false;
             for (Pod pod : Pods.mounting(pods, claims)) {
-                grown |= claims.addAll(Pods.claims(pod));
+                grown |= claims.addAll(ClaimRefs.mountedBy(pod));
             }
         }
         return bound.stream().filter(other -> claims.contains(other.claim())).toList();
