@@ -12,6 +12,7 @@ import {
   PageHead,
   ProblemNotice,
   sentence,
+  StatusAge,
   Table,
   usePolled,
   useRole,
@@ -77,8 +78,7 @@ export function Details({ page, application, notices }: Props & { notices: Compo
           <dd>{application.namespace}</dd>
           <dt>Pods</dt>
           <dd>{readiness({ application, stale: page.stale })}</dd>
-          <dt>Status age</dt>
-          <dd>{page.stale || application.ageSeconds == null ? 'Unknown' : `${application.ageSeconds} s`}</dd>
+          <StatusAge seconds={application.ageSeconds} stale={page.stale} />
           <dt>Links</dt>
           <dd>
             <Links application={application} />

@@ -9,6 +9,7 @@ import {
   Notice,
   ProblemNotice,
   sentence,
+  StatusAge,
   Table,
   useRole,
   useStatus,
@@ -84,7 +85,7 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
       {!status && !failed && <Loading text="Reading the status" />}
       {status && stale && <Notice kind="warn">The current state is unknown. This is the last known state.</Notice>}
       {status && !forming && <Problems status={status} />}
-      {status && <Addresses status={status} />}
+      {status && <Facts status={status} stale={stale} />}
       {status && (
         <Table label="Kubernetes nodes" columns={['Node', 'Condition', 'Version', 'etcd', 'Components']}>
           {status.nodes.map((node) => (
@@ -118,15 +119,15 @@ function Problems({ status }: { status: Status }) {
   );
 }
 
-function Addresses({ status: { api, virtualIp, virtualIpHolder, health, ageSeconds } }: { status: Status }) {
+function Facts({ status, stale }: { status: Status; stale: boolean }) {
+  const { api, virtualIp, virtualIpHolder, ageSeconds } = status;
   return (
     <dl class="facts">
       <dt>API</dt>
       <dd>{api ? <code>{api}</code> : 'Unknown'}</dd>
       <dt>Virtual IP</dt>
       <dd>{virtualIp ? `${virtualIp}, held by ${virtualIpHolder || 'no reachable host'}` : 'None'}</dd>
-      <dt>Last update</dt>
-      <dd>{health === 'down' && ageSeconds === 0 ? 'Unknown' : `${many(ageSeconds, 'second')} ago`}</dd>
+      <StatusAge seconds={ageSeconds} stale={stale} />
     </dl>
   );
 }

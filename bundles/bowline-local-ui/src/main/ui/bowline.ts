@@ -31,6 +31,7 @@ export { Pick } from './parts/Pick';
 export { PlanConfirm } from './parts/PlanConfirm';
 export { usePlan, whyNot } from './parts/Planned';
 export { PlanView } from './parts/PlanView';
+export { StatusAge } from './parts/StatusAge';
 export { Table } from './parts/Table';
 export { go, useQuery } from './router';
 export { upload } from './tus';

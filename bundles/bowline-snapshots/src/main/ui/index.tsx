@@ -14,6 +14,7 @@ import {
   post,
   ProblemNotice,
   sentence,
+  StatusAge,
   Table,
   useAction,
   useAgent,
@@ -85,7 +86,6 @@ function VolumesPage() {
   const page = { stale, open, started };
   const all = volumes ? volumes.items : [];
   const problems = all.flatMap((one) => (one.problem ? [one.problem] : []));
-  const age = stale ? null : volumes?.ageSeconds;
   return (
     <>
       <PageHead title="Volumes" />
@@ -101,7 +101,11 @@ function VolumesPage() {
         ))}
         {!volumes && !failed && <Loading text="Reading the volumes" />}
         {volumes && all.length === 0 && <p>No application has a volume.</p>}
-        {typeof age === 'number' && <p>Status age: {age} s</p>}
+        {volumes && all.length > 0 && (
+        <dl class="facts">
+          <StatusAge seconds={volumes.ageSeconds} stale={stale} />
+        </dl>
+      )}
         {all.length > 0 && (
           <Table label="Volumes" columns={['Claim', 'Node', 'State', 'Newest copy']} actions>
             {all.map((volume) => (

@@ -121,7 +121,7 @@ public final class ShowCommands {
                     CommandOutput.text(status.health()),
                     status.ready(),
                     status.desired());
-            status.ageSeconds().ifPresent(age -> out.line("Kubernetes confirmed this status %d s ago.", age));
+            status.ageSeconds().ifPresent(age -> out.line("Status age: %d s", age));
             status.problems()
                     .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.detail(), problem.fix())));
             if (!status.activity().isEmpty()) {

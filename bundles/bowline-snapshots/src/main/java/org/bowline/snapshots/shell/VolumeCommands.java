@@ -73,7 +73,7 @@ public final class VolumeCommands {
                     volume.problem()
                             .ifPresent(problem -> out.warn(CommandOutput.sentence(problem.detail(), problem.fix())));
                 }
-                volumes.ageSeconds().ifPresent(age -> out.progress("Updated %d s ago.", age));
+                volumes.ageSeconds().ifPresent(age -> out.progress("Status age: %d s", age));
             }
             return OK;
         }

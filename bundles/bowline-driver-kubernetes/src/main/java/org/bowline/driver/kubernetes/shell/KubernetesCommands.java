@@ -102,6 +102,9 @@ public final class KubernetesCommands {
                             + CommandOutput.sentence(problem.detail(), problem.fix())
                                     .strip()));
             out.line("");
+            if (status.ageSeconds() != null) {
+                out.line("Status age: %d s", status.ageSeconds());
+            }
             if (!status.api().isEmpty()) {
                 out.line("API: %s", status.api());
             }
@@ -116,17 +119,14 @@ public final class KubernetesCommands {
         private static void printWorkloads(CommandOutput out, KubernetesStatus status) {
             out.line("");
             if (status.health() == KubernetesStatus.Health.DOWN) {
-                out.line(
-                        status.ageSeconds() == 0
-                                ? "Workloads: unknown"
-                                : "Workloads: unknown, last updated " + status.ageSeconds() + " s ago");
+                out.line("Workloads: unknown");
                 return;
             }
             List<KubernetesStatus.Workload> unready = status.workloads().stream()
                     .filter(one -> one.ready() < one.desired())
                     .toList();
             int all = status.workloads().size();
-            out.line("Workloads: %d of %d are ready, updated %d s ago", all - unready.size(), all, status.ageSeconds());
+            out.line("Workloads: %d of %d are ready", all - unready.size(), all);
             unready.forEach(one -> out.line("- %s %s: %d/%d", one.kind(), one.name(), one.ready(), one.desired()));
         }
 

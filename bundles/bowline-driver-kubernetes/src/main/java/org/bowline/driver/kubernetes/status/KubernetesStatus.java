@@ -7,6 +7,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the cluster according to the nodes' reports and one node's cache of the Kubernetes objects.
@@ -17,7 +18,7 @@ import org.bowline.driver.kubernetes.model.EtcdState;
  * @param virtualIpHolder the name of the host that holds the virtual IP; empty if no reachable host does
  * @param workloads all Deployments, StatefulSets and DaemonSets; empty if the API is unavailable
  * @param quorumLost whether etcd has lost its quorum because hosts are unreachable, so that a recovery may be needed
- * @param ageSeconds how long ago the cache was last known to be current; 0 if there is none. With a stale or missing
+ * @param ageSeconds how long ago the cache was last known to be current; null if there is none. With a stale or missing
  *     cache, the health is {@code down}
  */
 public record KubernetesStatus(
@@ -29,7 +30,7 @@ public record KubernetesStatus(
         List<Node> nodes,
         List<Workload> workloads,
         boolean quorumLost,
-        long ageSeconds) {
+        @Nullable Long ageSeconds) {
 
     /** The overall state. */
     public enum Health {

@@ -19,6 +19,7 @@ import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.volume.VolumeRules;
 import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the {@link KubernetesStatus}. It looks for problems from the hosts up to the workloads, so the root cause is
@@ -54,7 +55,7 @@ public final class StatusRules {
     public static KubernetesStatus evaluate(
             ClusterHosts hosts, Optional<ClusterState> cache, boolean overLimit, List<Volumes.HostVolume> volumes) {
         Optional<Reason> apiProblem = whyUnavailable(hosts, cache, overLimit);
-        long age = cache.map(state -> state.age().toSeconds()).orElse(0L);
+        Long age = cache.map(state -> state.age().toSeconds()).orElse(null);
         return new StatusRules(hosts, apiProblem.isEmpty() ? cache : Optional.empty(), volumes).status(apiProblem, age);
     }
 
@@ -83,7 +84,7 @@ public final class StatusRules {
         return new Reason("The Kubernetes API is unavailable, so the state of the workloads is unknown: " + cause, "");
     }
 
-    private KubernetesStatus status(Optional<Reason> apiProblem, long ageSeconds) {
+    private KubernetesStatus status(Optional<Reason> apiProblem, @Nullable Long ageSeconds) {
         Optional<String> holder =
                 reports.virtualIpHolders(spec).stream().findFirst().map(hosts::hostName);
         List<KubernetesStatus.Workload> workloads =
