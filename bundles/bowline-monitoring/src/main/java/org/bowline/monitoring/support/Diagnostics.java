@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
@@ -122,8 +122,10 @@ public final class Diagnostics {
         }
     }
 
-    /** Returns the hosts to include in a support bundle, sorted by name and partitioned by reachability. */
-    private Map<Boolean, List<HostId>> hosts(GroupView view, Optional<HostId> host) throws RefusedException {
+    /** The hosts of a support bundle, sorted by name. */
+    private record SelectedHosts(List<HostId> reachable, List<HostId> unreachable) {}
+
+    private SelectedHosts hosts(GroupView view, Optional<HostId> host) throws RefusedException {
         List<HostId> selected = host.map(List::of)
                 .orElseGet(() -> view.members().stream()
                         .map(Member::id)
@@ -133,9 +135,11 @@ public final class Diagnostics {
             requireReadable(view, one);
         }
         Map<HostId, PresenceReport> reports = presence.reports();
-        return selected.stream()
-                .collect(Collectors.partitioningBy(one -> one.equals(view.self())
-                        || (reports.containsKey(one) && reports.get(one).reachable())));
+        Predicate<HostId> reachable = one -> one.equals(view.self())
+                || (reports.containsKey(one) && reports.get(one).reachable());
+        return new SelectedHosts(
+                selected.stream().filter(reachable).toList(),
+                selected.stream().filter(reachable.negate()).toList());
     }
 
     /**
@@ -148,10 +152,10 @@ public final class Diagnostics {
         return plan(view, hosts(view, host));
     }
 
-    private SupportPlan plan(GroupView view, Map<Boolean, List<HostId>> hosts) {
+    private SupportPlan plan(GroupView view, SelectedHosts hosts) {
         return new SupportPlan(
-                hosts.getOrDefault(true, List.of()).stream().map(view::name).toList(),
-                hosts.getOrDefault(false, List.of()).stream()
+                hosts.reachable().stream().map(view::name).toList(),
+                hosts.unreachable().stream()
                         .map(unreachable -> view.name(unreachable) + " is unreachable")
                         .toList(),
                 Stream.of(SupportFile.values())
@@ -180,12 +184,11 @@ public final class Diagnostics {
 
     private List<String> write(Optional<HostId> host, OutputStream zip) throws IOException {
         GroupView view = group.view();
-        Map<Boolean, List<HostId>> hosts = hosts(view, host);
+        SelectedHosts hosts = hosts(view, host);
         ExecutorService threads = ThreadPools.queued("bowline-support", MAX_CONCURRENT);
         try (SupportArchive archive = new SupportArchive(zip)) {
             List<Future<?>> pending = new ArrayList<>();
-            hosts.getOrDefault(true, List.of())
-                    .forEach(one -> pending.add(threads.submit(() -> collect(view, one, archive))));
+            hosts.reachable().forEach(one -> pending.add(threads.submit(() -> collect(view, one, archive))));
             sources.forEach(new ModuleFiles(archive)::collect);
             for (Future<?> one : pending) {
                 one.get();
