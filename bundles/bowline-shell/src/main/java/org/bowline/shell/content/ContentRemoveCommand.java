@@ -1,6 +1,5 @@
 package org.bowline.shell.content;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -9,12 +8,14 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
+import org.bowline.api.plan.Plan;
 import org.bowline.shell.command.Completers;
 import org.bowline.spi.rest.Role;
-import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ConfirmedCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @Service
 @RequiresRole(Role.OPERATOR)
 @Command(scope = "content", name = "remove", description = "Removes a content item or a folder from all hosts.")
-public final class ContentRemoveCommand extends BowlineCommand {
+public final class ContentRemoveCommand extends ConfirmedCommand {
     @Argument(
             name = "content",
             description = "The name or digest of a content item, or a folder name ending in a slash.",
@@ -34,16 +35,6 @@ public final class ContentRemoveCommand extends BowlineCommand {
     @Option(name = "--name", description = "The name to remove, if the digest has several names.")
     @Nullable
     String name;
-
-    @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt.")
-    boolean yes;
-
-    @Option(name = "--dry-run", description = "Shows what would be removed, without removing it.")
-    boolean dry;
-
-    private interface Removal {
-        void run() throws IOException;
-    }
 
     @Override
     protected int run(CommandOutput out) throws Exception {
@@ -58,39 +49,46 @@ public final class ContentRemoveCommand extends BowlineCommand {
         if (name != null) {
             throw new UsageException("--name cannot be used with a folder.");
         }
+        Plan plan = planFolder(catalog, folder);
+        return confirmAndRun(out, plan, plan.title() + "?", approval -> {
+            approval.check(planFolder(catalog, folder));
+            catalog.removeFolder(folder, out.actor());
+            return "Removed " + folder + ".";
+        });
+    }
+
+    private static Plan planFolder(Catalog catalog, String folder) throws RefusedException {
         List<CatalogItem> files = ContentLookup.folder(catalog, folder);
-        out.line(
-                "%s (%d %s, %s) will be removed from %d hosts.",
-                folder,
-                files.size(),
-                files.size() == 1 ? "file" : "files",
-                CommandOutput.size(files.stream().mapToLong(CatalogItem::size).sum()),
-                catalog.statusByHost().size());
-        return confirmed(out, folder, () -> catalog.removeFolder(folder, out.actor()));
+        String count = files.size() == 1 ? "1 file" : files.size() + " files";
+        long bytes = files.stream().mapToLong(CatalogItem::size).sum();
+        Plan.Builder plan = removal(folder, count + ", " + CommandOutput.size(bytes));
+        files.forEach(file -> plan.basedOn(file.name(), file.digest().value()));
+        return plan.build();
     }
 
     private int remove(CommandOutput out, Catalog catalog, CatalogItem item) throws Exception {
-        int names =
-                catalog.item(item.digest()).map(all -> all.splitByName().size()).orElse(1);
-        out.line(
-                "%s (revision %d, %s, %s) will be removed from %d hosts%s.",
-                item.name(),
-                item.revision(),
-                CommandOutput.size(item.size()),
-                item.digest(),
-                catalog.statusByHost().size(),
-                names > 1 ? ", but its data will be kept under its other names" : "");
-        return confirmed(out, item.name(), () -> catalog.remove(item.digest(), Optional.of(item.name()), out.actor()));
+        Plan plan = planItem(catalog, item);
+        return confirmAndRun(out, plan, plan.title() + "?", approval -> {
+            approval.check(planItem(catalog, item));
+            catalog.remove(item.digest(), Optional.of(item.name()), out.actor());
+            return "Removed " + item.name() + ".";
+        });
     }
 
-    private int confirmed(CommandOutput out, String what, Removal removal) throws Exception {
-        if (dry) {
-            return OK;
+    private static Plan planItem(Catalog catalog, CatalogItem item) {
+        String details =
+                "revision %d, %s, %s".formatted(item.revision(), CommandOutput.size(item.size()), item.digest());
+        Plan.Builder plan = removal(item.name(), details).basedOn(item.digest().value());
+        int names =
+                catalog.item(item.digest()).map(all -> all.splitByName().size()).orElse(1);
+        if (names > 1) {
+            plan.stays("The item's data is kept under its other names").basedOn("data kept");
         }
-        out.confirm(yes, "Remove " + what + "?");
-        removal.run();
-        out.line("Removed %s.", what);
-        return OK;
+        return plan.build();
+    }
+
+    private static Plan.Builder removal(String subject, String details) {
+        return Plan.titled("Remove " + subject).change(subject, "will be removed from all hosts", details);
     }
 
     /** Finds the item to remove. A name with several revisions is ambiguous and is rejected. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
@@ -301,12 +302,24 @@ class ContentCommandsTest {
         assertThat(shell.run("", "content:remove", "maps", "-y").error()).contains("the folder maps/");
         assertThat(shell.run("", "content:remove", "map/", "-y").code()).isEqualTo(4);
         assertThat(shell.run("", "content:remove", "maps/", "--dry-run").out())
-                .isEqualTo("maps/ (2 files, 8.0 KiB) will be removed from 2 hosts.\n");
+                .isEqualTo("Remove maps/\nmaps/: will be removed from all hosts (2 files, 8.0 KiB)\n");
         assertThat(content.acts).isEmpty();
 
         assertThat(shell.run("", "content:remove", "maps/", "-y").out()).contains("Removed maps/.");
 
         assertThat(content.acts).containsExactly("retire maps/ by local");
+    }
+
+    @Test
+    void aFolderIsNotRemovedIfAFileArrivesAfterThePlanWasShown() throws Exception {
+        CatalogItem shown = FakeContent.item("maps/1", 1, FakeContent.digest("a"));
+        CatalogItem late = FakeContent.item("maps/2", 1, FakeContent.digest("b"));
+        content.items = List.of(shown);
+
+        String screen = shell.confirmAfter("content:remove maps/", () -> content.items = List.of(shown, late));
+
+        assertThat(content.acts).isEmpty();
+        assertThat(screen).contains(Refusal.PLAN_CHANGED.title());
     }
 
     private static JsonNode json(Ran result) throws Exception {

@@ -115,6 +115,19 @@ public final class TestShell implements AutoCloseable {
         return new Ran(ByteBuffer.wrap(frame.bytes()).getInt(), out.toString(), error.toString());
     }
 
+    /** Types a command, runs the task while the command asks for confirmation, confirms, and returns the screen. */
+    public String confirmAfter(String command, Runnable task) throws IOException {
+        try (TestClient client = TestClient.terminal(socket())) {
+            client.awaitScreen("> ");
+            client.type(command + "\r");
+            client.awaitScreen("[y/N]");
+            task.run();
+            client.type("y\r");
+            client.awaitPrompt(2);
+            return client.screen();
+        }
+    }
+
     /** Types the text followed by Tab, and returns the screen. */
     public String completed(String typed) throws IOException {
         try (TestClient client = TestClient.terminal(socket())) {
