@@ -50,6 +50,7 @@ export default {
     'kubernetes.kubeconfig-create': 'Kubeconfig created',
     'kubernetes.kubeconfig-revoke': 'Kubeconfig revoked',
     'kubernetes.recover': 'Kubernetes recovery',
+    'kubernetes.recover-cancel': 'Cancellation of a Kubernetes recovery',
     'kubernetes.snapshot': 'etcd snapshot',
     'kubernetes.volume-delete': 'Volume deleted',
   },

@@ -99,6 +99,16 @@ public final class Recoveries extends OperationLog<RecoveryJob> {
                 Operation::title);
     }
 
+    @Override
+    public void cancel(String id, Actor actor) throws IOException {
+        audit.run(
+                actor,
+                "kubernetes.recover-cancel",
+                id,
+                "Another recovery can be started",
+                () -> super.cancel(id, actor));
+    }
+
     private Operation begin(String snapshot, String confirmation, Approval approval, Actor actor) throws IOException {
         Seed.State state = seed.state();
         RecoveryJob job = decide(state, snapshot);

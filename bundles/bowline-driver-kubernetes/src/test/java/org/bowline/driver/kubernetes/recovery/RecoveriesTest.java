@@ -19,6 +19,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.pairing.Pairing;
@@ -227,6 +228,7 @@ class RecoveriesTest {
                 .withMessage("deadline");
 
         recoveries.cancel(first.id(), Actor.SYSTEM);
+        assertThat(audit.events()).extracting(AuditEvent::action).endsWith("kubernetes.recover-cancel");
         start(SNAPSHOT);
         attempt();
 
