@@ -8,7 +8,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.infra.Blackhole;
 
 /** Benchmarks the in-memory processing of content. */
-public class ChunkBenchmark extends Step {
+public class ChunkBenchmark extends ThroughputBenchmark {
     /** Hashes the data one chunk at a time. */
     @Benchmark
     public void sha256(Blackhole result) {

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
 /** Benchmarks storing chunks that have already been hashed. Each call uses a new store under the working directory. */
-public class StoreBenchmark extends Step {
+public class StoreBenchmark extends ThroughputBenchmark {
     private final Map<Chunk, byte[]> chunks = new LinkedHashMap<>();
     private Path folder;
     private DiskContentStore store;

@@ -8,7 +8,7 @@ import org.bowline.api.identity.Identity;
 import org.bowline.api.identity.Trust;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Transport;
-import org.bowline.benchmarks.Step;
+import org.bowline.benchmarks.ThroughputBenchmark;
 import org.bowline.testkit.TestConfig;
 import org.bowline.testkit.transport.TransportFactory;
 import org.bowline.testkit.transport.TransportHost;
@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.TearDown;
  * Benchmarks a single TLS channel on loopback. This class is in the transport's package because a transport can be
  * stopped only from within that package.
  */
-public class TlsBenchmark extends Step implements TransportFactory {
+public class TlsBenchmark extends ThroughputBenchmark implements TransportFactory {
     private final byte[] received = new byte[CHUNK];
     private TransportHost sender;
     private TransportHost receiver;

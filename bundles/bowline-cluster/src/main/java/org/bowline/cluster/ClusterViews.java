@@ -19,7 +19,7 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.cluster.host.RoleDrivers;
-import org.bowline.cluster.leader.ClusterHosts;
+import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.PlanTexts;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
@@ -28,7 +28,7 @@ import org.bowline.cluster.state.ClusterSlices.Snapshot;
 record ClusterViews(
         Snapshot snapshot,
         ClusterChangeChecks checks,
-        ClusterHosts hosts,
+        RoleReports hosts,
         WorkloadChoices choices,
         RoleDrivers drivers) {
     ClusterView all() {

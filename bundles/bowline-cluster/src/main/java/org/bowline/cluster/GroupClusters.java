@@ -54,8 +54,8 @@ import org.bowline.cluster.host.ClusterWriter;
 import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.host.RoleReconciler;
 import org.bowline.cluster.leader.ActingHostFailover;
-import org.bowline.cluster.leader.ClusterHosts;
 import org.bowline.cluster.leader.ClusterReconciler;
+import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.ClusterChangePlanner;
 import org.bowline.cluster.plan.ClusterChangePlanner.Draft;
@@ -228,7 +228,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
 
     private ClusterView view(Snapshot snapshot) {
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
-        ClusterHosts reports = new ClusterHosts(snapshot.view().self(), presence.reports());
+        RoleReports reports = new RoleReports(snapshot.view().self(), presence.reports());
         return new ClusterViews(snapshot, checks, reports, choices, availableDrivers).all();
     }
 

@@ -36,14 +36,14 @@ public final class AuditRequester {
      */
     void page(HostId host, int maxLines, Optional<Instant> before, PageMerge into) throws IOException {
         Rpc.Request request = Rpc.Request.of(
-                AuditQuery.PAGE,
-                new AuditQuery.Page(
+                AuditRequest.PAGE,
+                new AuditRequest.Page(
                         maxLines,
                         before.map(time -> PagePosition.before(host, time)).orElse(null),
                         into.oldestNeeded().map(Instant::toEpochMilli).orElse(null)));
         List<AuditLine> lines = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
-        AuditQuery.End end = send(host, request, PAGE_TIMEOUT, raw -> {
+        AuditRequest.End end = send(host, request, PAGE_TIMEOUT, raw -> {
             AuditLine line = LineCodec.read(raw).parsed();
             boolean requested = lines.size() < maxLines
                     && before.map(PagePosition.of(line)::isBefore).orElse(true);
@@ -60,13 +60,13 @@ public final class AuditRequester {
 
     /** Streams every line of a host's log to the given {@link ChainCheck}, in order. */
     public void check(HostId host, ChainCheck check) throws IOException {
-        send(host, Rpc.Request.of(AuditQuery.ALL, ""), CHECK_TIMEOUT, check::line);
+        send(host, Rpc.Request.of(AuditRequest.ALL, ""), CHECK_TIMEOUT, check::line);
     }
 
-    private AuditQuery.End send(HostId host, Rpc.Request request, Duration timeout, Rpc.ItemSink lines)
+    private AuditRequest.End send(HostId host, Rpc.Request request, Duration timeout, Rpc.ItemSink lines)
             throws IOException {
         try {
-            return rpc.stream(host, request, timeout, lines, AuditQuery.End.class);
+            return rpc.stream(host, request, timeout, lines, AuditRequest.End.class);
         } catch (SocketTimeoutException e) {
             throw new IOException("the host is not responding in time", e);
         } catch (JsonProcessingException e) { // the original message would quote untrusted input

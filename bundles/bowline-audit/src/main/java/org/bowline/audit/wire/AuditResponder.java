@@ -40,7 +40,7 @@ public final class AuditResponder {
     private record Permits(Semaphore pages, Semaphore checks) {}
 
     private interface Response {
-        AuditQuery.End send() throws IOException;
+        AuditRequest.End send() throws IOException;
     }
 
     public AuditResponder(AuditLogReader log) {
@@ -65,15 +65,15 @@ public final class AuditResponder {
         }
     }
 
-    private AuditQuery.End respond(Channel channel, Rpc.Request request, Rpc.ItemSink lines) throws IOException {
+    private AuditRequest.End respond(Channel channel, Rpc.Request request, Rpc.ItemSink lines) throws IOException {
         Permits own = peers.computeIfAbsent(channel.peer(), peer -> new Permits(new Semaphore(2), new Semaphore(1)));
-        return switch (request.operation(AuditQuery.class)) {
+        return switch (request.operation(AuditRequest.class)) {
             case PAGE -> withPermit(own.pages(), () -> withPermit(pages, () -> sendPage(channel, request, lines)));
             case ALL -> withPermit(own.checks(), () -> withPermit(checks, () -> sendAll(lines)));
         };
     }
 
-    private static AuditQuery.End withPermit(Semaphore permits, Response response) throws IOException {
+    private static AuditRequest.End withPermit(Semaphore permits, Response response) throws IOException {
         try {
             if (!permits.tryAcquire(PERMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException("the host is handling too many requests; try again");
@@ -89,17 +89,17 @@ public final class AuditResponder {
         }
     }
 
-    private AuditQuery.End sendPage(Channel channel, Rpc.Request request, Rpc.ItemSink lines) throws IOException {
+    private AuditRequest.End sendPage(Channel channel, Rpc.Request request, Rpc.ItemSink lines) throws IOException {
         try (Deadline deadline = timeouts.closeAfter(pageTimeout, channel::close)) {
-            AuditLogReader.Page page = readPage(request.argument(AuditQuery.Page.class));
+            AuditLogReader.Page page = readPage(request.argument(AuditRequest.Page.class));
             for (StoredLine found : page.lines()) {
                 lines.accept(found.raw());
             }
-            return new AuditQuery.End(page.more(), page.cut());
+            return new AuditRequest.End(page.more(), page.cut());
         }
     }
 
-    private AuditLogReader.Page readPage(AuditQuery.Page request) throws IOException {
+    private AuditLogReader.Page readPage(AuditRequest.Page request) throws IOException {
         try {
             return log.page(
                     Math.max(1, Math.min(MAX_LINES, request.most())),
@@ -110,8 +110,8 @@ public final class AuditResponder {
         }
     }
 
-    private AuditQuery.End sendAll(Rpc.ItemSink lines) throws IOException {
+    private AuditRequest.End sendAll(Rpc.ItemSink lines) throws IOException {
         log.all(lines::accept);
-        return new AuditQuery.End(false, false);
+        return new AuditRequest.End(false, false);
     }
 }

@@ -51,7 +51,7 @@ public final class ActingHostFailover {
     }
 
     /** Replaces the acting host if it has been unreachable for long enough. Returns whether it was replaced. */
-    boolean step(Snapshot snapshot, ClusterHosts hosts) throws IOException {
+    boolean step(Snapshot snapshot, RoleReports hosts) throws IOException {
         Optional<HostId> lostHost = snapshot.cluster()
                 .flatMap(ActingHostFailover::awaited)
                 .filter(host -> !isAvailable(snapshot, hosts, host));
@@ -101,7 +101,7 @@ public final class ActingHostFailover {
     }
 
     /** Whether the host is reachable and still a voter. A takeover may have made it a follower. */
-    private static boolean isAvailable(Snapshot snapshot, ClusterHosts hosts, HostId host) {
+    private static boolean isAvailable(Snapshot snapshot, RoleReports hosts, HostId host) {
         return hosts.reachable(host) && snapshot.view().voters().contains(host);
     }
 

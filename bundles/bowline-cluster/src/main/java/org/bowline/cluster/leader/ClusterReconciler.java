@@ -96,7 +96,7 @@ public final class ClusterReconciler {
             failover.forget();
             return ReconcileLoop.IDLE;
         }
-        ClusterHosts hosts = new ClusterHosts(snapshot.view().self(), presence.reports());
+        RoleReports hosts = new RoleReports(snapshot.view().self(), presence.reports());
         try {
             if (failover.step(snapshot, hosts)) {
                 return Duration.ZERO;
@@ -115,7 +115,7 @@ public final class ClusterReconciler {
     }
 
     /** Deletes the records of completed role removals. Returns whether any removals are still pending. */
-    private boolean pruneRemovals(Snapshot snapshot, ClusterHosts hosts) throws IOException {
+    private boolean pruneRemovals(Snapshot snapshot, RoleReports hosts) throws IOException {
         List<Change> completed = new ArrayList<>();
         snapshot.leaving().forEach((host, entry) -> {
             boolean done = hosts.reachable(host)
@@ -134,7 +134,7 @@ public final class ClusterReconciler {
         return completed.size() < snapshot.leaving().size();
     }
 
-    private Duration advance(Snapshot snapshot, ClusterHosts hosts) throws IOException {
+    private Duration advance(Snapshot snapshot, RoleReports hosts) throws IOException {
         Cluster cluster = snapshot.cluster().orElseThrow();
         ClusterTransitions transitions = new ClusterTransitions(cluster, snapshot.view(), hosts);
         if (!transitions.acting().equals(Optional.of(snapshot.view().self()))) {
@@ -178,7 +178,7 @@ public final class ClusterReconciler {
      * Puts a node back in the queue if it has not started in time, so that other nodes can join. A node that is still
      * reporting itself as starting keeps its turn, so that it does not have to start over.
      */
-    private boolean requeueTimedOutNode(Snapshot snapshot, ClusterTransitions transitions, ClusterHosts hosts)
+    private boolean requeueTimedOutNode(Snapshot snapshot, ClusterTransitions transitions, RoleReports hosts)
             throws IOException {
         String cluster = snapshot.cluster().orElseThrow().id();
         List<Node> stalled = transitions
@@ -222,7 +222,7 @@ public final class ClusterReconciler {
         replace(snapshot, node, node.withStage(Stage.JOINING, ""));
     }
 
-    private boolean leave(Snapshot snapshot, List<Node> leaving, ClusterHosts hosts) throws IOException {
+    private boolean leave(Snapshot snapshot, List<Node> leaving, RoleReports hosts) throws IOException {
         for (Node node : leaving) {
             if (attempt(snapshot, node, () -> finishLeaving(snapshot, node, hosts))) {
                 return true;
@@ -231,7 +231,7 @@ public final class ClusterReconciler {
         return false;
     }
 
-    private void finishLeaving(Snapshot snapshot, Node node, ClusterHosts hosts) throws IOException {
+    private void finishLeaving(Snapshot snapshot, Node node, RoleReports hosts) throws IOException {
         expel(snapshot, node, hostRole.assignment()); // the driver decides whether the local role must be running
         Cluster cluster = snapshot.cluster().orElseThrow();
         List<Change> changes = new ArrayList<>();

@@ -23,7 +23,7 @@ import org.bowline.cluster.state.RollingUpgrade;
  * @param view the current view of the group
  * @param hosts the status that the hosts report
  */
-record ClusterTransitions(Cluster cluster, GroupView view, ClusterHosts hosts) {
+record ClusterTransitions(Cluster cluster, GroupView view, RoleReports hosts) {
     /**
      * Returns the host that reconciles the cluster: the first control-plane node that is running and is a voter. Two
      * hosts that disagree about reachability may both act. That is safe, because steps are idempotent and only one of

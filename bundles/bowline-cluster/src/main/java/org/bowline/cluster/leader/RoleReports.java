@@ -9,7 +9,7 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.cluster.host.RoleReport;
 
 /** A snapshot of the status that each host reports. */
-public record ClusterHosts(HostId self, Map<HostId, PresenceReport> reports) {
+public record RoleReports(HostId self, Map<HostId, PresenceReport> reports) {
     public boolean reachable(HostId host) {
         PresenceReport report = reports.get(host);
         return host.equals(self) || (report != null && report.reachable());

@@ -15,8 +15,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(value = 1, jvmArgsAppend = "-XX:+UseSerialGC")
 @Warmup(iterations = 3, time = 2)
 @Measurement(iterations = 5, time = 2)
-@OperationsPerInvocation(Step.MIB)
-public abstract class Step {
+@OperationsPerInvocation(ThroughputBenchmark.MIB)
+public abstract class ThroughputBenchmark {
     static final int MIB = 64;
 
     /** The average chunk size in bytes. */
@@ -24,7 +24,7 @@ public abstract class Step {
 
     protected final byte[] bytes = new byte[MIB << 20];
 
-    protected Step() {
+    protected ThroughputBenchmark() {
         new SplittableRandom(1).nextBytes(bytes);
     }
 }

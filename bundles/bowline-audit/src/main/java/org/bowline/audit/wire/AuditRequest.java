@@ -3,7 +3,7 @@ package org.bowline.audit.wire;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of {@code audit/1}. Each streams one item per raw log line, and returns an {@link End}. */
-enum AuditQuery {
+enum AuditRequest {
     /** Requests the newest lines, newest first. The argument is a {@link Page}. */
     PAGE,
 
