@@ -20,10 +20,10 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.api.plan.Approval;
 import org.bowline.backup.RestoreState.Phase;
 import org.bowline.base.file.AtomicFiles;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.base.process.FileTree;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +41,7 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
             "Another host of the site is running, so the cluster and the volumes are not restored from the backup";
 
     @Override
-    public Outcome<RestoreState> perform(Run<RestoreState> run, Attempt attempt) throws IOException {
+    public Outcome<RestoreState> perform(Run<RestoreState> run, StepAttempt attempt) throws IOException {
         attempt.await(() -> group.view().hasState());
         RestoreState state = run.state();
         return switch (state.phase()) {
@@ -54,7 +54,7 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
         };
     }
 
-    private Outcome<RestoreState> takeOver(RestoreState state, Actor actor, Attempt attempt) throws IOException {
+    private Outcome<RestoreState> takeOver(RestoreState state, Actor actor, StepAttempt attempt) throws IOException {
         attempt.await(() -> hasSurvivor(state) || group.view().voter() || canTakeOver());
         if (hasSurvivor(state)) {
             return Outcome.next(state.in(Phase.ABANDONING));
@@ -81,7 +81,7 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
     }
 
     /** Makes one change, and continues in the same phase until no lost host remains. */
-    private Outcome<RestoreState> removeHosts(Run<RestoreState> run, Attempt attempt) throws IOException {
+    private Outcome<RestoreState> removeHosts(Run<RestoreState> run, StepAttempt attempt) throws IOException {
         RestoreState state = run.state();
         attempt.await(() -> group.view().leader().isPresent() || hasSurvivor(state));
         if (hasSurvivor(state)) {
@@ -107,7 +107,8 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
     }
 
     /** A refused address is retried and reported until the operator has set another one. */
-    private Outcome<RestoreState> changeAddress(RestoreState state, Actor actor, Attempt attempt) throws IOException {
+    private Outcome<RestoreState> changeAddress(RestoreState state, Actor actor, StepAttempt attempt)
+            throws IOException {
         if (!state.virtualIp().equals(state.oldVirtualIp())) {
             attempt.check();
             Optional<String> current =
@@ -119,7 +120,7 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
         return Outcome.next(state.in(Phase.IMPORTING));
     }
 
-    private Outcome<RestoreState> awaitImport(RestoreState state, Attempt attempt) throws IOException {
+    private Outcome<RestoreState> awaitImport(RestoreState state, StepAttempt attempt) throws IOException {
         for (String name : state.directories()) {
             Path directory = data.resolve(name);
             attempt.await(() ->

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.OperationType;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.Step;
+import org.bowline.base.operation.StepAttempt;
 
 /** An operation with a step that can be undone and a step that cannot. */
 record Move(Phase phase, long bytes) {
@@ -28,7 +28,7 @@ record Move(Phase phase, long bytes) {
         return new Move(next, bytes);
     }
 
-    static Outcome<Move> succeed(Run<Move> run, Attempt attempt) throws IOException {
+    static Outcome<Move> succeed(Run<Move> run, StepAttempt attempt) throws IOException {
         attempt.check();
         Move move = run.state();
         return move.phase() == Phase.COPY ? Outcome.next(move.in(Phase.SWITCH)) : Outcome.finished(move);

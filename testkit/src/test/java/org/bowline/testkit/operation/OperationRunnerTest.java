@@ -17,11 +17,11 @@ import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operation;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.testkit.operation.Move.Phase;
 import org.bowline.testkit.operation.Voters.Voter;
@@ -44,8 +44,8 @@ class OperationRunnerTest {
         a.log.start(a.newMove("move-1", "shop"));
     }
 
-    /** Blocks in the first step without ever calling {@link Attempt#check}. */
-    private Outcome<Move> hang(Run<Move> run, Attempt attempt) throws IOException {
+    /** Blocks in the first step without ever calling {@link StepAttempt#check}. */
+    private Outcome<Move> hang(Run<Move> run, StepAttempt attempt) throws IOException {
         if (run.state().phase() != Phase.COPY) {
             return Move.succeed(run, attempt);
         }
@@ -57,7 +57,7 @@ class OperationRunnerTest {
         throw new InterruptedIOException();
     }
 
-    private Outcome<Move> overrun(Run<Move> run, Attempt attempt) throws IOException {
+    private Outcome<Move> overrun(Run<Move> run, StepAttempt attempt) throws IOException {
         site.advance(Move.DEADLINE);
         return Move.succeed(run, attempt);
     }

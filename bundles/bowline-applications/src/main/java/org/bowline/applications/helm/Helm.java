@@ -18,7 +18,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Redactor;
 import org.bowline.applications.values.Values;
-import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.yaml.YamlException;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
@@ -29,7 +29,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /**
  * Runs the Helm 4 of the Kubernetes bundle. Thread-safe. Calls block until Helm exits, and throw a
- * {@link HelmException} if it fails. An {@link Attempt} is checked every second, and Helm is killed if that throws.
+ * {@link HelmException} if it fails. An {@link StepAttempt} is checked every second, and Helm is killed if that throws.
  */
 @Component(service = Helm.class)
 public final class Helm {
@@ -111,18 +111,18 @@ public final class Helm {
     }
 
     /** Installs a release, and waits for its hooks and until its resources are ready. A failed attempt is replaced. */
-    public void install(Input input, Duration timeout, Attempt attempt) throws IOException {
+    public void install(Input input, Duration timeout, StepAttempt attempt) throws IOException {
         run("install --replace --create-namespace " + APPLY + timeout(timeout), input, limit(timeout), attempt);
     }
 
     /** Like {@link #install}, but for an existing release. */
-    public void upgrade(Input input, Duration timeout, Attempt attempt) throws IOException {
+    public void upgrade(Input input, Duration timeout, StepAttempt attempt) throws IOException {
         run("upgrade --reset-values " + REPLACE + timeout(timeout), input, limit(timeout), attempt);
     }
 
     /** Like {@link #upgrade}, but applies an earlier revision. */
     public void rollback(
-            ReleaseName release, int revision, boolean hooks, Values values, Duration timeout, Attempt attempt)
+            ReleaseName release, int revision, boolean hooks, Values values, Duration timeout, StepAttempt attempt)
             throws IOException {
         run(
                 "rollback " + release.name() + " " + revision + " --no-hooks=" + !hooks + " " + REPLACE
@@ -134,7 +134,7 @@ public final class Helm {
     }
 
     /** Deletes a release and its resources. Has no effect if there is no such release. */
-    public void uninstall(ReleaseName release, boolean hooks, Values values, Duration timeout, Attempt attempt)
+    public void uninstall(ReleaseName release, boolean hooks, Values values, Duration timeout, StepAttempt attempt)
             throws IOException {
         String arguments = "uninstall " + release.name()
                 + " --ignore-not-found --wait=legacy --cascade=foreground --no-hooks=" + !hooks;
@@ -153,13 +153,13 @@ public final class Helm {
         return timeout.multipliedBy(3).plus(RENDER_LIMIT);
     }
 
-    private void run(String arguments, Input input, Duration limit, Attempt attempt) throws IOException {
+    private void run(String arguments, Input input, Duration limit, StepAttempt attempt) throws IOException {
         try (MemoryBudget budget = MemoryBudget.open("Helm's output")) {
             run(arguments, input, limit, attempt, budget);
         }
     }
 
-    private byte[] run(String arguments, Input input, Duration limit, Attempt attempt, MemoryBudget budget)
+    private byte[] run(String arguments, Input input, Duration limit, StepAttempt attempt, MemoryBudget budget)
             throws IOException {
         Path work = Files.createTempDirectory(Files.createDirectories(directory), "run");
         try {
@@ -173,7 +173,7 @@ public final class Helm {
             }
             helm.command().add("--post-renderer=" + PostRenderer.NAME);
             try (PostRenderer pinning = new PostRenderer(work, input.digests())) {
-                Attempt both = () -> {
+                StepAttempt both = () -> {
                     pinning.check();
                     attempt.check();
                 };
@@ -184,7 +184,7 @@ public final class Helm {
         }
     }
 
-    private void run(String arguments, ReleaseName release, Values values, Duration limit, Attempt attempt)
+    private void run(String arguments, ReleaseName release, Values values, Duration limit, StepAttempt attempt)
             throws IOException {
         Path work = Files.createDirectories(directory.resolve("no-plugins"));
         try (MemoryBudget budget = MemoryBudget.open("Helm's output")) {

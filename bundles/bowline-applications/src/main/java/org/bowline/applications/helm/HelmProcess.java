@@ -17,7 +17,7 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.values.Redactor;
-import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.base.thread.NamedThreads;
 
 /**
@@ -42,7 +42,12 @@ final class HelmProcess {
      * @throws HelmException if Helm fails; other exceptions come from the attempt or the budget
      */
     static byte[] run(
-            ProcessBuilder helm, byte[] input, Duration limit, Attempt attempt, Redactor redactor, MemoryBudget budget)
+            ProcessBuilder helm,
+            byte[] input,
+            Duration limit,
+            StepAttempt attempt,
+            Redactor redactor,
+            MemoryBudget budget)
             throws IOException {
         // The signal is sent when the starting thread exits, so this thread must wait for the process.
         helm.command().addAll(0, List.of("prlimit", "--data=" + MAX_MEMORY, "setpriv", "--pdeathsig", "KILL"));

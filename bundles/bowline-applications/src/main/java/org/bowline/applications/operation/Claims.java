@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.applications.helm.Rendered;
-import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.kubernetes.client.api.ApiCalls;
@@ -24,7 +24,7 @@ record Claims(KubernetesAccess kubernetes) {
     private static final String RETAIN = "Retain";
 
     /** Prevents a storage class other than Bowline's from deleting a volume together with its claim. */
-    void retain(Set<String> claims, Attempt attempt) throws IOException {
+    void retain(Set<String> claims, StepAttempt attempt) throws IOException {
         for (List<PersistentVolume> volumes : volumesByClaim(claims).values()) {
             for (PersistentVolume volume : volumes) {
                 if (!RETAIN.equals(volume.getSpec().getPersistentVolumeReclaimPolicy())) {
@@ -41,7 +41,7 @@ record Claims(KubernetesAccess kubernetes) {
      *
      * @param sizes the claims that are about to be created; see {@link Rendered.Resource#claims}
      */
-    void rebind(Map<String, String> sizes, Attempt attempt) throws IOException {
+    void rebind(Map<String, String> sizes, StepAttempt attempt) throws IOException {
         for (Map.Entry<String, List<PersistentVolume>> entry :
                 volumesByClaim(sizes.keySet()).entrySet()) {
             String uid = readClaim(entry.getKey())
@@ -58,7 +58,7 @@ record Claims(KubernetesAccess kubernetes) {
     }
 
     /** Deletes a volume's claim unless that has another volume now, and erases the volume once it is released. */
-    void erase(Volume volume, Actor actor, Attempt attempt) throws IOException {
+    void erase(Volume volume, Actor actor, StepAttempt attempt) throws IOException {
         KubernetesClient api = kubernetes.api();
         Optional<PersistentVolumeClaim> claim = readClaim(volume.claim());
         if (claim.isPresent() && volume.name().equals(claim.get().getSpec().getVolumeName())) {
@@ -91,7 +91,7 @@ record Claims(KubernetesAccess kubernetes) {
                 .get()));
     }
 
-    private void update(PersistentVolume volume, Attempt attempt) throws IOException {
+    private void update(PersistentVolume volume, StepAttempt attempt) throws IOException {
         KubernetesClient api = kubernetes.api();
         attempt.check();
         ApiCalls.run(() -> api.resource(volume).update());

@@ -28,10 +28,10 @@ import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.values.Values;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.osgi.service.component.annotations.Activate;
@@ -77,7 +77,7 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     @Override
-    public Outcome<Task> perform(Run<Task> run, Attempt attempt) throws IOException {
+    public Outcome<Task> perform(Run<Task> run, StepAttempt attempt) throws IOException {
         Task task = run.state();
         if (!hasApi()) { // failing at once would use up the attempts
             attempt.await(this::hasApi);
@@ -106,14 +106,15 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
-    private Outcome<Task> stop(Task task, ReleaseState state, Attempt attempt) throws IOException {
+    private Outcome<Task> stop(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         volumes.requireSnapshots();
         List<Resource> workloads = state.currentRevision(releases).rendered().workloads();
         new Workloads(kubernetes.api()).delete(workloads, attempt);
         return Outcome.next(task.at(Phase.RESTORE));
     }
 
-    private Outcome<Task> apply(Task task, ReleaseState state, boolean repeated, Attempt attempt) throws IOException {
+    private Outcome<Task> apply(Task task, ReleaseState state, boolean repeated, StepAttempt attempt)
+            throws IOException {
         if (repeated && state.deployed() > task.request().base()) { // Helm finished just before an interruption
             return Outcome.next(task.at(Phase.RECORD));
         }
@@ -134,7 +135,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
-    private void runHelm(Task task, OperationData data, Attempt attempt) throws IOException {
+    private void runHelm(Task task, OperationData data, StepAttempt attempt) throws IOException {
         Request request = task.request();
         if (request.action() == Action.ROLLBACK) {
             helm.rollback(
@@ -156,7 +157,7 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     /** Undoes the operation, and returns a sentence that describes the result. */
-    private String revert(Task task, ReleaseState state, Attempt attempt) throws IOException {
+    private String revert(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         unlock(state.revisions(), attempt);
         try {
@@ -174,7 +175,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
-    private String rollBack(Task task, ReleaseState state, Attempt attempt) throws IOException {
+    private String rollBack(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         boolean restored = request.restoresData() && volumes.cancelRestore(task, attempt);
         int matchingData = restored ? request.target() : request.fallback();
@@ -206,7 +207,7 @@ public final class OperationSteps implements StepAction<Task> {
                 : ". The data was not reverted; its earlier state is in the snapshot " + request.snapshot();
     }
 
-    private Outcome<Task> uninstall(Task task, ReleaseState state, Attempt attempt) throws IOException {
+    private Outcome<Task> uninstall(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         unlock(state.revisions(), attempt);
         claims.retain(state.application().claims(), attempt);
@@ -221,7 +222,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
-    private Outcome<Task> erase(Task task, Attempt attempt) throws IOException {
+    private Outcome<Task> erase(Task task, StepAttempt attempt) throws IOException {
         for (Volume volume : kubernetes.volumes()) {
             if (task.request().erase().contains(volume.name())) {
                 try {
@@ -257,7 +258,7 @@ public final class OperationSteps implements StepAction<Task> {
                 .orElse(Values.NONE);
     }
 
-    private void unlock(List<Stored> revisions, Attempt attempt) throws IOException {
+    private void unlock(List<Stored> revisions, StepAttempt attempt) throws IOException {
         for (Stored revision : revisions) {
             if (revision.isPending()) {
                 attempt.check();
@@ -267,7 +268,7 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     /** Returns an attempt whose checks also delete the pods that would make Helm wait in vain. */
-    private Attempt unblocking(Task task, Attempt attempt) {
+    private StepAttempt unblocking(Task task, StepAttempt attempt) {
         return () -> {
             attempt.check();
             troubleshooter.replaceStuckPods(task);

@@ -11,13 +11,13 @@ import java.io.IOException;
 import java.util.List;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
-import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.kubernetes.client.api.ApiCalls;
 
 /** Stops an application by deleting its workloads, which Helm creates again. Blocks on the API server. */
 record Workloads(KubernetesClient api) {
     /** Deletes the workloads, and waits until they are gone. */
-    void delete(List<Rendered.Resource> workloads, Attempt attempt) throws IOException {
+    void delete(List<Rendered.Resource> workloads, StepAttempt attempt) throws IOException {
         for (Rendered.Resource workload : workloads) {
             // A StatefulSet may own its claims, which must stay. The restore stops its pods.
             DeletionPropagation policy =

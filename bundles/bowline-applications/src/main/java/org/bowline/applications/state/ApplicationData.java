@@ -8,8 +8,8 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.ReleaseName;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.Outcome;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.VolumeSnapshots;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -47,7 +47,7 @@ public final class ApplicationData {
     }
 
     /** Performs {@link Phase#SNAPSHOT}. */
-    public Outcome<Task> snapshot(Task task, Attempt attempt) throws IOException {
+    public Outcome<Task> snapshot(Task task, StepAttempt attempt) throws IOException {
         Request request = task.request();
         Optional<String> failure = requireSnapshots()
                 .take(request.snapshot(), task.release().namespace(), request.actor(), attempt::check);
@@ -63,7 +63,7 @@ public final class ApplicationData {
     }
 
     /** Performs {@link Phase#RESTORE}. */
-    public Outcome<Task> restore(Task task, Attempt attempt) throws IOException {
+    public Outcome<Task> restore(Task task, StepAttempt attempt) throws IOException {
         Request request = task.request();
         Optional<String> failure = requireSnapshots()
                 .restore(
@@ -77,7 +77,7 @@ public final class ApplicationData {
     }
 
     /** Stops the restore of a failed rollback, and returns whether the data had already been restored. */
-    public boolean cancelRestore(Task task, Attempt attempt) throws IOException {
+    public boolean cancelRestore(Task task, StepAttempt attempt) throws IOException {
         return requireSnapshots()
                 .cancelRestore(task.request().id(), task.release().namespace(), attempt::check);
     }

@@ -13,14 +13,14 @@ import java.util.Map;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.values.Redactor;
-import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.StepAttempt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HelmProcessTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private static byte[] run(String input, Duration limit, Attempt attempt, String... command) throws IOException {
+    private static byte[] run(String input, Duration limit, StepAttempt attempt, String... command) throws IOException {
         try (MemoryBudget budget = MemoryBudget.open("The output")) {
             return HelmProcess.run(
                     new ProcessBuilder(command),

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import org.bowline.applications.Fixtures;
-import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +33,7 @@ class WorkloadsApiIT {
                 """.formatted(SERVER.newNamespace());
         Resource<StatefulSet> database = SERVER.client().resource(Fixtures.object(StatefulSet.class, yaml));
         database.create();
-        Attempt untilMarked = () -> {
+        StepAttempt untilMarked = () -> {
             if (database.require().isMarkedForDeletion()) {
                 throw new IOException("marked");
             }

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt at a step, which ends for good as soon as this node loses the right to perform it. Thread-safe. */
-final class FencedAttempt<T> implements Attempt {
+final class FencedAttempt<T> implements StepAttempt {
     private final BooleanSupplier permitted;
     private final BooleanSupplier overdue;
     private final Timing timing;

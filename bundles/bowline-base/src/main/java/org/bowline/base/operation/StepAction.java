@@ -11,5 +11,5 @@ public interface StepAction<T> {
      *
      * @throws IOException to have the step retried. Every user can read the message, so it must not contain secrets
      */
-    Outcome<T> perform(Run<T> run, Attempt attempt) throws IOException;
+    Outcome<T> perform(Run<T> run, StepAttempt attempt) throws IOException;
 }

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.bowline.api.RefusedException;
-import org.bowline.base.operation.Attempt;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostGone whether to delete the pods without waiting for their kubelet
  * @param attempt checked before each write
  */
-record ClaimSwitch(KubernetesClient api, ClusterState cache, Job.Item item, boolean hostGone, Attempt attempt) {
+record ClaimSwitch(KubernetesClient api, ClusterState cache, Job.Item item, boolean hostGone, StepAttempt attempt) {
     private static final String PROTECTION = "kubernetes.io/pvc-protection";
     private static final String FINALIZER = "bowline.io/restore";
     private static final String BINDING_ANNOTATIONS = "(pv|volume|volume\\.beta|kubectl)\\.kubernetes\\.io/.*";

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
-import org.bowline.snapshots.state.Retention;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.Snapshot.Trigger;
+import org.bowline.snapshots.state.SnapshotRetention;
 
 /**
  * Decides which hosts should store which snapshots. A pure function of its components.
@@ -27,7 +27,7 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
         Set<Snapshot> essential = new HashSet<>();
         for (String claim : cluster.snapshots().claims()) {
             List<Snapshot> snapshots = cluster.snapshots().ofClaim(claim);
-            Retention retention = new Retention(snapshots, volumes, cluster.copies());
+            SnapshotRetention retention = new SnapshotRetention(snapshots, volumes, cluster.copies());
             Set<Snapshot> kept = retention.kept(cluster.policy());
             essential.addAll(retention.essential());
             Snapshot newest = snapshots.stream()

@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.snapshots.node.NodeTasks;
 import org.bowline.snapshots.state.Job;
@@ -55,7 +55,7 @@ public final class JobSteps implements StepAction<Job> {
     }
 
     @Override
-    public Outcome<Job> perform(Run<Job> run, Attempt attempt) throws IOException {
+    public Outcome<Job> perform(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
         return switch (job.phase()) {
             case SNAPSHOTTING -> takeSnapshot(job, attempt);
@@ -67,7 +67,7 @@ public final class JobSteps implements StepAction<Job> {
         };
     }
 
-    private Outcome<Job> takeSnapshot(Job job, Attempt attempt) throws IOException {
+    private Outcome<Job> takeSnapshot(Job job, StepAttempt attempt) throws IOException {
         List<Source> volumes = reader.live().volumes().bound(job.namespace());
         snapshotter.take(volumes, job.snapshot(), job.trigger(), attempt::check);
         catalog.setFailure(job.namespace(), "");
@@ -81,7 +81,7 @@ public final class JobSteps implements StepAction<Job> {
         return Outcome.finished(job);
     }
 
-    private Outcome<Job> copyForMove(Run<Job> run, Attempt attempt) throws IOException {
+    private Outcome<Job> copyForMove(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
         String name = run.id() + "-first";
         snapshotter.take(job.oldVolumes(), name, Trigger.TRANSFER, attempt::check);
@@ -91,7 +91,7 @@ public final class JobSteps implements StepAction<Job> {
         return Outcome.next(job.in(Phase.STOPPING));
     }
 
-    private Outcome<Job> copyForRestore(Run<Job> run, Attempt attempt) throws IOException {
+    private Outcome<Job> copyForRestore(Run<Job> run, StepAttempt attempt) throws IOException {
         createVolumes(run, attempt);
         for (Job.Item item : run.state().items()) {
             boolean forLostHost =
@@ -103,7 +103,7 @@ public final class JobSteps implements StepAction<Job> {
         return Outcome.next(run.state().in(Phase.STOPPING));
     }
 
-    private Outcome<Job> stopPods(Job job, Attempt attempt) throws IOException {
+    private Outcome<Job> stopPods(Job job, StepAttempt attempt) throws IOException {
         attempt.await(() -> {
             boolean stopped = true;
             for (Job.Item item : job.items()) {
@@ -114,7 +114,7 @@ public final class JobSteps implements StepAction<Job> {
         return Outcome.next(job.in(Phase.FINALISING));
     }
 
-    private Outcome<Job> finalise(Run<Job> run, Attempt attempt) throws IOException {
+    private Outcome<Job> finalise(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
         if (job.type() == Job.Type.MOVE) {
             snapshotter.take(job.oldVolumes(), lastSnapshot(run), Trigger.RELEASED, attempt::check);
@@ -129,12 +129,12 @@ public final class JobSteps implements StepAction<Job> {
         return Outcome.next(job.in(Phase.SWITCHING));
     }
 
-    private Outcome<Job> switchVolumes(Job job, Attempt attempt) throws IOException {
+    private Outcome<Job> switchVolumes(Job job, StepAttempt attempt) throws IOException {
         catalog.setFailure(job.namespace(), "");
         return Outcome.finished(job).withFailure(String.join(". ", bind(job, Job.Item::to, attempt)));
     }
 
-    private Outcome<Job> revert(Run<Job> run, Attempt attempt) throws IOException {
+    private Outcome<Job> revert(Run<Job> run, StepAttempt attempt) throws IOException {
         // The new volumes are never used, and the old ones are about to change again.
         Set<String> obsolete = Set.of(run.id(), lastSnapshot(run));
         catalog.edit(edit -> catalog.index()
@@ -146,7 +146,7 @@ public final class JobSteps implements StepAction<Job> {
     }
 
     /** Binds every claim that can be bound, so that none stays blocked. Returns the failures of the others. */
-    private Set<String> bind(Job job, Function<Job.Item, Source> volume, Attempt attempt) throws IOException {
+    private Set<String> bind(Job job, Function<Job.Item, Source> volume, StepAttempt attempt) throws IOException {
         List<Job.Item> pending = new ArrayList<>(job.items());
         Set<String> failures = new TreeSet<>();
         attempt.await(() -> {
@@ -168,12 +168,12 @@ public final class JobSteps implements StepAction<Job> {
         return failures;
     }
 
-    private ClaimSwitch claim(Job.Item item, Attempt attempt) throws IOException {
+    private ClaimSwitch claim(Job.Item item, StepAttempt attempt) throws IOException {
         boolean hostGone = reader.cached().isGone(item.from().host());
         return new ClaimSwitch(kubernetes.api(), reader.freshState(), item, hostGone, attempt);
     }
 
-    private void createVolumes(Run<Job> run, Attempt attempt) throws IOException {
+    private void createVolumes(Run<Job> run, StepAttempt attempt) throws IOException {
         for (Job.Item item : run.state().items()) {
             tasks.restore(item.to().host(), run.id(), data(run, item), item.to(), attempt::check);
         }

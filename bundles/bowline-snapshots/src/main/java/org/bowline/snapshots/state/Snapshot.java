@@ -27,7 +27,7 @@ public record Snapshot(
         holders = Map.copyOf(holders);
     }
 
-    /** Why a snapshot was taken, which determines its {@link Retention}. */
+    /** Why a snapshot was taken, which determines its {@link SnapshotRetention}. */
     public enum Trigger {
         @JsonProperty("scheduled")
         SCHEDULED,

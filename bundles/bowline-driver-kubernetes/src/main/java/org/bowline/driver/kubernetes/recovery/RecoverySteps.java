@@ -9,10 +9,10 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.plan.Approval;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.node.Recovery;
@@ -26,7 +26,7 @@ record RecoverySteps(Seed seed, Group group, RecoveryRequests requests, Pairing 
     private static final String SUPERSEDED = "Another recovery was started in the meantime";
 
     @Override
-    public Outcome<RecoveryJob> perform(Run<RecoveryJob> run, Attempt attempt) throws IOException {
+    public Outcome<RecoveryJob> perform(Run<RecoveryJob> run, StepAttempt attempt) throws IOException {
         attempt.check();
         RecoveryJob job = run.state();
         return switch (job.phase()) {
@@ -63,7 +63,7 @@ record RecoverySteps(Seed seed, Group group, RecoveryRequests requests, Pairing 
                 : Outcome.failed(SUPERSEDED);
     }
 
-    private Outcome<RecoveryJob> awaitApi(RecoveryJob job, Attempt attempt) throws IOException {
+    private Outcome<RecoveryJob> awaitApi(RecoveryJob job, StepAttempt attempt) throws IOException {
         seed.state(); // refuses until the node runs; before that, a restarted agent may not have the group's state
         Optional<Recovery> request = ownRequest(job);
         if (request.isEmpty()) {

@@ -24,10 +24,10 @@ import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.plan.Approval;
-import org.bowline.base.operation.Attempt;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.TestCluster;
@@ -218,7 +218,7 @@ class RecoveriesTest {
         Run<RecoveryJob> waiting = attempt();
         long epoch = requests.epoch(TestCluster.ID);
         AtomicInteger checks = new AtomicInteger();
-        Attempt timingOut = () -> {
+        StepAttempt timingOut = () -> {
             if (checks.incrementAndGet() > 2) {
                 throw new IOException("deadline");
             }

@@ -14,11 +14,11 @@ import org.bowline.snapshots.TestCluster;
 import org.bowline.snapshots.control.ClusterVolumes;
 import org.junit.jupiter.api.Test;
 
-class RetentionTest {
+class SnapshotRetentionTest {
     private final TestCluster cluster = new TestCluster();
 
     private Set<Snapshot> essential() {
-        return new Retention(cluster.snapshots, Set.of(), cluster.view().copies()).essential();
+        return new SnapshotRetention(cluster.snapshots, Set.of(), cluster.view().copies()).essential();
     }
 
     @Test
@@ -55,7 +55,7 @@ class RetentionTest {
         }
         ClusterVolumes view = cluster.view();
 
-        assertThat(new Retention(cluster.snapshots, Set.of(), view.copies()).kept(view.policy()))
+        assertThat(new SnapshotRetention(cluster.snapshots, Set.of(), view.copies()).kept(view.policy()))
                 .contains(hourly);
     }
 }

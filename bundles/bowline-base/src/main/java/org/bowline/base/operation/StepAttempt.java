@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Lets a step find out whether it may continue. Thread-safe. */
 @FunctionalInterface
-public interface Attempt {
+public interface StepAttempt {
     /** What a step waits for. It is evaluated five times a second. */
     @FunctionalInterface
     interface Condition {

@@ -18,7 +18,7 @@ import org.bowline.snapshots.state.Snapshot.Trigger;
  * @param snapshots newest first
  * @param volumes the names of the volumes that still exist
  */
-public record Retention(List<Snapshot> snapshots, Set<String> volumes, Copies copies) {
+public record SnapshotRetention(List<Snapshot> snapshots, Set<String> volumes, Copies copies) {
     private static final int KEEP_NEWEST = 4;
     private static final int KEEP_UPGRADES = 10;
 
