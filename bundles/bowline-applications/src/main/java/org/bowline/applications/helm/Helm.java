@@ -29,7 +29,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /**
  * Runs the Helm 4 of the Kubernetes bundle. Thread-safe. Calls block until Helm exits, and throw a
- * {@link HelmException} if it fails. An {@link StepAttempt} is checked every second, and Helm is killed if that throws.
+ * {@link HelmException} if it fails. A {@link StepAttempt} is checked every second, and Helm is killed if that throws.
  */
 @Component(service = Helm.class)
 public final class Helm {
