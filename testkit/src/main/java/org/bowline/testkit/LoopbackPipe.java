@@ -82,9 +82,9 @@ final class LoopbackPipe {
             await(timeoutMillis == 0 ? 0 : deadline - System.nanoTime());
         }
         int n = Math.min(len, held);
-        for (int i = 0; i < n; i++) {
-            into[off + i] = ring[(start + i) % CAPACITY];
-        }
+        int beforeWrap = Math.min(n, CAPACITY - start);
+        System.arraycopy(ring, start, into, off, beforeWrap);
+        System.arraycopy(ring, 0, into, off + beforeWrap, n - beforeWrap);
         start = (start + n) % CAPACITY;
         held -= n;
         notifyAll();
@@ -101,9 +101,10 @@ final class LoopbackPipe {
                 continue;
             }
             int n = Math.min(len - done, CAPACITY - held);
-            for (int i = 0; i < n; i++) {
-                ring[(start + held + i) % CAPACITY] = from[off + done + i];
-            }
+            int end = (start + held) % CAPACITY;
+            int beforeWrap = Math.min(n, CAPACITY - end);
+            System.arraycopy(from, off + done, ring, end, beforeWrap);
+            System.arraycopy(from, off + done + beforeWrap, ring, 0, n - beforeWrap);
             held += n;
             done += n;
             notifyAll();

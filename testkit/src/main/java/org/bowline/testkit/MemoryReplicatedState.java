@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +31,7 @@ final class MemoryReplicatedState {
     final Optional<Takeover> origin;
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private final Map<String, TreeMap<String, Stored>> slices = new TreeMap<>();
+    private final Map<String, Map<String, Stored>> snapshots = new TreeMap<>();
     private final Map<HostId, Member> members = new LinkedHashMap<>();
     private long revision = 1;
 
@@ -112,8 +112,9 @@ final class MemoryReplicatedState {
                 .collect(Collectors.toSet());
     }
 
-    synchronized NavigableMap<String, Stored> slice(String name) {
-        return new TreeMap<>(slices.getOrDefault(name, new TreeMap<>()));
+    /** Returns a snapshot of a slice, sorted by key. The same instance is returned until the slice changes. */
+    synchronized Map<String, Stored> slice(String name) {
+        return snapshots.computeIfAbsent(name, key -> new LinkedHashMap<>(slices.getOrDefault(key, new TreeMap<>())));
     }
 
     synchronized Optional<Stored> value(String slice, String key) {
@@ -141,9 +142,11 @@ final class MemoryReplicatedState {
 
     private void apply(Change change, Actor actor, HostId host) {
         if (change instanceof Change.Put put) {
+            snapshots.remove(put.slice());
             slices.computeIfAbsent(put.slice(), name -> new TreeMap<>())
                     .put(put.key(), new Stored(put.value(), revision, actor, host, Instant.now()));
         } else if (change instanceof Change.Remove remove) {
+            snapshots.remove(remove.slice());
             slices.getOrDefault(remove.slice(), new TreeMap<>()).remove(remove.key());
         } else if (change instanceof Change.Admit admit) {
             members.put(admit.member().id(), linked(admit.member(), revision));

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Entry;
@@ -17,6 +18,8 @@ final class MemorySlice<T> implements Slice<T> {
     private final String name;
     private final Class<T> type;
     private final Supplier<MemoryReplicatedState> state;
+    private final Map<MemoryReplicatedState.Stored, Entry<T>> entries =
+            Collections.synchronizedMap(new WeakHashMap<>());
     private Map<String, MemoryReplicatedState.Stored> stored = Map.of(); // guarded by this
     private Map<String, Entry<T>> decoded = Map.of(); // decoded from stored; guarded by this
 
@@ -38,9 +41,9 @@ final class MemorySlice<T> implements Slice<T> {
     }
 
     private synchronized Map<String, Entry<T>> decode(Map<String, MemoryReplicatedState.Stored> now) {
-        if (!now.equals(stored)) {
+        if (now != stored) {
             Map<String, Entry<T>> all = new LinkedHashMap<>();
-            now.forEach((key, value) -> all.put(key, value.equals(stored.get(key)) ? decoded.get(key) : entry(value)));
+            now.forEach((key, value) -> all.put(key, entry(value)));
             stored = now;
             decoded = Collections.unmodifiableMap(all);
         }
@@ -63,6 +66,10 @@ final class MemorySlice<T> implements Slice<T> {
     }
 
     private Entry<T> entry(MemoryReplicatedState.Stored stored) {
+        return entries.computeIfAbsent(stored, this::parse);
+    }
+
+    private Entry<T> parse(MemoryReplicatedState.Stored stored) {
         try {
             T value = Json.MAPPER.readValue(stored.value(), type);
             return new Entry<>(value, stored.revision(), stored.actor(), stored.host(), stored.time());
