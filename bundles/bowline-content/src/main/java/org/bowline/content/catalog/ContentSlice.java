@@ -228,12 +228,12 @@ public final class ContentSlice {
 
     /** Adds as many drafts as will fit in one commit, and returns the number added. */
     private int addFirst(List<CatalogItem> drafts, List<Change> changes, List<Precondition> preconditions) {
-        Map<Digest, Entry<CatalogItem>> listed = all();
+        Map<String, Entry<CatalogItem>> listed = slice.all(); // the index would be sorted again after every commit
         int bytes = 0;
         for (int count = 0; count < drafts.size(); count++) {
             CatalogItem draft = drafts.get(count);
             Digest digest = draft.digest();
-            Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(digest));
+            Optional<Entry<CatalogItem>> entry = Optional.ofNullable(listed.get(digest.value()));
             List<CatalogItem> before =
                     entry.map(existing -> existing.value().splitByName()).orElse(List.of());
             List<CatalogItem> after = withNames(before, draft.splitByName());
