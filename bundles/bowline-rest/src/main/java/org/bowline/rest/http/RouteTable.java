@@ -9,8 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Exchange;
@@ -24,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /** The routes of all {@link Routes} services, plus the route for the OpenAPI document. Thread-safe. */
 public final class RouteTable {
     private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
+    private static final Pattern PARAMETER = Pattern.compile("\\{\\w+}");
 
     private final Supplier<Stream<String>> installedPaths;
     private final Map<Routes, List<Route>> services = new LinkedHashMap<>(); // guarded by this
@@ -43,13 +47,14 @@ public final class RouteTable {
      * Adds the routes of a service. Duplicate routes, and routes outside the declared paths, are logged and ignored.
      */
     public void add(Routes service) {
+        Set<String> existing = routes.stream().map(RouteTable::key).collect(Collectors.toSet());
         List<Route> accepted = new ArrayList<>();
         for (Route route : service.routes()) {
             if (paths(service).noneMatch(prefix -> covers(prefix, route.path()))) {
                 LOG.error("Ignoring {}: it is outside the @RoutePaths of {}", key(route), service.getClass());
             } else {
                 accepted.add(route);
-                if (routes.stream().anyMatch(other -> key(other).equals(key(route)))) {
+                if (existing.contains(key(route))) {
                     LOG.error(
                             "Ignoring the route {} from {} because another module already provides it",
                             key(route),
@@ -81,7 +86,7 @@ public final class RouteTable {
     }
 
     private static String key(Route route) {
-        return route.path().replaceAll("\\{\\w+}", "{}") + " " + route.method();
+        return PARAMETER.matcher(route.path()).replaceAll("{}") + " " + route.method();
     }
 
     /** Returns all routes, sorted by path. */
