@@ -102,6 +102,10 @@
           <systemPropertyVariables>
             <!-- Tests override the Host header. Java reads this property only once, on the first request. -->
             <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
+            <!-- Tests write and read many PKCS #12 files. The default is 10 000 iterations. -->
+            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+            <keystore.pkcs12.certPbeIterationCount>1</keystore.pkcs12.certPbeIterationCount>
+            <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
           </systemPropertyVariables>
         </configuration>
       </plugin>
