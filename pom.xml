@@ -40,7 +40,9 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Test JVMs are short-lived, so parallel GC and the C2 compiler cost more CPU than they save.
       Packaged agents still verify all bytecode. -->
-    <tests.jvm.options>-XX:+UseSerialGC -Xmn128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm.options>
+    <tests.jvm.options>-XX:+UseSerialGC -Xmn128m ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm.options>
+    <!-- Avoids full collections while classes are loaded, and most page faults. Only Linux knows the last option. -->
+    <tests.memory>-XX:MetaspaceSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.memory>
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <!-- For tests that hash or encrypt a lot: as in the agent, C2 compiles only that code. -->
     <tests.compilers.crypto>-XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches -XX:-C1ProfileCheckcasts "-XX:CompilerDirectivesFile=${agent.etc}/jvm-compiler.json" "-XX:CompileCommandFile=${agent.etc}/jvm-compiler.txt" -XX:-DisplayVMOutput</tests.compilers.crypto>
@@ -582,14 +584,6 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -622,7 +616,8 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
       </build>
     </profile>
     <profile>
-      <!-- Error Prone and NullAway check the main code, and every finding is an error. They need the exports in
+      <!-- Spotless checks the formatting.
+           Error Prone and NullAway check the main code, and every finding is an error. They need the exports in
         .mvn/jvm.config. These checks are off:
           ArrayRecordComponent        Frames and stored values are records around a byte[], to avoid copies.
           JdkObsolete                 OSGi's interfaces take a Dictionary.
@@ -639,6 +634,18 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>

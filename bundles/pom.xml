@@ -28,8 +28,8 @@
     <module>bowline-update</module>
     <module>bowline-content</module>
     <module>bowline-registry</module>
-    <module>bowline-shell</module>
     <module>bowline-rest</module>
+    <module>bowline-shell</module>
     <module>bowline-transport-ssh</module>
     <module>bowline-peers</module>
     <module>bowline-audit</module>

@@ -319,6 +319,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <skip>${tests.unit.skip}</skip>
+          <forkCount>${tests.at.once}</forkCount>
         </configuration>
       </plugin>
       <plugin>
