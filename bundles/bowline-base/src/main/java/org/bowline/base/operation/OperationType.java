@@ -30,6 +30,11 @@ public interface OperationType<T> {
         return false;
     }
 
+    /** Returns whether an error only means that the step has to wait, so that only its deadline limits the retries. */
+    default boolean isWaiting(IOException error) {
+        return false;
+    }
+
     /**
      * Called on the host that recorded the end of an operation, for example to audit it. A crash can skip this call, so
      * necessary work belongs in a step.

@@ -17,7 +17,7 @@ public record Run<T>(String id, String subject, Actor actor, Instant since, T st
     /** Returns an operation that has not begun its first step. The owner is usually this host. */
     public static <T> Run<T> of(String id, String subject, Actor actor, HostId owner, T state) {
         Instant now = Instant.now();
-        return new Run<>(id, subject, actor, now, state, new Progress(owner, 0, now, 0, "", "", false));
+        return new Run<>(id, subject, actor, now, state, new Progress(owner, 0, now, 0, 0, "", "", false));
     }
 
     /** Returns whether the operation has ended, with or without a failure. */
@@ -40,7 +40,8 @@ public record Run<T>(String id, String subject, Actor actor, Instant since, T st
     }
 
     Run<T> afterStep(T next, String failure, boolean finished) {
-        Progress fresh = new Progress(progress.owner(), progress.step() + 1, Instant.now(), 0, "", failure, finished);
+        Progress fresh =
+                new Progress(progress.owner(), progress.step() + 1, Instant.now(), 0, 0, "", failure, finished);
         return new Run<>(id, subject, actor, since, next, fresh);
     }
 }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param title what the step does, such as "Stopping the pods"
  * @param deadline the time for all attempts together. It is measured with the owner's monotonic clock, so it starts
  *     again when the operation resumes after a restart, a lost quorum or a takeover
- * @param maxAttempts includes interrupted attempts, so it also ends a step that crashes its agent
+ * @param maxAttempts includes interrupted attempts, so it also ends a step that crashes its agent. It excludes those
+ *     that end because the node is no longer ready, or with an error that {@link OperationType#isWaiting} accepts
  * @param mandatory see {@link #neverGiveUp}
  * @param undo the state in which the operation continues if the step is given up; null to end it at once
  * @param cancelling what cancelling does, as a sentence for the user; null if the step cannot be cancelled

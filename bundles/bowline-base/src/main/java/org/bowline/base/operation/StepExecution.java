@@ -73,12 +73,12 @@ final class StepExecution<T> {
     private boolean giveUpIfExhausted(Run<T> run) throws IOException {
         Progress progress = run.progress();
         boolean overdue = isOverdue();
-        if (step.mandatory() || (!overdue && progress.attempts() < step.maxAttempts())) {
+        if (step.mandatory() || (!overdue && progress.countedAttempts() < step.maxAttempts())) {
             return false;
         }
         String reason = overdue
                 ? describeTimeout()
-                : "The step \"%s\" did not succeed in %d attempts".formatted(step.title(), progress.attempts());
+                : "The step \"%s\" did not succeed in %d attempts".formatted(step.title(), progress.countedAttempts());
         log.endStep(run, Outcome.failed(OperationLog.withLastError(reason, progress.lastError())));
         return true;
     }
@@ -102,6 +102,20 @@ final class StepExecution<T> {
                 recordError(run, e);
             }
         }
+        if (attempt.isFenced() && !stopped && step.maxAttempts() < Integer.MAX_VALUE) {
+            recordWait(run);
+        }
+    }
+
+    /** If nobody has changed the operation, the attempt was fenced only because this node was not ready. */
+    private void recordWait(Run<T> run) {
+        try {
+            if (log.running(run.subject()).filter(run::sameVersionAs).isPresent()) {
+                log.update(run, run.progress().withWait());
+            }
+        } catch (IOException e) {
+            LOG.debug("The stopped attempt at \"{}\" counts, because the store is unavailable", step.title(), e);
+        }
     }
 
     private void recordError(Run<T> run, Throwable error) throws IOException {
@@ -117,6 +131,11 @@ final class StepExecution<T> {
         if (!progress.equals(run.progress())) {
             Throwable trace = error instanceof IOException ? null : error;
             LOG.warn("The step \"{}\" of \"{}\" failed: {}", step.title(), log.type.title(run), text, trace);
+        }
+        if (error instanceof IOException checked && log.type.isWaiting(checked)) {
+            progress = progress.withWait();
+        }
+        if (!progress.equals(run.progress())) {
             log.update(run, progress);
         }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.base.operation.OperationType;
@@ -58,6 +59,11 @@ record JobRules(Audit audit) implements OperationType<Job> {
     @Override
     public boolean isPermanent(IOException error) {
         return SnapshotRefusals.isFinal(error);
+    }
+
+    @Override
+    public boolean isWaiting(IOException error) {
+        return error instanceof RefusedException refused && refused.refusal() == SnapshotRefusals.STALE;
     }
 
     @Override
