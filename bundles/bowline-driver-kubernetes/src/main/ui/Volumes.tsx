@@ -22,6 +22,7 @@ const PATH = '/kubernetes/volumes';
 /** The colour and text of each state, and why a volume in that state cannot be deleted. */
 const STATES: Record<string, [Tone, string, string | null]> = {
   bound: ['accent', 'Bound', 'Uninstall the application and delete its PersistentVolumeClaim first.'],
+  reserved: ['accent', 'Reserved', 'Wait for the restore or move to finish.'],
   released: ['calm', 'Released', null],
   detached: ['calm', 'Detached', null],
   unknown: ['calm', 'Unknown', 'This host cannot check whether the volume is in use.'],

@@ -55,6 +55,7 @@ const TRIGGERS: Record<SnapshotRow['trigger'], string> = {
   transfer: 'For a restore, move or backup',
   backup: 'From a site backup',
   released: 'Last state of a replaced volume',
+  recovered: 'Recovered after a takeover',
 };
 
 const PAGE_SIZE = 15;

@@ -131,7 +131,6 @@ public final class SnapshotBackupPart implements BackupPart {
         if (!reader.hasCluster()) {
             return;
         }
-        catalog.create();
         List<String> namespaces =
                 volumes().stream().map(Source::namespace).distinct().toList();
         for (String namespace : namespaces) {
@@ -254,7 +253,6 @@ public final class SnapshotBackupPart implements BackupPart {
     }
 
     private void importAll(Path directory) throws IOException {
-        catalog.create();
         for (Path file : FileTree.children(directory)) {
             if (!file.endsWith(INDEX)) {
                 local.use(store -> importChunks(store, file));
@@ -267,7 +265,7 @@ public final class SnapshotBackupPart implements BackupPart {
         while (!catalog.index().find(lost).isEmpty()) {
             catalog.edit(edit -> catalog.index().find(lost).stream()
                     .takeWhile(one -> !edit.isFull())
-                    .forEach(edit::remove));
+                    .forEach(edit::forget));
         }
         catalog.edit(edit -> imported.forEach(one -> edit.add(
                 one.name(),

@@ -2,6 +2,7 @@ package org.bowline.snapshots;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import org.bowline.api.Actor;
 import org.bowline.api.DisplayName;
@@ -66,6 +67,7 @@ public final class Snapshots {
         return catalog.index().all().stream()
                 .filter(snapshot -> target.isEmpty() || snapshot.source().matches(target))
                 .map(snapshot -> SnapshotRow.of(snapshot, copies.of(snapshot), view::name))
+                .sorted(Comparator.comparing(SnapshotRow::time).reversed()) // recovered ones are numbered late
                 .toList();
     }
 

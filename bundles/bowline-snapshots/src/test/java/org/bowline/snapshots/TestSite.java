@@ -25,6 +25,7 @@ import org.bowline.api.settings.Settings;
 import org.bowline.content.store.PrivateChunkStores;
 import org.bowline.snapshots.node.LocalStore;
 import org.bowline.snapshots.node.Replicator;
+import org.bowline.snapshots.node.SnapshotOffers;
 import org.bowline.snapshots.state.SnapshotCatalog;
 import org.bowline.snapshots.state.SnapshotSettings;
 import org.bowline.testkit.LoopbackNetwork;
@@ -96,8 +97,7 @@ public final class TestSite implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (Agent agent : agents) {
-            agent.replicator.close();
-            agent.store.close();
+            agent.stop();
             agent.peers.close();
         }
     }
@@ -109,8 +109,9 @@ public final class TestSite implements AutoCloseable {
         public final MemoryGroup group;
         public final MemoryPresence presence;
         public final SnapshotCatalog catalog;
-        public final LocalStore store;
-        public final Replicator replicator;
+        public LocalStore store;
+        public Replicator replicator;
+        public SnapshotOffers offers;
         public final TestHost host;
         private final Member member;
         public final LoopbackPeers peers;
@@ -127,9 +128,22 @@ public final class TestSite implements AutoCloseable {
             presence = new MemoryPresence(board, id, host.bootId());
             peers = new LoopbackPeers(network.join(endpoint, identity, trust), trust);
             catalog = new SnapshotCatalog(group, presence);
-            store = new LocalStore(new PrivateChunkStores(), host, group, settings, catalog);
+            start();
+        }
+
+        /** Starts the components, which must be stopped. */
+        public void start() {
+            store = new LocalStore(new PrivateChunkStores(), host, group, settings, new SnapshotSettings(), catalog);
             replicator = new Replicator(group, peers, catalog, store);
+            offers = new SnapshotOffers(group, peers, catalog, store);
             peers.host(replicator);
+            peers.host(offers);
+        }
+
+        public void stop() throws IOException {
+            offers.close();
+            replicator.close();
+            store.close();
         }
 
         /** Takes the group over, as the recovery from a lost quorum does. */

@@ -8,10 +8,15 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
@@ -42,8 +47,8 @@ public final class KubernetesVolumes {
      * @param name the name of its PersistentVolume
      * @param claim the claim that it was created for, as {@code namespace/name}; type it to confirm a deletion
      * @param bytes the approximate size of its files
-     * @param state {@code bound}, {@code released} (its claim was deleted), {@code detached} (its host is not in the
-     *     cluster that created it) or {@code unknown}
+     * @param state {@code bound}, {@code reserved} (a restore or a move needs it), {@code released} (its claim was
+     *     deleted), {@code detached} (its host is not in the cluster that created it) or {@code unknown}
      */
     public record VolumeRow(String name, String claim, HostId host, String hostName, long bytes, String state) {}
 
@@ -51,6 +56,7 @@ public final class KubernetesVolumes {
     private final Volumes volumes;
     private final Group group;
     private final Audit audit;
+    private final List<Supplier<Set<String>>> reservations = new CopyOnWriteArrayList<>();
 
     @Activate
     public KubernetesVolumes(
@@ -64,10 +70,20 @@ public final class KubernetesVolumes {
         this.audit = audit;
     }
 
+    Subscription reserve(Supplier<Set<String>> names) {
+        reservations.add(names);
+        return () -> reservations.remove(names);
+    }
+
+    private Set<String> reserved() {
+        return reservations.stream().flatMap(names -> names.get().stream()).collect(Collectors.toSet());
+    }
+
     /** Returns the volumes of all linked hosts. Works on any host, with or without a cluster. */
     public List<VolumeRow> volumes() {
         GroupView view = group.view();
         Optional<ClusterState> objects = driver.currentState();
+        Set<String> reserved = reserved();
         return volumes.all().stream()
                 .map(one -> new VolumeRow(
                         one.name(),
@@ -75,16 +91,16 @@ public final class KubernetesVolumes {
                         one.host(),
                         view.name(one.host()),
                         one.bytes(),
-                        cachedState(one, objects).label()))
+                        cachedState(one, objects, reserved.contains(one.name())).label()))
                 .toList();
     }
 
-    private VolumeRules.State cachedState(Volumes.HostVolume volume, Optional<ClusterState> objects) {
+    private VolumeRules.State cachedState(Volumes.HostVolume volume, Optional<ClusterState> objects, boolean reserved) {
         if (!isAttached(volume)) {
             return VolumeRules.State.DETACHED;
         }
         return objects.map(state ->
-                        VolumeRules.stateOf(state.volumes().get(volume.name()).orElse(null)))
+                        VolumeRules.stateOf(state.volumes().get(volume.name()).orElse(null), reserved))
                 .orElse(VolumeRules.State.UNKNOWN);
     }
 
@@ -96,6 +112,7 @@ public final class KubernetesVolumes {
         if (!isAttached(volume)) {
             return VolumeRules.State.DETACHED;
         }
+        boolean reserved = reserved().contains(volume.name()); // first, because it ends when the claim is bound
         KubernetesClient api = driver.controlPlane().api();
         PersistentVolume object = ApiCalls.get(api.persistentVolumes().withName(volume.name())::get);
         if (object != null && object.getSpec().getClaimRef() != null) {
@@ -106,7 +123,7 @@ public final class KubernetesVolumes {
                     .get());
             RefusedException.throwIf(VolumeRules.cannotEraseReserved(object, claim, Instant.now()));
         }
-        return VolumeRules.stateOf(object);
+        return VolumeRules.stateOf(object, reserved);
     }
 
     private boolean isAttached(Volumes.HostVolume volume) {

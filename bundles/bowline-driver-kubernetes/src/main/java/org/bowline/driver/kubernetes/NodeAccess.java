@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
@@ -143,5 +145,10 @@ public final class NodeAccess implements KubernetesAccess {
     @Override
     public void eraseVolume(Volume volume, Actor actor) throws IOException {
         eraser.deleteVolume(volume.name(), volume.claim(), actor);
+    }
+
+    @Override
+    public Subscription reserveVolumes(Supplier<Set<String>> names) {
+        return eraser.reserve(names);
     }
 }

@@ -26,7 +26,9 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
         Map<Snapshot, Set<HostId>> holders = new TreeMap<>(Comparator.comparingLong(Snapshot::number));
         Set<Snapshot> essential = new HashSet<>();
         for (String claim : cluster.snapshots().claims()) {
-            List<Snapshot> snapshots = cluster.snapshots().ofClaim(claim);
+            List<Snapshot> snapshots = cluster.snapshots().ofClaim(claim).stream()
+                    .filter(snapshot -> !snapshot.isRecovered())
+                    .toList();
             SnapshotRetention retention = new SnapshotRetention(snapshots, volumes, cluster.copies());
             Set<Snapshot> kept = retention.kept(cluster.policy());
             essential.addAll(retention.essential());
@@ -37,6 +39,10 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
             for (Snapshot snapshot : snapshots) {
                 holders.put(snapshot, kept.contains(snapshot) ? holders(snapshot, snapshot.equals(newest)) : Set.of());
             }
+        }
+        for (Snapshot recovered : cluster.snapshots().find(Snapshot::isRecovered)) {
+            holders.put(recovered, holders(recovered, false));
+            essential.add(recovered);
         }
         for (HostId host : evict) {
             evictOldest(host, holders, essential);

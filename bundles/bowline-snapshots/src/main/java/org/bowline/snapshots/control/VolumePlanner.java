@@ -162,10 +162,29 @@ final class VolumePlanner {
             Instant time = snapshot.time().truncatedTo(ChronoUnit.SECONDS);
             plan.warning("The volume %s loses the changes since %s (%s ago)"
                     .formatted(volume.claim(), time, Snapshot.describeAge(time, now)));
+            warnAboutRecovered(snapshot);
         }
         if (!cluster.copies().isReachable(from)) {
             // A change, so that the host's return invalidates a confirmation.
             plan.change("", "If " + cluster.name(from) + " returns, its newer data is offered as a snapshot");
+        }
+    }
+
+    private void warnAboutRecovered(Snapshot chosen) {
+        String claim = chosen.source().claim();
+        if (chosen.isRecovered()) {
+            String holders = chosen.holders().keySet().stream()
+                    .map(cluster::name)
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+            plan.warning("The snapshot of %s was recovered, so its origin is not verified. It is stored on %s"
+                    .formatted(claim, holders));
+        } else if (request.snapshot().isEmpty()) {
+            Optional<Snapshot> newer = cluster.snapshots().ofClaim(claim).stream()
+                    .filter(other -> other.isRecovered() && other.time().isAfter(chosen.time()))
+                    .max(Comparator.comparing(Snapshot::time));
+            newer.ifPresent(other -> plan.warning(
+                    "The snapshot %s of %s is newer. To restore it, select it by name".formatted(other.name(), claim)));
         }
     }
 

@@ -6,14 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import org.bowline.api.Refusal;
+import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
@@ -23,9 +25,11 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.settings.Settings;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.snapshots.state.Assignment;
 import org.bowline.snapshots.state.HolderReport;
 import org.bowline.snapshots.state.Policy;
 import org.bowline.snapshots.state.SnapshotCatalog;
+import org.bowline.snapshots.state.SnapshotSettings;
 import org.bowline.snapshots.tree.MalformedTreeException;
 import org.bowline.snapshots.tree.TreeWalk;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chunks of this host's snapshots. Each catalog has its own directory, so a takeover keeps the chunks in use, and a
- * host that is unlinked deletes nothing. Thread-safe. Owns the thread {@code bowline-snapshots-store}, which collects
- * garbage and verifies the chunks daily.
+ * The chunks of this host's snapshots. A copy is deleted only if the catalog has seen its {@link Assignment} and has
+ * withdrawn it, so neither a takeover nor unlinking deletes anything. Thread-safe. Owns the thread
+ * {@code bowline-snapshots-store}, which collects garbage and verifies the chunks daily.
  */
 @Component(service = LocalStore.class)
 public final class LocalStore {
@@ -55,11 +59,12 @@ public final class LocalStore {
     }
 
     /** The roots that decide which chunks are needed. */
-    private record Roots(Set<Digest> assigned, Set<Digest> abandoned, Set<Digest> pinned) {
+    private record Roots(Set<Digest> assigned, Set<Digest> abandoned, Set<Digest> pinned, Set<Digest> unknown) {
         Set<Digest> needed() {
             Set<Digest> needed = new HashSet<>(assigned);
             needed.removeAll(abandoned);
             needed.addAll(pinned);
+            needed.addAll(unknown);
             return needed;
         }
     }
@@ -67,13 +72,14 @@ public final class LocalStore {
     /** The state after a collection. There is no new garbage until it changes. */
     private record Collected(Roots roots, long usedBytes) {}
 
-    private record Opened(ChunkStore chunks, Path directory, long diskSize) {}
+    private record Opened(ChunkStore chunks, long diskSize) {}
 
     private final ChunkStore.Factory factory;
     private final Group group;
     private final Settings settings;
     private final SnapshotCatalog catalog;
-    private final Path data;
+    private final Path directory;
+    private final AssignmentFiles assignments;
     private final ReadWriteLock collecting = new ReentrantReadWriteLock();
     private final Map<Digest, Long> pins = new ConcurrentHashMap<>(); // by System.nanoTime
     private final Set<Digest> abandoned = ConcurrentHashMap.newKeySet();
@@ -83,18 +89,21 @@ public final class LocalStore {
     private boolean closed; // guarded by this
     private @Nullable Collected collected; // confined to the loop
 
+    /** @param form not used, but delays this component and its dependants until the settings can be read */
     @Activate
     public LocalStore(
             @Reference ChunkStore.Factory factory,
             @Reference Host host,
             @Reference Group group,
             @Reference Settings settings,
+            @Reference SnapshotSettings form,
             @Reference SnapshotCatalog catalog) {
         this.factory = factory;
         this.group = group;
         this.settings = settings;
         this.catalog = catalog;
-        data = host.data();
+        directory = host.data().resolve("snapshots");
+        assignments = new AssignmentFiles(directory.resolve("assignments"));
         loop.start();
     }
 
@@ -109,13 +118,23 @@ public final class LocalStore {
         }
     }
 
-    private Optional<Path> directory() {
-        return catalog.id().map(id -> data.resolve("snapshots").resolve(id.toString()));
+    /** Saves which snapshots this host stores. Call it before reporting a copy. */
+    void saveAssignments() throws IOException {
+        synchronized (assignments) { // an older state must not follow a newer one
+            assignments.update(catalog.state(), group.view().self());
+        }
+    }
+
+    /** Returns the saved assignments that the catalog has never seen, with the newest snapshot first. */
+    List<Assignment> unknownAssignments() throws IOException {
+        return assignments.unknownTo(catalog.state().history()).stream()
+                .sorted(Comparator.comparing(assignment -> assignment.snapshot().time(), Comparator.reverseOrder()))
+                .toList();
     }
 
     /** Returns the directory that a site restore unpacks into. Nothing is collected while it exists. */
     public Path restoreDirectory() {
-        return data.resolve("snapshots-backup");
+        return directory.resolveSibling("snapshots-backup");
     }
 
     /** Returns the store, for reading single chunks. */
@@ -123,18 +142,10 @@ public final class LocalStore {
         if (closed) {
             throw new InterruptedIOException("the snapshots module is stopping");
         }
-        Path directory = directory()
-                .orElseThrow(() ->
-                        new RefusedException(Refusal.STARTING, "This host has not received the list of snapshots yet"));
         Opened now = opened;
-        if (now == null || !now.directory().equals(directory)) {
-            if (now != null) {
-                opened = null;
-                now.chunks().close();
-            }
+        if (now == null) {
             now = new Opened(
                     factory.open(directory, () -> quota),
-                    directory,
                     Files.getFileStore(directory).getTotalSpace());
             opened = now;
         }
@@ -142,11 +153,9 @@ public final class LocalStore {
         return now.chunks();
     }
 
-    /** Returns the store of the current catalog if this host has needed it. Does not block. */
+    /** Returns the store if this host has needed it. Does not block. */
     Optional<ChunkStore> ifOpen() {
-        return Optional.ofNullable(opened)
-                .filter(now -> directory().equals(Optional.of(now.directory())))
-                .map(Opened::chunks);
+        return Optional.ofNullable(opened).map(Opened::chunks);
     }
 
     public <T> T use(Work<T> work) throws IOException {
@@ -175,12 +184,11 @@ public final class LocalStore {
     private Duration maintain() {
         long spent = 0;
         try {
-            Optional<Path> directory = directory().filter(Files::exists);
-            if (directory.isPresent()) {
+            if (Files.exists(directory)) {
                 long start = System.nanoTime();
                 collect(open());
                 spent = System.nanoTime() - start;
-                verifyIfDue(open(), directory.get());
+                verifyIfDue(open());
             }
         } catch (RefusedException e) {
             LOG.debug("A module that the snapshot store needs is starting or stopping", e);
@@ -191,7 +199,6 @@ public final class LocalStore {
     }
 
     private void collect(ChunkStore store) throws IOException {
-        String groupId = group.view().id();
         if (!hasCurrentState()
                 || Files.exists(restoreDirectory())
                 || !collecting.writeLock().tryLock()) {
@@ -199,13 +206,7 @@ public final class LocalStore {
         }
         Roots roots;
         try {
-            Set<Digest> assigned = catalog.index().rootsAssignedTo(group.view().self());
-            abandoned.retainAll(assigned);
-            pins.values().removeIf(since -> System.nanoTime() - since > PIN.toNanos());
-            roots = new Roots(assigned, Set.copyOf(abandoned), Set.copyOf(pins.keySet()));
-            if (store != open() || !groupId.equals(group.view().id())) {
-                return; // the catalog is empty for a moment when the host changes its group
-            }
+            roots = roots();
             if (new Collected(roots, store.space().used()).equals(collected)) {
                 return;
             }
@@ -215,6 +216,19 @@ public final class LocalStore {
         }
         store.compact();
         collected = new Collected(roots, store.space().used());
+    }
+
+    private Roots roots() throws IOException {
+        synchronized (assignments) { // a snapshot that is being listed again must be in one of the two sets
+            SnapshotCatalog.State state = catalog.state();
+            Set<Digest> assigned = state.index().rootsAssignedTo(group.view().self());
+            Set<Digest> unknown = assignments.unknownTo(state.history()).stream()
+                    .map(assignment -> assignment.snapshot().root())
+                    .collect(Collectors.toSet());
+            abandoned.retainAll(assigned);
+            pins.values().removeIf(since -> System.nanoTime() - since > PIN.toNanos());
+            return new Roots(assigned, Set.copyOf(abandoned), Set.copyOf(pins.keySet()), unknown);
+        }
     }
 
     /** After a start, the catalog lacks the newest snapshots until the host has caught up with the group. */
@@ -240,7 +254,7 @@ public final class LocalStore {
         }
     }
 
-    private static void verifyIfDue(ChunkStore store, Path directory) throws IOException {
+    private void verifyIfDue(ChunkStore store) throws IOException {
         Path marker = directory.resolve("verified");
         if (!Files.exists(marker)
                 || Duration.between(Files.getLastModifiedTime(marker).toInstant(), Instant.now())

@@ -145,7 +145,6 @@ public final class NodeTasks implements ProtocolHandler {
     /** Takes a snapshot, and returns the untrusted contents by volume. */
     public Map<String, Snapshot.Contents> take(HostId host, String key, Take request, Watcher watcher)
             throws IOException {
-        catalog.create();
         return call(host, Method.TAKE, new Call(key, catalog.serial(), request, null), watcher);
     }
 

@@ -69,15 +69,8 @@ public final class Replicator implements ProtocolHandler {
         private static final long serialVersionUID = 1L;
     }
 
-    /** A check of a copy holds only for its store, and until that store loses another chunk. */
-    private record Check(ChunkStore store, long lost) {
-        static Check of(ChunkStore store) {
-            return new Check(store, store.lost());
-        }
-    }
-
     /** What decides whether this host has all of its copies. It is cheap to compare. */
-    private record Holdings(SnapshotIndex index, Optional<Check> store) {}
+    private record Holdings(SnapshotIndex index, Optional<Long> lostChunks) {}
 
     private record Failure(Backoff backoff, String reason) {}
 
@@ -86,7 +79,7 @@ public final class Replicator implements ProtocolHandler {
     private final SnapshotCatalog catalog;
     private final LocalStore local;
     private final Slice<Cluster> clusters;
-    private final Map<Assigned, Check> complete = new ConcurrentHashMap<>();
+    private final Map<Assigned, Long> complete = new ConcurrentHashMap<>(); // ChunkStore.lost at the time of the check
     private final Map<Assigned, Failure> failures = new ConcurrentHashMap<>();
     private final ReconcileLoop copying = new ReconcileLoop("bowline-snapshots-copy", this::copyAll);
     private final ReconcileLoop reporting = new ReconcileLoop("bowline-snapshots-report", this::report);
@@ -136,13 +129,14 @@ public final class Replicator implements ProtocolHandler {
     /** Returns whether the snapshot has been checked since the store last lost a chunk. */
     boolean isComplete(Snapshot snapshot) {
         return local.ifOpen()
-                .filter(store -> Check.of(store).equals(complete.get(assigned(snapshot))))
+                .map(ChunkStore::lost)
+                .filter(lost -> lost.equals(complete.get(assigned(snapshot))))
                 .isPresent();
     }
 
     /** Returns the snapshots that are assigned to this host and are not complete, newest first. */
     private List<Snapshot> incomplete() {
-        Holdings holdings = new Holdings(catalog.index(), local.ifOpen().map(Check::of));
+        Holdings holdings = new Holdings(catalog.index(), local.ifOpen().map(ChunkStore::lost));
         if (holdings.equals(allComplete)) {
             return List.of();
         }
@@ -168,6 +162,7 @@ public final class Replicator implements ProtocolHandler {
         ContentStore.Space space = new ContentStore.Space(0, 0, 0);
         try {
             space = local.ifOpen().isPresent() ? local.open().space() : space;
+            local.saveAssignments();
         } catch (IOException e) {
             problem = SnapshotRefusals.detail(e);
         }
@@ -206,9 +201,6 @@ public final class Replicator implements ProtocolHandler {
                     unfinished.add(snapshot.source().claim());
                 }
             } catch (IOException e) {
-                if (e instanceof RefusedException refused && refused.refusal() == Refusal.BEING_UPDATED) {
-                    return Duration.ofSeconds(1); // this module has not registered its settings again yet
-                }
                 recordFailure(snapshot, last, SnapshotRefusals.detail(e));
             }
         }
@@ -259,11 +251,11 @@ public final class Replicator implements ProtocolHandler {
     private boolean copyOneTurn(Snapshot snapshot) throws IOException {
         try {
             return local.use(store -> {
-                Check check = Check.of(store);
+                long lost = store.lost();
                 local.setAbandoned(snapshot.root(), false);
                 fetch(store, snapshot);
                 store.flush();
-                complete.put(assigned(snapshot), check);
+                complete.put(assigned(snapshot), lost);
                 failures.remove(assigned(snapshot));
                 reporting.wake();
                 return true;

@@ -8,9 +8,13 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operations;
@@ -23,6 +27,7 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** The recent jobs of each namespace, in the group's state. Only the newest can be running. Thread-safe. */
@@ -32,6 +37,7 @@ public final class Jobs extends OperationLog<Job> {
 
     private final Group group;
     private final ReadyVoters voters;
+    private final Subscription reservation;
 
     @Activate
     public Jobs(
@@ -46,6 +52,20 @@ public final class Jobs extends OperationLog<Job> {
         super(rules, new GroupRunStore<>(group, "volume-jobs", Job.class, kubernetes::clusterId), voters);
         this.group = group;
         this.voters = voters;
+        reservation = kubernetes.reserveVolumes(this::neededVolumes);
+    }
+
+    @Deactivate
+    void close() {
+        reservation.close();
+    }
+
+    /** A job needs its old volumes too, because it returns to them if it fails. */
+    private Set<String> neededVolumes() {
+        return unfinished().stream()
+                .flatMap(job -> job.items().stream())
+                .flatMap(item -> Stream.of(item.from().volume(), item.to().volume()))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the nodes that can run jobs. The first of them also runs the schedule. */

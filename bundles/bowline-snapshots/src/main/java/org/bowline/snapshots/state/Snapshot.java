@@ -24,6 +24,9 @@ public record Snapshot(
         Map<HostId, Long> holders,
         boolean copied) {
     public Snapshot {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(source, "source");
+        Objects.requireNonNull(contents, "contents");
         holders = Map.copyOf(holders);
     }
 
@@ -43,7 +46,10 @@ public record Snapshot(
         BACKUP,
         /** The last state of a volume that its claim no longer uses. */
         @JsonProperty("released")
-        RELEASED
+        RELEASED,
+        /** Listed again after a takeover. Only its holder vouches for it, so it is restored only by name. */
+        @JsonProperty("recovered")
+        RECOVERED
     }
 
     /**
@@ -51,6 +57,12 @@ public record Snapshot(
      * @param volume the name of the PersistentVolume
      */
     public record Source(String claim, String volume, HostId host) {
+        public Source {
+            Objects.requireNonNull(claim, "claim");
+            Objects.requireNonNull(volume, "volume");
+            Objects.requireNonNull(host, "host");
+        }
+
         public String namespace() {
             return claim.substring(0, claim.indexOf('/'));
         }
@@ -79,6 +91,10 @@ public record Snapshot(
         public Contents at(Instant other) {
             return new Contents(root, other, bytes, pauseMillis);
         }
+    }
+
+    public boolean isRecovered() {
+        return trigger == Trigger.RECOVERED;
     }
 
     public Digest root() {

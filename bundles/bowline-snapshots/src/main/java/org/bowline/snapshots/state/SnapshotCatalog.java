@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
@@ -39,12 +38,24 @@ public final class SnapshotCatalog {
 
     private record Indexed(Map<String, Entry<Snapshot>> entries, SnapshotIndex index) {}
 
-    private record Head(UUID id, long serial) {}
+    /** The snapshots and the history that led to them, at the same moment. It is cheap to compare. */
+    public record State(History history, SnapshotIndex index) {
+        public List<Assignment> assignments(HostId host) {
+            List<Assignment> assignments = new ArrayList<>();
+            for (Snapshot snapshot : index.all()) {
+                Long serial = snapshot.holders().get(host);
+                if (serial != null) {
+                    assignments.add(new Assignment(history.groupOf(serial), serial, snapshot));
+                }
+            }
+            return assignments;
+        }
+    }
 
     private final Group group;
     private final Presence presence;
     private final Slice<Snapshot> snapshots;
-    private final Slice<Head> heads;
+    private final Slice<History> heads;
     private final Slice<String> failures;
     private volatile Indexed indexed = new Indexed(Map.of(), new SnapshotIndex(List.of()));
 
@@ -53,7 +64,7 @@ public final class SnapshotCatalog {
         this.group = group;
         this.presence = presence;
         snapshots = group.slice("snapshots", Snapshot.class);
-        heads = group.slice("snapshot-catalog", Head.class);
+        heads = group.slice("snapshot-catalog", History.class);
         failures = group.slice("snapshot-failures", String.class);
     }
 
@@ -88,21 +99,20 @@ public final class SnapshotCatalog {
 
     /** Returns the highest serial number of any snapshot or assignment. Every change increases it. */
     public long serial() {
-        return heads.get(HEAD).map(head -> head.value().serial()).orElse(0L);
+        return history().serial();
     }
 
-    /**
-     * Returns the catalog's id, which a takeover or a site restore preserves, unlike the group's id. It is empty before
-     * {@link #create}, and while this host waits for the group's state.
-     */
-    public Optional<UUID> id() {
-        return heads.get(HEAD).map(head -> head.value().id());
+    private History history() {
+        return heads.get(HEAD).map(Entry::value).orElse(History.EMPTY);
     }
 
-    /** Creates the catalog unless it exists. No host can store chunks before that. */
-    public void create() throws IOException {
-        while (id().isEmpty()) {
-            tryCommit(List.of(heads.put(HEAD, new Head(UUID.randomUUID(), 1))), heads.absent(HEAD));
+    /** Returns a consistent state, even while a takeover replaces the catalog. */
+    public State state() {
+        while (true) {
+            State state = new State(history(), index());
+            if (state.history().equals(history())) {
+                return state;
+            }
         }
     }
 
@@ -138,25 +148,22 @@ public final class SnapshotCatalog {
 
     /** Makes a host store a snapshot, in addition to its other holders. */
     public void addHolder(long number, HostId host) throws IOException {
-        edit(edit -> snapshots.get(Long.toString(number)).ifPresent(entry -> {
-            Set<HostId> holders = new HashSet<>(entry.value().holders().keySet());
-            holders.add(host);
-            edit.assign(entry.value(), holders);
-        }));
+        edit(edit -> snapshots.get(Long.toString(number)).ifPresent(entry -> edit.addHolder(entry.value(), host)));
     }
 
     /** Commits changes atomically. If another change commits first, the function is called again. */
     public void edit(Consumer<Edit> function) throws IOException {
-        create();
         while (true) {
-            Entry<Head> before = heads.get(HEAD).orElseThrow(() -> new IOException("this host has left the group"));
-            Edit edit = new Edit(before.value().serial());
+            Optional<Entry<History>> before = heads.get(HEAD);
+            Edit edit = new Edit(before.map(Entry::value).orElse(History.EMPTY));
             function.accept(edit);
             if (edit.changes.isEmpty()) {
                 return;
             }
-            edit.changes.add(heads.put(HEAD, new Head(before.value().id(), edit.serial + 1)));
-            if (tryCommit(edit.changes, heads.unchanged(HEAD, before))) {
+            edit.changes.add(heads.put(HEAD, edit.history.with(group.view().id(), edit.serial + 1)));
+            Precondition unchanged =
+                    before.map(head -> heads.unchanged(HEAD, head)).orElseGet(() -> heads.absent(HEAD));
+            if (tryCommit(edit.changes, unchanged)) {
                 return;
             }
         }
@@ -181,10 +188,12 @@ public final class SnapshotCatalog {
 
         private final List<Change> changes = new ArrayList<>();
         private final Copies copies = copies();
+        private History history;
         private long serial;
 
-        private Edit(long serial) {
-            this.serial = serial;
+        private Edit(History history) {
+            this.history = history;
+            serial = history.serial();
         }
 
         /** Returns whether further changes should wait for the next commit. */
@@ -199,6 +208,12 @@ public final class SnapshotCatalog {
                 Snapshot.Contents contents,
                 Collection<HostId> holders) {
             assign(new Snapshot(++serial, name, trigger, source, contents, Map.of(), false), holders);
+        }
+
+        public void addHolder(Snapshot snapshot, HostId host) {
+            Set<HostId> holders = new HashSet<>(snapshot.holders().keySet());
+            holders.add(host);
+            assign(snapshot, holders);
         }
 
         /** Replaces the holders of a snapshot, and records whether it has been copied. */
@@ -221,8 +236,15 @@ public final class SnapshotCatalog {
             }
         }
 
+        /** Deletes a snapshot from all hosts. */
         public void remove(Snapshot snapshot) {
             changes.add(snapshots.remove(Long.toString(snapshot.number())));
+        }
+
+        /** Removes a snapshot from before a takeover without deleting it. A holder that returns offers it again. */
+        public void forget(Snapshot snapshot) {
+            remove(snapshot);
+            history = History.EMPTY;
         }
     }
 }

@@ -32,12 +32,14 @@ public final class SnapshotIndex {
         all = snapshots.stream()
                 .sorted(Comparator.comparingLong(Snapshot::number).reversed())
                 .toList();
-        byClaim = groupBy(snapshot -> snapshot.source().claim());
-        byVolume = groupBy(snapshot -> snapshot.source().volume());
+        byClaim = groupBy(all, snapshot -> snapshot.source().claim());
+        byVolume = groupBy(
+                find(snapshot -> !snapshot.isRecovered()),
+                snapshot -> snapshot.source().volume());
     }
 
-    private Map<String, List<Snapshot>> groupBy(Function<Snapshot, String> key) {
-        return Map.copyOf(all.stream().collect(Collectors.groupingBy(key, Collectors.toUnmodifiableList())));
+    private static Map<String, List<Snapshot>> groupBy(List<Snapshot> snapshots, Function<Snapshot, String> key) {
+        return Map.copyOf(snapshots.stream().collect(Collectors.groupingBy(key, Collectors.toUnmodifiableList())));
     }
 
     public List<Snapshot> all() {
@@ -73,6 +75,7 @@ public final class SnapshotIndex {
         return byClaim.getOrDefault(claim, List.of());
     }
 
+    /** Omits recovered snapshots, so that no schedule, status, backup or default restore relies on them. */
     public List<Snapshot> ofVolume(String volume) {
         return byVolume.getOrDefault(volume, List.of());
     }

@@ -1,15 +1,24 @@
 package org.bowline.snapshots.state;
 
 import java.util.function.Predicate;
+import org.bowline.api.Subscription;
 import org.bowline.api.settings.SettingsForm;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/** The shared setting {@code bowline.snapshots}. Read it with {@link Policy#read}. */
-@Component
+/**
+ * The shared setting {@code bowline.snapshots}. Read it with {@link Policy#read}. A component that references this one
+ * runs only while the setting can be read.
+ */
+@Component(immediate = true, service = SnapshotSettings.class)
 public final class SnapshotSettings implements SettingsForm {
     static final String PID = "bowline.snapshots";
+
+    private Subscription registration = () -> {};
 
     /** The fields of the setting. */
     @ObjectClassDefinition(
@@ -77,6 +86,17 @@ public final class SnapshotSettings implements SettingsForm {
                 min = "10",
                 max = "86400")
         int autoRestoreSeconds() default 600;
+    }
+
+    /** If the form were a service of this component, its dependants could start before the whiteboard has seen it. */
+    @Activate
+    void register(BundleContext context) {
+        registration = context.registerService(SettingsForm.class, this, null)::unregister;
+    }
+
+    @Deactivate
+    void unregister() {
+        registration.close();
     }
 
     @Override

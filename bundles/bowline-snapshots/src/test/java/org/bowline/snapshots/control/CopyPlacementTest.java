@@ -148,4 +148,18 @@ class CopyPlacementTest {
 
         assertThat(place().get(snapshot)).containsOnly(A);
     }
+
+    @Test
+    void recoveredSnapshotsNeitherExpireNorDisplaceOthers() {
+        TestCluster site = new TestCluster();
+        site.add(Snapshot.Trigger.SCHEDULED, 30, A, B);
+        site.add(Snapshot.Trigger.SCHEDULED, 20, A, B);
+        for (int minutes = 10; minutes > 0; minutes--) {
+            site.add(Snapshot.Trigger.RECOVERED, minutes, C);
+        }
+
+        assertThat(new CopyPlacement(site.view(), Set.of(C)).place().values())
+                .hasSize(12)
+                .noneMatch(Set::isEmpty);
+    }
 }

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.bowline.api.Refusal;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.group.Takeover;
 import org.bowline.api.plan.Approval;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.snapshots.SnapshotRow;
@@ -171,6 +173,26 @@ class JobStepsApiIT extends VolumeScenario {
     }
 
     @Test
+    void aSnapshotThatTheNewLeaderNeverSawIsRestoredOnlyByName() throws Exception {
+        Snapshot known = snapshot("known");
+        Takeover takeover = a.agent.takeOver();
+        Files.writeString(rows(original), "second");
+        b.snapshotter.take(List.of(original), "newer", Snapshot.Trigger.SCHEDULED, () -> {});
+        await().until(() -> b.snapshots.list(namespace).get(0).copies().contains("c"));
+        powerOff(b);
+
+        c.agent.group.onTakeover(takeover, a.id);
+
+        await().until(() -> a.snapshots.list(namespace).get(0).copies().equals(List.of("c")));
+        Replacements.Prepared byDefault = a.replacements.prepare(request(Job.Type.RESTORE, ""));
+        assertThat(byDefault.job().items()).extracting(Job.Item::snapshot).containsExactly(known.number());
+        assertThat(byDefault.plan().warnings()).anyMatch(warning -> warning.contains("recovered-newer"));
+        a.replacements.start(Replacement.of(Job.Type.RESTORE, namespace, "recovered-newer", "a"), Approval.ANY, USER);
+        assertThat(finish()).isEmpty();
+        assertThat(rows(current())).hasContent("second");
+    }
+
+    @Test
     void anotherNodeFinishesASwitchAndWakesTheStatefulSets() throws Exception {
         Map<String, String> labels = Map.of("app", "shop");
         StatefulSet set = new StatefulSetBuilder()
@@ -232,17 +254,45 @@ class JobStepsApiIT extends VolumeScenario {
     }
 
     @Test
-    void aStaleCacheDelaysAJobWithAVisibleError() throws Exception {
+    void aStaleCacheDelaysAJobWithAVisibleErrorAndCostsNoAttempt() throws Exception {
         start(Job.Type.MOVE, "c");
         advanceTo(Phase.STOPPING);
         driver.setCacheAge(ClusterState.MAX_AGE);
 
-        a.step(a.steps);
+        for (int period = 0; period < 30; period++) {
+            a.step(a.steps);
+        }
 
         assertThat(a.jobs.view(lastJob()).reason().orElseThrow().detail()).contains("does not respond");
         assertClaimIsUsable();
         driver.setCacheAge(Duration.ZERO);
         assertThat(finish()).isEmpty();
+    }
+
+    @Test
+    void anAttemptThatAStaleCacheStopsIsNotCounted() throws Exception {
+        start(Job.Type.MOVE, "c");
+        advanceTo(Phase.STOPPING);
+
+        for (int period = 0; period < 30; period++) {
+            a.step((run, attempt) -> {
+                a.jobs.voters().setReady(false); // as the controller does
+                return a.steps.perform(run, attempt);
+            });
+        }
+
+        assertThat(finish()).isEmpty();
+    }
+
+    @Test
+    void everyNodeReservesTheVolumesOfARestoreUntilItEnds() throws Exception {
+        snapshot("earlier");
+        Source created = start(Job.Type.RESTORE, "").state().items().get(0).to();
+        Supplier<Set<String>> reserved = driver.reservations.getOrDefault(c.id, Set::of);
+
+        assertThat(reserved.get()).containsExactlyInAnyOrder(original.volume(), created.volume());
+        assertThat(finish()).isEmpty();
+        assertThat(reserved.get()).isEmpty();
     }
 
     @Test

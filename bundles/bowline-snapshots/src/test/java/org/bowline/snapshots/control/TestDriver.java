@@ -6,11 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
@@ -24,6 +26,7 @@ import org.bowline.testkit.kubernetes.TestApiServer;
 final class TestDriver {
     final Set<HostId> lost = ConcurrentHashMap.newKeySet();
     final List<KubernetesAccess.RemovalGuard> guards = new CopyOnWriteArrayList<>();
+    final Map<HostId, Supplier<Set<String>>> reservations = new ConcurrentHashMap<>();
     final AtomicInteger apiUses = new AtomicInteger();
     private final List<KubernetesAccess.Volume> volumes = new CopyOnWriteArrayList<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -126,6 +129,12 @@ final class TestDriver {
         public Subscription guardRemoval(RemovalGuard guard) {
             guards.add(guard);
             return () -> guards.remove(guard);
+        }
+
+        @Override
+        public Subscription reserveVolumes(Supplier<Set<String>> names) {
+            reservations.put(host, names);
+            return () -> reservations.remove(host);
         }
 
         @Override

@@ -19,6 +19,7 @@ import org.bowline.snapshots.TestSite;
 import org.bowline.snapshots.state.HolderReport;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.Snapshot.Source;
+import org.bowline.snapshots.state.SnapshotSettings;
 import org.bowline.snapshots.tree.TreeWriter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,8 +41,7 @@ class LocalStoreTest {
         host = site.agents.get(1);
         host.replicator.close();
         host.store.close();
-        host.catalog.create();
-        Path chunks = host.host.data().resolve("snapshots/" + host.catalog.id().orElseThrow());
+        Path chunks = host.host.data().resolve("snapshots");
         verified = chunks.resolve("verified");
         try (ChunkStore store = new PrivateChunkStores().open(chunks, () -> Long.MAX_VALUE)) {
             listed = new TreeWriter(store).finish();
@@ -63,7 +63,8 @@ class LocalStoreTest {
 
     /** Starts the store, and returns the chunks that its first maintenance keeps. */
     private List<Digest> kept() throws IOException {
-        LocalStore store = new LocalStore(new PrivateChunkStores(), host.host, host.group, site.settings, host.catalog);
+        LocalStore store = new LocalStore(
+                new PrivateChunkStores(), host.host, host.group, site.settings, new SnapshotSettings(), host.catalog);
         try {
             await().until(() -> Files.exists(verified));
             return Stream.of(listed, unlisted).filter(store.open()::has).toList();

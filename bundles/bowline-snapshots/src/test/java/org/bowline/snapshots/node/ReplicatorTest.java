@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.bowline.snapshots.state.Snapshot.Trigger.MANUAL;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +34,6 @@ class ReplicatorTest {
         a = site.agents.get(0);
         b = site.agents.get(1);
         c = site.agents.get(2);
-        a.catalog.create();
     }
 
     /** Takes a snapshot on a host, and assigns it to that host and one other. */
@@ -95,11 +93,9 @@ class ReplicatorTest {
         Snapshot snapshot = take(a, b);
         awaitCopy(b, snapshot);
         site.network.isolate(a.id);
-        Path chunks = b.host.data()
-                .resolve("snapshots")
-                .resolve(b.catalog.id().orElseThrow().toString());
+        Path chunks = b.host.data().resolve("snapshots");
         for (Path file : FileTree.children(chunks)) {
-            Files.delete(file);
+            FileTree.delete(file);
         }
         assertThat(canRead(b, snapshot)).isFalse();
 

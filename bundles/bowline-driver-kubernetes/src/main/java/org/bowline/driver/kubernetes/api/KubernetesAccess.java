@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
@@ -82,6 +84,14 @@ public interface KubernetesAccess {
      * @param claim the claim that the volume is for, as {@code namespace/name}
      */
     void importVolume(String name, String claim, Path files) throws IOException;
+
+    /**
+     * Prevents this host from erasing the volumes that an operation needs, even if they have no PersistentVolume yet.
+     * Works on any host. The caller closes the subscription.
+     *
+     * @param names returns the names of the volumes that are reserved now; called on any thread, and must not block
+     */
+    Subscription reserveVolumes(Supplier<Set<String>> names);
 
     /** Returns the start of a command line that runs a program in a container on this host. Works on any node. */
     List<String> execCommand(String containerId);

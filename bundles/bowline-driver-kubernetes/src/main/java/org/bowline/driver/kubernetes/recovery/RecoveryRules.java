@@ -46,9 +46,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 .phrase(spec.assignment().name())
                 .basedOn(job.cluster(), spec.self().host().value(), Long.toString(job.previousEpoch()));
         if (job.phase() == RecoveryJob.Phase.TAKING_OVER) {
-            plan.change("", name + " takes over the group, which has no quorum")
-                    .warning("Volume snapshots that " + name
-                            + " does not list are deleted from all hosts. Compare volume:snapshots on each host first");
+            plan.change("", name + " takes over the group, which has no quorum");
         }
         if (job.snapshot().isEmpty()) {
             plan.change("", "etcd continues with the data on " + name)

@@ -37,6 +37,8 @@ public final class VolumeRules {
     public enum State {
         /** A claim can use the volume. */
         BOUND,
+        /** No claim uses the volume, but a running restore or move needs it. */
+        RESERVED,
         /** Its claim was deleted. */
         RELEASED,
         /** Its host is not in the cluster that created it. */
@@ -53,10 +55,14 @@ public final class VolumeRules {
      * Returns the state of a volume on a node of its cluster.
      *
      * @param object null if the volume has no PersistentVolume
+     * @param reserved whether a running operation needs the volume
      */
-    public static State stateOf(@Nullable PersistentVolume object) {
+    public static State stateOf(@Nullable PersistentVolume object, boolean reserved) {
         boolean unused = object == null || hasPhase(object, "Released") || hasPhase(object, "Available");
-        return unused ? State.RELEASED : State.BOUND;
+        if (!unused) {
+            return State.BOUND;
+        }
+        return reserved ? State.RESERVED : State.RELEASED;
     }
 
     /** Returns why a volume must not be erased, or empty if it may be. */
@@ -68,6 +74,7 @@ public final class VolumeRules {
         String detail = "The state of the volume of " + volume.claim() + " is " + state.label();
         return switch (state) {
             case BOUND -> Optional.of(new Reason(IN_USE, detail));
+            case RESERVED -> Optional.of(new Reason(RESERVED, detail));
             case UNKNOWN -> Optional.of(new Reason(KubernetesRefusals.UNAVAILABLE, detail));
             case RELEASED, DETACHED -> Optional.empty();
         };

@@ -156,15 +156,6 @@ class RecoveriesTest {
     }
 
     @Test
-    void onlyATakeoverWarnsAboutVolumeSnapshots() throws IOException {
-        assertThat(recoveries.plan(SNAPSHOT).warnings()).noneMatch(warning -> warning.contains("volume:snapshots"));
-
-        loseQuorum();
-
-        assertThat(recoveries.plan(SNAPSHOT).warnings()).anyMatch(warning -> warning.contains("volume:snapshots"));
-    }
-
-    @Test
     void onlyTheConfirmedPlanIsStarted() throws IOException {
         Approval withoutTakeover = Approval.of(recoveries.plan(SNAPSHOT));
         assertRefused("not-confirmed", "yes", withoutTakeover);

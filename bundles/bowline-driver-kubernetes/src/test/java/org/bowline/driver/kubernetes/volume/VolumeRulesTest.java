@@ -59,9 +59,14 @@ class VolumeRulesTest {
     @Test
     void aVolumeCountsAsBoundUnlessKubernetesReportsThatItIsUnused() {
         assertThat(List.of("Bound", "Pending", "Failed", "Released", "Available"))
-                .map(phase -> VolumeRules.stateOf(TestObjects.volume("pv", "db", phase, 2020)))
+                .map(phase -> VolumeRules.stateOf(TestObjects.volume("pv", "db", phase, 2020), false))
                 .containsExactly(State.BOUND, State.BOUND, State.BOUND, State.RELEASED, State.RELEASED);
-        assertThat(VolumeRules.stateOf(null)).isEqualTo(State.RELEASED);
+        assertThat(VolumeRules.stateOf(null, false)).isEqualTo(State.RELEASED);
+    }
+
+    @Test
+    void theNewVolumeOfARestoreIsNotErasedBeforeItsPersistentVolumeExists() {
+        assertThat(refusal(VolumeRules.stateOf(null, true), "default/db")).contains("volume-reserved");
     }
 
     @Test
