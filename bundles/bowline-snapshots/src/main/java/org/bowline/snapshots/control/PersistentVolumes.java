@@ -66,10 +66,10 @@ final class PersistentVolumes {
     static VolumeIndex read(KubernetesAccess kubernetes) throws IOException {
         KubernetesClient api = kubernetes.api();
         // Claims first, because a volume exists before its claim is bound.
-        List<PersistentVolumeClaim> claims = ApiCalls.get(
-                () -> api.persistentVolumeClaims().inAnyNamespace().list().getItems());
+        List<PersistentVolumeClaim> claims =
+                ApiCalls.list(api.persistentVolumeClaims().inAnyNamespace(), claim -> true);
         List<PersistentVolume> volumes =
-                ApiCalls.get(() -> api.persistentVolumes().list().getItems());
+                ApiCalls.list(api.persistentVolumes(), volume -> source(volume).isPresent());
         return index(volumes, claims, kubernetes.volumes());
     }
 

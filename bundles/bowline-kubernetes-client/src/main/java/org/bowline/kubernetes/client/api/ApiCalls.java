@@ -1,15 +1,25 @@
 package org.bowline.kubernetes.client.api;
 
 import com.fasterxml.jackson.core.JacksonException;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Listable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Turns fabric8's unchecked exceptions into checked ones, because an API server can fail on any day. Thread-safe. */
 public final class ApiCalls {
+    static final long PAGE_SIZE = 10; // objects of up to 1.5 MiB; a page is in the heap several times
+
     private ApiCalls() {}
 
     /**
@@ -33,6 +43,35 @@ public final class ApiCalls {
         } catch (KubernetesClientException e) {
             throw checked(e);
         }
+    }
+
+    /** Like {@link #forEach}, but returns the wanted objects. The others are not kept in memory. */
+    public static <T extends HasMetadata> List<T> list(
+            Listable<? extends KubernetesResourceList<T>> source, Predicate<T> wanted) throws IOException {
+        List<T> found = new ArrayList<>();
+        forEach(source, object -> {
+            if (wanted.test(object)) {
+                found.add(object);
+            }
+        });
+        return found;
+    }
+
+    /**
+     * Reads a consistent list from the API server in small pages, and blocks until the last one.
+     *
+     * @param action receives each object on the calling thread, and may call the API server itself
+     * @throws IOException see {@link #get}; some objects may have been passed to the action
+     */
+    public static <T extends HasMetadata> void forEach(
+            Listable<? extends KubernetesResourceList<T>> source, Consumer<T> action) throws IOException {
+        ListOptions next = new ListOptions();
+        next.setLimit(PAGE_SIZE);
+        do {
+            KubernetesResourceList<T> page = get(() -> source.list(next));
+            run(() -> page.getItems().forEach(action));
+            next.setContinue(page.getMetadata().getContinue());
+        } while (next.getContinue() != null && !next.getContinue().isEmpty());
     }
 
     /** Returns the HTTP status with which the server rejected a call, or 0 if the failure has another cause. */
