@@ -54,6 +54,7 @@ final class ActiveNode {
     private final LostHosts lostHosts = new LostHosts();
     private final Attempts attempts = new Attempts();
     private final ReconcileLoop networkLoop = new ReconcileLoop("bowline-kubernetes-network", this::networkRound);
+    private final ReconcileLoop lossLoop = new ReconcileLoop("bowline-kubernetes-lost-hosts", this::lossRound);
     private final ReconcileLoop controlLoop = new ReconcileLoop("bowline-kubernetes-control", this::controlRound);
     private final List<Subscription> watches;
     private volatile NodeSpec spec;
@@ -87,6 +88,7 @@ final class ActiveNode {
 
     void start() {
         networkLoop.start();
+        lossLoop.start();
         controlLoop.start();
     }
 
@@ -98,6 +100,7 @@ final class ActiveNode {
     void close() {
         watches.forEach(Subscription::close);
         networkLoop.close(STOP_TIMEOUT);
+        lossLoop.close(STOP_TIMEOUT);
         controlLoop.close(STOP_TIMEOUT);
     }
 
@@ -110,16 +113,28 @@ final class ActiveNode {
         NodeSpec now = spec;
         attempts.run("probe the other hosts", () -> network.detectLostHosts(now));
         lostHosts.forgetReturned(network.lost());
-        if (!network.lost().isEmpty() && isActing(now)) {
-            attempts.run(
-                    "report a lost host",
-                    () -> lostHosts.report(node.connection().client(), network.lost()));
+        if (!network.lost().isEmpty()) {
+            lossLoop.wake();
         }
         attempts.run("update the network", () -> network.update(now));
         if (now.isControlPlane()) {
             announceChanges(now);
         }
         return NETWORK_INTERVAL;
+    }
+
+    /**
+     * Has its own thread, because the API server can hang just after a loss, and the virtual IP must not wait for it.
+     * The control thread may be waiting for the lost host. Each network round wakes this one while a host is lost.
+     */
+    private Duration lossRound() {
+        List<Peer> lost = network.lost();
+        if (!lost.isEmpty() && isActing(spec)) {
+            attempts.run(
+                    "report a lost host",
+                    () -> lostHosts.report(node.connection().client(), lost));
+        }
+        return ReconcileLoop.IDLE;
     }
 
     private void announceChanges(NodeSpec now) {

@@ -1,20 +1,17 @@
 package org.bowline.driver.kubernetes.controller;
 
-import io.fabric8.kubernetes.api.model.ListOptions;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
-import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
@@ -25,16 +22,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells Kubernetes that a host is lost, which it would otherwise notice after 50 s. It makes only the changes that
  * Kubernetes' own controllers would make, so the kubelet reverts them when the host returns. Volumes are never
- * detached, because the host may only be cut off. Not thread-safe.
+ * detached, because the host may only be cut off. One thread reports, and any thread may call {@link #forgetReturned}.
  */
 public final class LostHosts {
     private static final Logger LOG = LoggerFactory.getLogger(LostHosts.class);
-    private static final long PAGE_SIZE = 100; // objects
-    private static final long POD_PAGE_SIZE = 10; // a pod can have 1.5 MiB
+
     private static final String REASON = "HostLost";
     private static final String MESSAGE = "Bowline cannot reach the host.";
 
-    private final Set<Peer> reported = new HashSet<>();
+    private final Set<Peer> reported = ConcurrentHashMap.newKeySet();
 
     /** Forgets the hosts that have returned, so that their next loss is reported. */
     public void forgetReturned(List<Peer> lost) {
@@ -48,25 +44,17 @@ public final class LostHosts {
     public void report(KubernetesClient api, List<Peer> lost) throws IOException {
         for (Peer node : lost) {
             if (!reported.contains(node)) {
-                ApiCalls.run(() -> {
-                    markPods(api, node.name());
-                    markEndpoints(api, node.name());
-                    markNode(api, node.name());
-                });
+                ApiCalls.forEach(
+                        api.pods().inAnyNamespace().withField("spec.nodeName", node.name()), pod -> markPod(api, pod));
+                ApiCalls.forEach(
+                        api.resources(EndpointSlice.class, EndpointSliceList.class)
+                                .inAnyNamespace(),
+                        slice -> markSlice(api, slice, node.name()));
+                ApiCalls.run(() -> markNode(api, node.name()));
                 reported.add(node);
                 LOG.warn("Node {} is lost; its pods no longer receive traffic", node.name());
             }
         }
-    }
-
-    private static void markPods(KubernetesClient api, String node) {
-        ListOptions next = new ListOptionsBuilder().withLimit(POD_PAGE_SIZE).build();
-        do {
-            PodList page =
-                    api.pods().inAnyNamespace().withField("spec.nodeName", node).list(next);
-            page.getItems().forEach(pod -> markPod(api, pod));
-            next.setContinue(page.getMetadata().getContinue());
-        } while (next.getContinue() != null);
     }
 
     private static void markPod(KubernetesClient api, Pod pod) {
@@ -82,17 +70,6 @@ public final class LostHosts {
     }
 
     /** The controller that derives endpoints from pods may have been on the lost host, and needs 15 s to fail over. */
-    private static void markEndpoints(KubernetesClient api, String node) {
-        ListOptions next = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();
-        do {
-            EndpointSliceList page = api.resources(EndpointSlice.class, EndpointSliceList.class)
-                    .inAnyNamespace()
-                    .list(next);
-            page.getItems().forEach(slice -> markSlice(api, slice, node));
-            next.setContinue(page.getMetadata().getContinue());
-        } while (next.getContinue() != null);
-    }
-
     private static void markSlice(KubernetesClient api, EndpointSlice slice, String node) {
         List<Endpoint> serving = Stream.ofNullable(slice.getEndpoints()) // null if the Service has no pods
                 .flatMap(List::stream)

@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +22,6 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.TestObjects;
-import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -77,10 +75,8 @@ class NodeLossApiIT {
 
     @Test
     void onlyThePodsOfALostHostStopReceivingTraffic() throws IOException {
-        for (int i = 0; i < 100; i++) {
-            createSlice("first-page-" + i);
-        }
         for (int i = 0; i < 10; i++) {
+            createSlice("first-page-" + i);
             api.resource(TestObjects.pod("a-first-page-" + i, WORKER, "app")).create();
         }
         EndpointSlice slice = createSlice("second-page", WORKER, FIRST);
@@ -111,10 +107,12 @@ class NodeLossApiIT {
 
     @Test
     void aReportThatFailsIsRepeated() throws IOException {
-        KubernetesClient unavailable = TestServices.proxy(KubernetesClient.class, (self, method, arguments) -> {
-            throw new KubernetesClientException("etcd has no leader");
-        });
-        assertThatIOException().isThrownBy(() -> lostHosts.report(unavailable, List.of(WORKER)));
+        SERVER.stop();
+        try {
+            assertThatIOException().isThrownBy(() -> lostHosts.report(api, List.of(WORKER)));
+        } finally {
+            SERVER.start();
+        }
 
         lostHosts.report(api, List.of(WORKER));
 
