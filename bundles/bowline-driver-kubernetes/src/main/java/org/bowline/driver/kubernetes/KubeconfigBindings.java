@@ -17,8 +17,8 @@ record KubeconfigBindings(KubernetesClient api) {
     private static final String OWNER = "bowline.io/owner";
 
     List<Kubernetes.Kubeconfig> list() throws IOException {
-        List<ClusterRoleBinding> bindings = ApiCalls.get(
-                () -> api.rbac().clusterRoleBindings().withLabel(ID).list().getItems());
+        List<ClusterRoleBinding> bindings =
+                ApiCalls.list(api.rbac().clusterRoleBindings().withLabel(ID), binding -> true);
         return bindings.stream()
                 .map(ClusterRoleBinding::getMetadata)
                 .map(metadata -> new Kubernetes.Kubeconfig(

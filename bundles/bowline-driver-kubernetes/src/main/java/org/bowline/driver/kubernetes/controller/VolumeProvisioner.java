@@ -1,7 +1,5 @@
 package org.bowline.driver.kubernetes.controller;
 
-import io.fabric8.kubernetes.api.model.ListOptions;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -11,7 +9,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
-import io.fabric8.kubernetes.api.model.PersistentVolumeList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,7 +29,6 @@ record VolumeProvisioner(Volumes volumes) {
     static final String NAME = "bowline.io/local";
     static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
-    private static final long PAGE_SIZE = 10;
 
     /** Returns the node on which a claim needs a new volume. A claim that asks for existing data stays pending. */
     static Optional<Peer> place(
@@ -68,28 +64,14 @@ record VolumeProvisioner(Volumes volumes) {
         }
         // The cache can have a claim but still lack its restored volume. The application would then start without its
         // data.
-        List<PersistentVolume> live = ApiCalls.get(() -> readReservedVolumes(pending, api));
+        List<PersistentVolume> live = ApiCalls.list(
+                api.persistentVolumes(),
+                volume -> pending.stream().anyMatch(claim -> isReservedFor(volume, claim.getMetadata())));
         List<Attempts.Step> steps = new ArrayList<>();
         for (PersistentVolumeClaim claim : pending) {
             place(claim, live, spec, lost).ifPresent(node -> steps.add(() -> provision(spec, claim, node, api)));
         }
         Attempts.runAll(steps);
-    }
-
-    private static List<PersistentVolume> readReservedVolumes(
-            List<PersistentVolumeClaim> claims, KubernetesClient api) {
-        List<PersistentVolume> reserved = new ArrayList<>();
-        ListOptions next = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();
-        do {
-            PersistentVolumeList page = api.persistentVolumes().list(next);
-            for (PersistentVolume volume : page.getItems()) {
-                if (claims.stream().anyMatch(claim -> isReservedFor(volume, claim.getMetadata()))) {
-                    reserved.add(volume);
-                }
-            }
-            next.setContinue(page.getMetadata().getContinue());
-        } while (next.getContinue() != null && !next.getContinue().isEmpty());
-        return reserved;
     }
 
     /** The name is derived from the claim, so an attempt that is repeated uses the same directory. */
