@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.GZIPOutputStream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
@@ -315,5 +322,53 @@ class OperationsApiIT extends ModuleFixture {
         complete(install(""));
 
         assertThat(applications.installed(shop).chart()).isEqualTo("shop");
+    }
+
+    @Test
+    void aReleaseThatIsTooLargeToReadIsUninstalledWithoutLosingDataOrPasswords() throws IOException {
+        complete(install(""));
+        String password = applied().get("password");
+        Volume unrecorded = provision("added-with-helm", "rows");
+        inflateRelease();
+        refusal(ApplicationRefusals.UNREADABLE, () -> upgrade("").plan());
+
+        assertThat(uninstall().plan().warnings()).anyMatch(warning -> warning.contains("Retain"));
+        complete(uninstall());
+
+        assertThat(releases.of(shop)).isEmpty();
+        assertThat(api.configMaps()
+                        .inNamespace(shop.namespace())
+                        .withName("settings")
+                        .get())
+                .isNull();
+        assertThat(api.persistentVolumes()
+                        .withName(unrecorded.name())
+                        .require()
+                        .getSpec()
+                        .getPersistentVolumeReclaimPolicy())
+                .isEqualTo("Retain");
+        OperationData kept = OperationData.read(api, lastRun().id()).orElseThrow();
+        assertThat(kept.toValues().secrets()).containsValue(password);
+    }
+
+    /** Pads the release's JSON, and marks it as interrupted. Helm can still read it. */
+    private void inflateRelease() throws IOException {
+        Secret secret = api.secrets()
+                .inNamespace(shop.namespace())
+                .withName("sh.helm.release.v1.shop.v1")
+                .require();
+        byte[] original = Base64.getDecoder()
+                .decode(Base64.getDecoder().decode(secret.getData().get("release")));
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream padding = new GZIPOutputStream(packed)) {
+            padding.write(" ".repeat(21 << 20).getBytes(StandardCharsets.UTF_8));
+        }
+        packed.write(original);
+        secret.setStringData(Map.of("release", Base64.getEncoder().encodeToString(packed.toByteArray())));
+        secret.getMetadata().setUid(null); // Releases remembers the contents by uid
+        secret.getMetadata().setResourceVersion(null);
+        secret.getMetadata().getLabels().put("status", "uninstalling");
+        api.resource(secret).delete();
+        api.resource(secret).create();
     }
 }

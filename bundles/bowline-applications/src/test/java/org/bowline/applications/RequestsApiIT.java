@@ -20,13 +20,11 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.chart.ChartPackage;
-import org.bowline.applications.helm.SecretMetadata;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.operation.Cleanup;
 import org.bowline.applications.state.Application;
-import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.status.ApplicationReports;
 import org.bowline.spi.metrics.Metrics;
@@ -65,7 +63,7 @@ class RequestsApiIT extends ModuleFixture {
         assertThat(refused.detail()).contains(detail);
         assertThat(refused.refusal().code()).isEqualTo(code);
         assertThat(operations.all()).isEmpty();
-        assertThat(OperationData.list(api)).isEmpty();
+        assertThat(api.secrets().inNamespace("kube-system").list().getItems()).isEmpty();
         assertThat(audit.events()).extracting(AuditEvent::action).containsExactly("application.install");
     }
 
@@ -190,22 +188,20 @@ class RequestsApiIT extends ModuleFixture {
     }
 
     @Test
-    void anUnreadableReleaseIsRefusedWithAFix() {
+    void uninstallingAReleaseThatHelmCannotReadEitherFailsWithAFix() throws IOException {
         createCorruptRelease(shop.namespace());
 
-        refusal(ApplicationRefusals.UNREADABLE, () -> uninstall().plan());
+        start(uninstall());
+
+        assertThat(finish(steps)).contains("bowline kubectl");
     }
 
     @Test
-    void onlyTheMetadataOfOneNamespaceIsDownloaded() throws IOException {
+    void onlyTheRevisionsOfOneNamespaceAreListed() throws IOException {
         createCorruptRelease(shop.namespace());
         createCorruptRelease(SERVER.newNamespace());
 
-        assertThat(SecretMetadata.list(api, shop.namespace(), "owner=helm,name=shop"))
-                .singleElement()
-                .extracting(Secret::getType)
-                .isNull();
-        assertThat(SecretMetadata.list(api, shop.namespace(), "name=other")).isEmpty();
+        assertThat(releases.of(shop)).hasSize(1);
     }
 
     @Test

@@ -132,6 +132,19 @@ public final class Releases {
         }
     }
 
+    /** Returns false if a revision is corrupt or too large. Helm may still be able to read it. */
+    public boolean isReadable(Stored stored) throws IOException {
+        try {
+            read(stored);
+            return true;
+        } catch (RefusedException e) {
+            if (e.reason().is(ApplicationRefusals.UNREADABLE)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     private Revision load(Stored stored) throws IOException {
         Secret secret = fetch(stored);
         try (MemoryBudget budget = MemoryBudget.open("The Helm release")) {

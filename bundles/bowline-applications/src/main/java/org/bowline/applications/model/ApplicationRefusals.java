@@ -17,7 +17,7 @@ public final class ApplicationRefusals {
             "application-unreadable",
             409,
             "Bowline cannot read the Helm release",
-            "Use Helm directly, such as helm uninstall NAME --namespace NAMESPACE. Helm deletes the release's claims, so first check that their volumes have the reclaim policy Retain.");
+            "Manage the release with Helm directly, or uninstall it with app:uninstall, which keeps its volumes.");
     public static final RefusalType NO_REVISION = RefusalType.of(
             "application-revision-unknown",
             409,

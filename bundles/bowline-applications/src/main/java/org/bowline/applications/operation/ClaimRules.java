@@ -21,9 +21,13 @@ final class ClaimRules {
     /** Groups the volumes by their claim, and omits those that match none of {@link Rendered.Resource#claims}. */
     static Map<String, List<PersistentVolume>> byClaim(Collection<PersistentVolume> volumes, Set<String> claims) {
         return volumes.stream()
-                .filter(volume -> volume.getSpec().getClaimRef() != null)
-                .filter(volume -> Rendered.match(claims, claimOf(volume)).isPresent())
+                .filter(volume -> belongsTo(volume, claims))
                 .collect(Collectors.groupingBy(ClaimRules::claimOf));
+    }
+
+    static boolean belongsTo(PersistentVolume volume, Set<String> claims) {
+        return volume.getSpec().getClaimRef() != null
+                && Rendered.match(claims, claimOf(volume)).isPresent();
     }
 
     private static String claimOf(PersistentVolume volume) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.bowline.api.Actor;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.base.operation.StepAttempt;
@@ -25,13 +26,20 @@ record Claims(KubernetesAccess kubernetes) {
 
     /** Prevents a storage class other than Bowline's from deleting a volume together with its claim. */
     void retain(Set<String> claims, StepAttempt attempt) throws IOException {
-        for (List<PersistentVolume> volumes : volumesByClaim(claims).values()) {
-            for (PersistentVolume volume : volumes) {
-                if (!RETAIN.equals(volume.getSpec().getPersistentVolumeReclaimPolicy())) {
-                    volume.getSpec().setPersistentVolumeReclaimPolicy(RETAIN);
-                    update(volume, attempt);
-                }
-            }
+        retainSelected(volume -> ClaimRules.belongsTo(volume, claims), attempt);
+    }
+
+    /** Like {@link #retain}, for a release whose claims are unknown. They can be in any namespace. */
+    void retainAll(StepAttempt attempt) throws IOException {
+        retainSelected(volume -> volume.getSpec().getClaimRef() != null, attempt);
+    }
+
+    private void retainSelected(Predicate<PersistentVolume> selected, StepAttempt attempt) throws IOException {
+        Predicate<PersistentVolume> unprotected =
+                volume -> !RETAIN.equals(volume.getSpec().getPersistentVolumeReclaimPolicy());
+        for (PersistentVolume volume : ApiCalls.list(kubernetes.api().persistentVolumes(), selected.and(unprotected))) {
+            volume.getSpec().setPersistentVolumeReclaimPolicy(RETAIN);
+            update(volume, attempt);
         }
     }
 
@@ -79,7 +87,7 @@ record Claims(KubernetesAccess kubernetes) {
     private Map<String, List<PersistentVolume>> volumesByClaim(Set<String> claims) throws IOException {
         KubernetesClient api = kubernetes.api();
         return ClaimRules.byClaim(
-                ApiCalls.get(() -> api.persistentVolumes().list().getItems()), claims);
+                ApiCalls.list(api.persistentVolumes(), volume -> ClaimRules.belongsTo(volume, claims)), claims);
     }
 
     private Optional<PersistentVolumeClaim> readClaim(String claim) throws IOException {

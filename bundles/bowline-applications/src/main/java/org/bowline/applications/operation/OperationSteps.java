@@ -210,7 +210,12 @@ public final class OperationSteps implements StepAction<Task> {
     private Outcome<Task> uninstall(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         unlock(state.revisions(), attempt);
-        claims.retain(state.application().claims(), attempt);
+        boolean readable = state.isReadable(releases);
+        if (readable) {
+            claims.retain(state.application().claims(), attempt);
+        } else {
+            claims.retainAll(attempt);
+        }
         try {
             helm.uninstall(task.release(), request.hooks(), values(task), request.timeout(), attempt);
             return Outcome.next(task.at(Phase.ERASE));
@@ -218,7 +223,11 @@ public final class OperationSteps implements StepAction<Task> {
             rethrowIfTransient(e);
             String cause = troubleshooter.explain(task, e.getMessage());
             unlock(releases.of(task.release()), attempt);
-            return Outcome.<Task>failed(cause).withFailure("The release may be partly deleted");
+            String fix = readable
+                    ? ""
+                    : ". If Helm cannot read it either, use bowline kubectl to delete its objects and its Secrets sh.helm.release.v1."
+                            + task.release().name() + ".*";
+            return Outcome.<Task>failed(cause).withFailure("The release may be partly deleted" + fix);
         }
     }
 
@@ -258,9 +267,10 @@ public final class OperationSteps implements StepAction<Task> {
                 .orElse(Values.NONE);
     }
 
+    /** An unreadable revision stays pending, which does not prevent Helm from uninstalling or rolling back. */
     private void unlock(List<Stored> revisions, StepAttempt attempt) throws IOException {
         for (Stored revision : revisions) {
-            if (revision.isPending()) {
+            if (revision.isPending() && releases.isReadable(revision)) {
                 attempt.check();
                 releases.markInterrupted(revision);
             }

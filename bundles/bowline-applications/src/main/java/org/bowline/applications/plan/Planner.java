@@ -250,7 +250,9 @@ public final class Planner {
 
     /** Plans an uninstallation that erases the volumes of the named claims. */
     public Planned uninstall(ReleaseState state, List<String> erase, Actor actor) throws IOException {
-        PlanBuilder plan = begin(Action.UNINSTALL, state);
+        boolean readable = state.isReadable(releases);
+        PlanBuilder plan = readable ? begin(Action.UNINSTALL, state) : beginUnreadable(state);
+        Values values = readable ? state.values(releases, kubernetes) : state.lastOperationValues(kubernetes);
         Map<String, String> claims = plan.from().rendered().claims();
         List<Volume> volumes = state.application().withClaims(claims.keySet()).volumes(kubernetes.volumes());
         if (hasFailedToUninstall(state) && state.newest() > 0) {
@@ -268,7 +270,17 @@ public final class Planner {
                         new Target(plan.from().version(), null, null, false, 0, names, SnapshotUse.NONE),
                         Optional.empty(),
                         actor),
-                OperationData.of(state.values(releases, kubernetes), Map.of(), claims));
+                OperationData.of(values, Map.of(), claims));
+    }
+
+    private static PlanBuilder beginUnreadable(ReleaseState state) {
+        PlanBuilder plan = new PlanBuilder(Action.UNINSTALL, state, Revision.NONE);
+        plan.warn(
+                "Bowline cannot read the Helm release, so this plan lacks the objects that Helm deletes, and may lack volumes");
+        plan.warn(
+                "Every claimed volume in the cluster gets the reclaim policy Retain, so that no data is deleted with a claim");
+        plan.warn("Only the values of Bowline's last operation are kept. Save any other passwords first");
+        return plan;
     }
 
     private PlanBuilder begin(Action action, ReleaseState state) throws IOException {

@@ -59,6 +59,12 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
                 .orElseGet(revision::wasDeployed);
     }
 
+    /** Returns false if the current revision, or the newest one, which Helm uninstalls, is corrupt or too large. */
+    public boolean isReadable(Releases releases) throws IOException {
+        Optional<Releases.Stored> current = current();
+        return current.isEmpty() || (releases.isReadable(current.get()) && releases.isReadable(revisions.get(0)));
+    }
+
     /** Reads the {@link #current} revision, or returns {@link Revision#NONE}. */
     public Revision currentRevision(Releases releases) throws IOException {
         Optional<Releases.Stored> current = current();
@@ -72,8 +78,12 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
         if (current().isPresent()) {
             return releases.read(current().get()).values();
         }
-        Optional<Application.Finished> last =
-                application.last().filter(one -> !application.isGone(kubernetes.volumes()));
+        return application.isGone(kubernetes.volumes()) ? Values.NONE : lastOperationValues(kubernetes);
+    }
+
+    /** Returns the values of Bowline's last operation, without reading a revision. */
+    public Values lastOperationValues(KubernetesAccess kubernetes) throws IOException {
+        Optional<Application.Finished> last = application.last();
         return last.isEmpty()
                 ? Values.NONE
                 : OperationData.read(kubernetes.api(), last.get().request().id())
