@@ -14,6 +14,7 @@ import {
   sentence,
   StatusAge,
   Table,
+  useGet,
   usePolled,
   useRole,
   type Items,
@@ -101,7 +102,7 @@ export function Details({ page, application, notices }: Props & { notices: Compo
         </Card>
       )}
       <History {...props} />
-      <Warnings {...props} />
+      <Warnings key={application.health} {...props} />
     </>
   );
 }
@@ -248,12 +249,18 @@ function History({ page, application }: Props) {
   );
 }
 
+/** Does not poll, because each request lists the events on the API server. */
 function Warnings({ application }: Props) {
-  const [events, failed] = usePolled<Items<ApplicationEvent>>(`${restPath(application)}/warnings`);
+  const [events, failed, reload] = useGet<Items<ApplicationEvent>>(`${restPath(application)}/warnings`);
   return (
     <Card
       title="Warnings"
       hint={!failed && events?.items.length === 0 && 'Kubernetes has no recent warnings for this application.'}
+      actions={
+        <Button icon="sync" onClick={() => void reload()}>
+          Refresh
+        </Button>
+      }
     >
       <ProblemNotice problem={failed} />
       {!events && !failed && <Loading text="Reading the warnings" />}

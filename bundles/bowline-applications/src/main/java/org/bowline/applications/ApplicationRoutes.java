@@ -83,7 +83,7 @@ public final class ApplicationRoutes implements Routes {
                                 ONE + "/warnings",
                                 Role.VIEWER,
                                 exchange -> exchange.respond(new ItemList<>(logs.warnings(status(exchange)))))
-                        .describedAs("Lists only the warning events. They come from a cache, so you can poll them.")
+                        .describedAs("Lists only the warning events.")
                         .returnsList(ApplicationEvent.class),
                 log(CONTAINER + "/log", "Returns a container's log.", exchange -> containerLog(exchange, false)),
                 log(

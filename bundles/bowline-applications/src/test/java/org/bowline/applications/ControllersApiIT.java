@@ -135,7 +135,6 @@ class ControllersApiIT extends ModuleFixture {
             assertThat(status.ready()).isZero();
             assertThat(status.ageSeconds().orElseThrow()).isGreaterThanOrEqualTo(ClusterState.MAX_AGE.toSeconds());
             assertThat(applications.history(shop)).hasSize(1);
-            assertThat(logs.warnings(status)).isEmpty();
         }
 
         awaitHealth(Health.HEALTHY);

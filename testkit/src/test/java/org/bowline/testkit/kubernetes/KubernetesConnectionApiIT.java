@@ -47,7 +47,7 @@ class KubernetesConnectionApiIT {
         createPodsWithArguments(List.of("<".repeat(1_400_000))); // six bytes each in the server's JSON
 
         try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
-            await().atMost(TIMEOUT).until(connection::isOverLimit);
+            await().atMost(TIMEOUT).until(connection::overflow, Optional::isPresent);
             assertThat(connection.state()).isEmpty();
         }
     }
@@ -63,11 +63,13 @@ class KubernetesConnectionApiIT {
             await().atMost(TIMEOUT).until(connection::state, Optional::isPresent);
 
             api.resource(pod).create();
-            await().atMost(TIMEOUT).until(connection::isOverLimit);
+            await().atMost(TIMEOUT).until(connection::overflow, Optional::isPresent);
             assertThat(connection.state()).isEmpty();
 
             api.resource(pod).delete();
-            await().atMost(TIMEOUT).until(() -> connection.state().isPresent() && !connection.isOverLimit());
+            await().atMost(TIMEOUT)
+                    .until(() -> connection.state().isPresent()
+                            && connection.overflow().isEmpty());
         }
     }
 
@@ -91,7 +93,7 @@ class KubernetesConnectionApiIT {
     }
 
     @Test
-    void loadsAllPagesAndFollowsChanges() {
+    void loadsAllPagesAndFollowsChanges() throws IOException {
         String namespace = SERVER.newNamespace();
         for (int i = 0; i < 60; i++) {
             api.resource(pod(namespace, "web-" + i)).create();
@@ -104,6 +106,10 @@ class KubernetesConnectionApiIT {
 
         await().atMost(TIMEOUT)
                 .until(() -> notified.get().pods().get(namespace, "web-7").isEmpty());
+        assertThat(ApiCalls.list(
+                        api.pods().inNamespace(namespace),
+                        pod -> pod.getMetadata().getName().endsWith("9")))
+                .hasSize(6);
         assertThat(before.pods().in(namespace)).hasSize(60);
         assertThat(notified.get().pods().in(namespace)).hasSize(59);
         assertThat(notified.get().nodes()).isSameAs(before.nodes());
@@ -117,10 +123,10 @@ class KubernetesConnectionApiIT {
         SERVER.state();
         api.resource(secret("watched", "helm")).create();
 
-        ClusterState state = SERVER.awaitState(
-                now -> now.helmReleases().get("default", "watched").isPresent());
+        ClusterState state =
+                SERVER.awaitState(now -> now.secrets().get("default", "watched").isPresent());
 
-        assertThat(state.helmReleases().all())
+        assertThat(state.secrets().all())
                 .hasSize(2)
                 .allMatch(secret -> secret.getData().isEmpty());
         Pod pod = state.pods().get("default", "web").orElseThrow();
@@ -157,6 +163,7 @@ class KubernetesConnectionApiIT {
                 api.resource(pod).create();
             }
             await().atMost(TIMEOUT).until(() -> connection.state().isEmpty());
+            assertThat(connection.overflow().orElseThrow().cause()).contains("pods in the namespace default");
 
             api.pods().inNamespace("default").withName("web-0").delete();
 

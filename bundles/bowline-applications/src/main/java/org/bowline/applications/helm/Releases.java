@@ -109,15 +109,21 @@ public final class Releases {
 
     /** Returns the revisions of a release, newest first. The list is empty if it is not installed. */
     public List<Stored> of(ReleaseName release) throws IOException {
-        List<Secret> secrets =
-                SecretMetadata.list(kubernetes.api(), release.namespace(), "owner=helm,name=" + release.name());
+        // The client requests only the metadata if the list spans all namespaces.
+        List<Secret> secrets = ApiCalls.list(
+                kubernetes
+                        .api()
+                        .secrets()
+                        .inAnyNamespace()
+                        .withField("metadata.namespace", release.namespace())
+                        .withLabelSelector("owner=helm,name=" + release.name()),
+                secret -> true);
         return byRelease(secrets).getOrDefault(release, List.of());
     }
 
     /** Like {@link #of}, but from the informer cache, which may lag. Does not block. */
     public List<Stored> cached(ReleaseName release) throws IOException {
-        return byRelease(kubernetes.state().helmReleases().in(release.namespace()))
-                .getOrDefault(release, List.of());
+        return byRelease(kubernetes.state().secrets().in(release.namespace())).getOrDefault(release, List.of());
     }
 
     /** Returns the contents of a revision. Does not block if they were read recently. */

@@ -53,8 +53,7 @@ record Retention(Map<ReleaseName, Task> tasks, List<Application> applications) {
         if (cluster.isStale()) {
             return Set.of();
         }
-        Set<ReleaseName> installed =
-                Releases.byRelease(cluster.helmReleases().all()).keySet();
+        Set<ReleaseName> installed = Releases.byRelease(cluster.secrets().all()).keySet();
         return applications.stream()
                 .filter(one -> !installed.contains(one.release()) && !tasks.containsKey(one.release()))
                 .filter(one -> one.isGone(volumes))

@@ -7,7 +7,6 @@ import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.applications.state.OperationData;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the records and Secrets that have been unused in two consecutive sweeps. The time in between lets a new
@@ -18,7 +17,6 @@ final class Sweeper {
     private final ApplicationSlice slice;
     private Set<Application> markedRecords = Set.of();
     private Set<String> markedData = Set.of();
-    private @Nullable Set<String> neededWhenListed;
 
     Sweeper(KubernetesAccess kubernetes, ApplicationSlice slice) {
         this.kubernetes = kubernetes;
@@ -47,12 +45,8 @@ final class Sweeper {
                 OperationData.delete(kubernetes.api(), operation);
             }
         }
-        markedData = Set.of();
-        if (!needed.equals(neededWhenListed)) { // an idle site sends no request
-            markedData = OperationData.list(kubernetes.api()).stream()
-                    .filter(operation -> !needed.contains(operation))
-                    .collect(Collectors.toSet());
-            neededWhenListed = needed;
-        }
+        markedData = OperationData.list(kubernetes.state()).stream()
+                .filter(operation -> !needed.contains(operation))
+                .collect(Collectors.toSet());
     }
 }

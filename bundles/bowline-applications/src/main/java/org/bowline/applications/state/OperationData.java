@@ -14,10 +14,10 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.Rendered;
-import org.bowline.applications.helm.SecretMetadata;
 import org.bowline.applications.values.Values;
 import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
  * The confidential part of an operation. It is stored in a Kubernetes Secret, which is encrypted in etcd and readable
@@ -39,7 +39,6 @@ public record OperationData(
     private static final String NAMESPACE = "kube-system";
     private static final String KEY = "operation";
     private static final String PREFIX = "bowline-operation-";
-    private static final String LABEL = "bowline.io/operation";
 
     public static OperationData of(Values values, Map<String, Digest> digests, Map<String, String> claims) {
         return new OperationData(values.unmasked(), values.secrets().keySet(), digests, claims, List.of());
@@ -73,7 +72,7 @@ public record OperationData(
                 .withNewMetadata()
                 .withNamespace(NAMESPACE)
                 .withName(PREFIX + operation)
-                .addToLabels(LABEL, operation)
+                .addToLabels("owner", "bowline") // puts its metadata in the cache
                 .endMetadata()
                 .addToData(KEY, Base64.getEncoder().encodeToString(Json.bytes(this)))
                 .build();
@@ -81,9 +80,11 @@ public record OperationData(
     }
 
     /** Returns the ids of the operations that have data. */
-    public static List<String> list(KubernetesClient api) throws IOException {
-        return SecretMetadata.list(api, NAMESPACE, LABEL).stream()
-                .map(secret -> secret.getMetadata().getLabels().get(LABEL))
+    public static List<String> list(ClusterState cluster) {
+        return cluster.secrets().in(NAMESPACE).stream()
+                .map(secret -> secret.getMetadata().getName())
+                .filter(name -> name.startsWith(PREFIX))
+                .map(name -> name.substring(PREFIX.length()))
                 .toList();
     }
 

@@ -5,41 +5,55 @@ import io.fabric8.kubernetes.api.model.EventSeries;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.bowline.api.UntrustedText;
 import org.bowline.applications.model.ApplicationEvent;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Redactor;
 
-/** Selects and converts an application's Kubernetes events. All methods are pure functions. */
+/** Collects the newest Kubernetes events of an application's objects and pods. Not thread-safe. */
 final class EventList {
     private static final int MAX_EVENTS = 100;
+    private static final int MAX_TEXT = 2000; // characters; the old events API has no limit
 
-    private EventList() {}
+    private final ReleaseName release;
+    private final Set<String> objects;
+    private final Redactor redactor;
+    private final List<ApplicationEvent> newest = new ArrayList<>();
 
-    /**
-     * Returns the events of the application's objects and pods, newest first.
-     *
-     * @param objects the names of the objects in its chart, with which the names of its pods start
-     */
-    static List<ApplicationEvent> of(List<Event> events, ReleaseName release, Set<String> objects, Redactor redactor) {
-        return events.stream()
-                .filter(event -> event.getMetadata().getNamespace().equals(release.name()) || concerns(event, objects))
-                .sorted(Comparator.comparing(EventList::time).reversed())
-                .limit(MAX_EVENTS)
-                .map(event -> convert(event, redactor))
-                .toList();
+    /** @param objects the names of the objects in its chart, with which the names of its pods start */
+    EventList(ReleaseName release, Set<String> objects, Redactor redactor) {
+        this.release = release;
+        this.objects = objects;
+        this.redactor = redactor;
     }
 
-    private static boolean concerns(Event event, Set<String> objects) {
+    /** Ignores an event of another application. */
+    void add(Event event) {
+        if (event.getMetadata().getNamespace().equals(release.name()) || concernsAnObject(event)) {
+            newest.add(convert(event));
+            newest.sort(Comparator.comparing(ApplicationEvent::time).reversed());
+            if (newest.size() > MAX_EVENTS) {
+                newest.remove(MAX_EVENTS);
+            }
+        }
+    }
+
+    List<ApplicationEvent> newestFirst() {
+        return List.copyOf(newest);
+    }
+
+    private boolean concernsAnObject(Event event) {
         String subject = event.getInvolvedObject().getName() + "-";
         return objects.stream().anyMatch(name -> subject.startsWith(name + "-"));
     }
 
-    private static ApplicationEvent convert(Event event, Redactor redactor) {
+    private ApplicationEvent convert(Event event) {
         ObjectReference subject = event.getInvolvedObject();
         int count = Optional.ofNullable(event.getSeries())
                 .map(EventSeries::getCount)
@@ -47,11 +61,15 @@ final class EventList {
         return new ApplicationEvent(
                 time(event),
                 "Warning".equals(event.getType()),
-                subject.getKind() + " " + subject.getName(),
-                Objects.requireNonNullElse(event.getReason(), ""),
-                redactor.apply(Objects.requireNonNullElse(event.getMessage(), ""))
-                        .strip(),
+                shorten(subject.getKind() + " " + subject.getName()),
+                shorten(Objects.requireNonNullElse(event.getReason(), "")),
+                shorten(redactor.apply(Objects.requireNonNullElse(event.getMessage(), ""))
+                        .strip()),
                 count);
+    }
+
+    private static String shorten(String text) {
+        return UntrustedText.wellFormed(text.substring(0, Math.min(text.length(), MAX_TEXT)));
     }
 
     /** The old and the new events API use different fields. */

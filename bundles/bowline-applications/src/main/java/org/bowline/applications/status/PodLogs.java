@@ -1,7 +1,5 @@
 package org.bowline.applications.status;
 
-import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Instant;
@@ -10,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,7 +25,6 @@ import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Redactor;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
-import org.bowline.kubernetes.client.api.ObjectIndex;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -38,7 +36,6 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = PodLogs.class)
 public final class PodLogs {
     private static final int MAX_BYTES = 1 << 20;
-    private static final long MAX_READ_EVENTS = 2000; // per namespace
 
     private final KubernetesAccess kubernetes;
     private final Releases releases;
@@ -153,27 +150,12 @@ public final class PodLogs {
 
     /** Returns the recent events of the application's objects and pods, newest first. */
     public List<ApplicationEvent> events(ApplicationStatus status) throws IOException {
-        KubernetesClient api = kubernetes.api();
-        List<Event> events = new ArrayList<>();
-        for (String namespace : namespaces(status)) {
-            events.addAll(ApiCalls.get(() -> api.v1()
-                    .events()
-                    .inNamespace(namespace)
-                    .list(new ListOptionsBuilder().withLimit(MAX_READ_EVENTS).build())
-                    .getItems()));
-        }
-        return select(status, events, currentRevisions(status.release()));
+        return readEvents(status, Map.of());
     }
 
-    /** Like {@link #events}, but returns only the warnings, which are in the informer cache. */
+    /** Like {@link #events}, but returns only the warnings. */
     public List<ApplicationEvent> warnings(ApplicationStatus status) throws IOException {
-        ObjectIndex<Event> warnings = kubernetes.state().warnings();
-        return select(
-                status,
-                namespaces(status).stream()
-                        .flatMap(namespace -> warnings.in(namespace).stream())
-                        .toList(),
-                releases.cached(status.release()));
+        return readEvents(status, Map.of("type", "Warning"));
     }
 
     private static List<String> namespaces(ApplicationStatus status) {
@@ -184,17 +166,19 @@ public final class PodLogs {
                 .toList();
     }
 
-    private List<ApplicationEvent> select(ApplicationStatus status, List<Event> events, List<Releases.Stored> revisions)
-            throws IOException {
-        if (events.isEmpty()) {
-            return List.of();
-        }
+    private List<ApplicationEvent> readEvents(ApplicationStatus status, Map<String, String> fields) throws IOException {
+        List<Releases.Stored> revisions = currentRevisions(status.release());
         Set<String> names = new HashSet<>();
         for (Releases.Stored stored : revisions.stream().limit(2).toList()) {
             releases.read(stored).rendered().resources().forEach(one -> names.add(one.name()));
         }
         status.volumes().forEach(one -> names.add(one.claim()));
-        return EventList.of(events, status.release(), names, redactor(revisions));
+        EventList events = new EventList(status.release(), names, redactor(revisions));
+        for (String namespace : namespaces(status)) {
+            ApiCalls.forEach(
+                    kubernetes.api().v1().events().inNamespace(namespace).withFields(fields), events::add);
+        }
+        return events.newestFirst();
     }
 
     /** A stale cache may lack a revision whose secrets must be removed. */

@@ -36,7 +36,7 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
      */
     List<ApplicationStatus> derive(ClusterSnapshot cluster, List<Volume> volumes, LoadedRevisions loaded) {
         Map<ReleaseName, List<Stored>> installed =
-                Releases.byRelease(cluster.objects().helmReleases().all());
+                Releases.byRelease(cluster.objects().secrets().all());
         Map<ReleaseName, Application> listed = new TreeMap<>(ORDER);
         installed.keySet().forEach(release -> listed.put(release, Application.of(clusterId, release)));
         for (Application application : records) {

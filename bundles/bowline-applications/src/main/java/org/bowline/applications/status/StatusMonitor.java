@@ -156,7 +156,7 @@ public final class StatusMonitor implements AutoCloseable {
 
     private synchronized List<ApplicationStatus> derive(String clusterId, ClusterState state) throws IOException {
         List<ObjectIndex<?>> objects = List.of(
-                state.helmReleases(),
+                state.secrets(),
                 state.pods(),
                 state.deployments(),
                 state.statefulSets(),
@@ -197,13 +197,13 @@ public final class StatusMonitor implements AutoCloseable {
             return ReconcileLoop.IDLE;
         }
         boolean retryDue = !revisions.errors().isEmpty() && retry.remaining().isZero();
-        if (retryDue || !state.helmReleases().equals(loadedFor)) {
+        if (retryDue || !state.secrets().equals(loadedFor)) {
             Map<ReleaseName, List<Stored>> installed =
-                    Releases.byRelease(state.helmReleases().all());
+                    Releases.byRelease(state.secrets().all());
             lastSeen = new Seen(kubernetes.clusterId(), Set.copyOf(installed.keySet()));
             LoadedRevisions before = revisions;
             revisions = before.update(installed.values(), releases::read, retryDue);
-            loadedFor = state.helmReleases();
+            loadedFor = state.secrets();
             boolean newError =
                     !before.errors().keySet().containsAll(revisions.errors().keySet());
             if (newError) { // it may be brief, so it must not inherit the delay of a corrupt release

@@ -1,10 +1,12 @@
 package org.bowline.applications.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.bowline.applications.Fixtures.SHOP;
 import static org.bowline.applications.Fixtures.request;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bowline.applications.ModuleFixture;
@@ -33,16 +35,30 @@ class SweeperApiIT extends ModuleFixture {
         for (String operation : List.of("app-0", "app-abandoned")) {
             OperationData.of(Values.NONE, Map.of(), Map.of()).write(api, operation);
         }
+        SERVER.awaitState(state -> OperationData.list(state).size() == 2);
         Sweeper sweeper = new Sweeper(kubernetes, slice);
 
         assertThat(sweeper.sweep(new Retention(Map.of(), slice.all()))).isTrue();
         assertThat(slice.all()).hasSize(1);
-        assertThat(OperationData.list(api)).hasSize(2);
+        assertThat(OperationData.read(api, "app-abandoned")).isPresent();
 
         Map<ReleaseName, Task> started = Map.of(SHOP, Task.of(SHOP, request(Action.INSTALL, 0)));
         sweeper.sweep(new Retention(started, slice.all()));
         assertThat(slice.all()).isEmpty();
-        assertThat(OperationData.list(api)).containsExactly("app-0");
+        SERVER.awaitState(state -> OperationData.list(state).equals(List.of("app-0")));
         assertThat(sweeper.sweep(new Retention(started, slice.all()))).isFalse();
+    }
+
+    @Test
+    void theValuesOfAnOperationThatWasNeverCommittedAreDeleted() throws IOException {
+        Sweeper sweeper = new Sweeper(kubernetes, slice);
+        Retention unchanged = new Retention(Map.of(), List.of());
+        sweeper.sweep(unchanged);
+
+        OperationData.of(Values.NONE, Map.of(), Map.of()).write(api, "app-refused");
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> sweeper.sweep(unchanged));
+        sweeper.sweep(unchanged);
+        assertThat(OperationData.read(api, "app-refused")).isEmpty();
     }
 }

@@ -6,9 +6,11 @@ import static org.bowline.applications.Fixtures.object;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.bowline.api.cluster.LogPage;
+import org.bowline.applications.Fixtures;
 import org.bowline.applications.model.ApplicationEvent;
 import org.bowline.applications.status.Cause.Rank;
 import org.bowline.applications.values.Redactor;
@@ -64,13 +66,30 @@ class PodDiagnosisTest {
                 event("db-0", "series: {count: 7, lastObservedTime: '2026-01-02T00:00:00.000000Z'}"),
                 event("dbadmin", "eventTime: '2026-01-03T00:00:00.000000Z'"));
 
-        assertThat(EventList.of(events, SHOP, Set.of("db"), new Redactor(List.of())))
-                .extracting(ApplicationEvent::count)
-                .containsExactly(7, 2);
+        EventList list = new EventList(SHOP, Set.of("db"), new Redactor(List.of()));
+        events.forEach(list::add);
+
+        assertThat(list.newestFirst()).extracting(ApplicationEvent::count).containsExactly(7, 2);
     }
 
     private static Event event(String pod, String fields) {
         return object(
                 Event.class, "{metadata: {namespace: default}, involvedObject: {name: %s}, %s}".formatted(pod, fields));
+    }
+
+    @Test
+    void aFloodOfEventsIsReducedToTheNewestWithShortMessages() {
+        EventList list = new EventList(SHOP, Set.of("db"), new Redactor(List.of()));
+        Event event = Fixtures.object(Event.class, "metadata: {namespace: shop}\ninvolvedObject: {name: db-0}");
+        event.setMessage("x".repeat(5000));
+
+        for (int second = 1; second <= 150; second++) {
+            event.setLastTimestamp(Instant.ofEpochSecond(second).toString());
+            list.add(event);
+        }
+
+        assertThat(list.newestFirst())
+                .hasSize(100)
+                .allMatch(one -> one.message().length() == 2000 && one.time().getEpochSecond() > 50);
     }
 }

@@ -197,8 +197,7 @@ final class ActiveNode {
         return node.connection()
                 .state()
                 .orElseThrow(() -> new RefusedException(
-                        KubernetesRefusals.UNAVAILABLE,
-                        StatusRules.whyNotCached(spec.self(), node.connection().isOverLimit())));
+                        StatusRules.whyNotCached(spec.self(), node.connection().overflow())));
     }
 
     List<KubernetesAccess.Node> nodes() {

@@ -78,7 +78,7 @@ public final class Kubernetes {
     KubernetesStatus statusFromThisNode() throws IOException {
         ActiveNode self = driver.active();
         ApiConnection connection = self.node().connection();
-        return StatusRules.evaluate(self.hosts(), connection.state(), connection.isOverLimit(), volumes.all());
+        return StatusRules.evaluate(self.hosts(), connection.state(), connection.overflow(), volumes.all());
     }
 
     public List<Kubeconfig> kubeconfigs() throws IOException {

@@ -34,7 +34,8 @@ public interface KubernetesAccess {
 
     /**
      * Returns the cached objects, which may be {@linkplain ClusterState#isStale stale}. Refuses with
-     * {@code kubernetes-unavailable} until they have been loaded, which happens again after a recovery.
+     * {@code kubernetes-unavailable} until they have been loaded, which happens again after a recovery, and with
+     * {@code kubernetes-cache-full} while they do not fit.
      */
     ClusterState state() throws IOException;
 

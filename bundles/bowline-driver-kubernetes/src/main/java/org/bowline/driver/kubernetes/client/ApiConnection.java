@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.bowline.api.RefusedException;
 import org.bowline.driver.kubernetes.model.KubernetesRefusals;
+import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.KubernetesConnection;
 import org.jspecify.annotations.Nullable;
@@ -70,10 +71,10 @@ public final class ApiConnection {
         return now.client();
     }
 
-    /** Returns whether {@link #state} is empty because the objects exceed the limits of the cache. */
-    public boolean isOverLimit() {
+    /** Returns the cause if {@link #state} is empty because the objects exceed a limit of the cache. */
+    public Optional<CacheOverflow> overflow() {
         KubernetesConnection now = connection;
-        return now != null && now.isOverLimit();
+        return now == null ? Optional.empty() : now.overflow();
     }
 
     /** Returns the cached objects, which may be stale, or empty until they have been loaded. */

@@ -10,6 +10,11 @@ public final class KubernetesRefusals {
             "Kubernetes cannot complete the request",
             "Check the Cluster page or kubernetes:status, and try again.");
 
+    public static final RefusalType CACHE_FULL = RefusalType.of(
+            "kubernetes-cache-full",
+            503,
+            "The cluster's objects do not fit in Bowline's cache",
+            "Use bowline kubectl to delete or scale down the largest workloads. No snapshots are taken until then. Bowline tries again within two minutes.");
     public static final RefusalType NOT_CONFIRMED = RefusalType.of(
             "not-confirmed",
             400,

@@ -13,11 +13,13 @@ import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.KubernetesRefusals;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.volume.VolumeRules;
 import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * first.
  */
 public final class StatusRules {
-    private static final String OVER_LIMIT_FIX =
-            "Use bowline kubectl to delete or scale down the largest workloads. Bowline tries again within two minutes.";
 
     private final ClusterHosts hosts;
     private final NodeSpec spec;
@@ -49,32 +49,39 @@ public final class StatusRules {
      * Returns the status. Stale objects are not used, so nothing appears healthy because of them.
      *
      * @param cache this node's cached objects; empty if it has none
-     * @param overLimit whether the objects exceed the limits of the cache
+     * @param overflow the limit of the cache that the objects exceed, if any
      * @param volumes the volumes of all linked hosts
      */
     public static KubernetesStatus evaluate(
-            ClusterHosts hosts, Optional<ClusterState> cache, boolean overLimit, List<Volumes.HostVolume> volumes) {
-        Optional<Reason> apiProblem = whyUnavailable(hosts, cache, overLimit);
+            ClusterHosts hosts,
+            Optional<ClusterState> cache,
+            Optional<CacheOverflow> overflow,
+            List<Volumes.HostVolume> volumes) {
+        Optional<Reason> apiProblem = whyUnavailable(hosts, cache, overflow);
         Long age = cache.map(state -> state.age().toSeconds()).orElse(null);
         return new StatusRules(hosts, apiProblem.isEmpty() ? cache : Optional.empty(), volumes).status(apiProblem, age);
     }
 
     /** Explains why a node has no cached objects. */
-    public static String whyNotCached(Peer node, boolean overLimit) {
-        return overLimit
-                ? "The cluster's objects exceed the size limit of the cache on " + node.name()
-                : node.name() + " has not read the cluster's objects yet";
+    public static Reason whyNotCached(Peer node, Optional<CacheOverflow> overflow) {
+        if (overflow.isEmpty()) {
+            return new Reason(KubernetesRefusals.UNAVAILABLE, node.name() + " has not read the cluster's objects yet");
+        }
+        return new Reason(
+                KubernetesRefusals.CACHE_FULL,
+                "The cluster's objects exceed the size limit of the cache on " + node.name() + ": "
+                        + overflow.get().cause());
     }
 
     private static Optional<Reason> whyUnavailable(
-            ClusterHosts hosts, Optional<ClusterState> cache, boolean overLimit) {
+            ClusterHosts hosts, Optional<ClusterState> cache, Optional<CacheOverflow> overflow) {
         Peer self = hosts.spec().self();
         if (!hosts.reports().of(self).servesApi()) {
             return Optional.of(apiUnavailable(self.name() + " has no working API server"));
         }
         if (cache.isEmpty()) {
-            String cause = whyNotCached(self, overLimit);
-            return Optional.of(overLimit ? new Reason(cause, OVER_LIMIT_FIX) : apiUnavailable(cause));
+            Reason cause = whyNotCached(self, overflow);
+            return Optional.of(overflow.isPresent() ? cause : apiUnavailable(cause.detail()));
         }
         return cache.filter(ClusterState::isStale)
                 .map(stale -> apiUnavailable(self.name() + " no longer receives updates from its API server"));

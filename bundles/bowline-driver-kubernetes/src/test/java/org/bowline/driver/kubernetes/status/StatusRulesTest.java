@@ -30,6 +30,7 @@ import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.model.TestObjects;
 import org.bowline.driver.kubernetes.status.KubernetesStatus.Health;
 import org.bowline.driver.kubernetes.volume.Volumes;
+import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,7 @@ class StatusRulesTest {
     private KubernetesStatus status(Duration age) throws IOException {
         ClusterState state =
                 ClusterState.of(objects.toArray(HasMetadata[]::new)).withAge(age);
-        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), false, volumes);
+        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), Optional.empty(), volumes);
     }
 
     private KubernetesStatus status() throws IOException {
@@ -77,10 +78,11 @@ class StatusRulesTest {
 
     @Test
     void aCacheOverItsLimitIsReportedWithTheRemedy() throws IOException {
-        KubernetesStatus status = StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.empty(), true, volumes);
+        KubernetesStatus status = StatusRules.evaluate(
+                cluster.seenFrom(FIRST), Optional.empty(), Optional.of(new CacheOverflow("too many pods")), volumes);
 
         assertThat(status.health()).isEqualTo(Health.DOWN);
-        assertThat(status.problems().get(0).detail()).contains("size limit");
+        assertThat(status.problems().get(0).detail()).contains("size limit", "too many pods");
         assertThat(status.problems().get(0).fix()).contains("bowline kubectl");
     }
 
@@ -120,7 +122,7 @@ class StatusRulesTest {
     @Test
     void aNodeWithoutACacheIsNotHealthy() throws IOException {
         for (Peer self : List.of(FIRST, WORKER)) {
-            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), false, volumes)
+            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), Optional.empty(), volumes)
                             .health())
                     .isEqualTo(Health.DOWN);
         }
@@ -258,7 +260,8 @@ class StatusRulesTest {
     void aWorkerDoesNotClaimThatAnUnreachableHostResponds() throws IOException {
         cluster.stopAgent(SECOND);
 
-        KubernetesStatus status = StatusRules.evaluate(cluster.seenFrom(WORKER), Optional.empty(), false, volumes);
+        KubernetesStatus status =
+                StatusRules.evaluate(cluster.seenFrom(WORKER), Optional.empty(), Optional.empty(), volumes);
 
         assertThat(status.problems().get(0).detail()).isEqualTo("host-b is unreachable");
         assertThat(status.api()).isEmpty();

@@ -2,10 +2,15 @@ package org.bowline.kubernetes.client.api;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Limits the memory that the cached objects of all kinds use together. Thread-safe. */
 final class CacheBudget {
-    static final int LIMIT_MIB = 48;
+    private static final int LIMIT_MIB = 48;
 
     // Estimated bytes of heap, in addition to the text.
     private static final int PER_QUOTE = 24; // half of a string's headers
@@ -14,8 +19,9 @@ final class CacheBudget {
     private final KubernetesSerialization serialization;
 
     // Guarded by this.
+    private final Map<String, Long> usedByGroup = new HashMap<>();
     private long used;
-    private boolean exceeded;
+    private @Nullable CacheOverflow overflow;
 
     CacheBudget(KubernetesSerialization serialization) {
         this.serialization = serialization;
@@ -30,22 +36,40 @@ final class CacheBudget {
     }
 
     /** Returns whether the bytes fit. After the first refusal, the cache is incomplete, so nothing fits any more. */
-    synchronized boolean reserve(long bytes) {
+    synchronized boolean reserve(HasMetadata object, long bytes) {
+        if (overflow != null) {
+            return false;
+        }
         used += bytes;
-        exceeded |= used > (long) LIMIT_MIB << 20;
-        return !exceeded;
+        usedByGroup.merge(group(object), bytes, Long::sum);
+        if (used > (long) LIMIT_MIB << 20) {
+            Map.Entry<String, Long> largest = Collections.max(usedByGroup.entrySet(), Map.Entry.comparingByValue());
+            markExceeded("they need more than %d MiB, and the %s need at least %d MiB"
+                    .formatted(LIMIT_MIB, largest.getKey(), largest.getValue() >> 20));
+        }
+        return overflow == null;
     }
 
-    /** Records that a response was too large to be read, so the cache is incomplete. */
-    synchronized void markExceeded() {
-        exceeded = true;
+    /** Records that the cache is incomplete. The first {@linkplain CacheOverflow#cause cause} is kept. */
+    synchronized void markExceeded(String cause) {
+        if (overflow == null) {
+            overflow = new CacheOverflow(cause);
+        }
     }
 
-    synchronized void release(long bytes) {
+    synchronized void release(HasMetadata object, long bytes) {
         used -= bytes;
+        String group = group(object);
+        usedByGroup.merge(group, -bytes, Long::sum);
+        usedByGroup.remove(group, 0L);
     }
 
-    synchronized boolean isExceeded() {
-        return exceeded;
+    synchronized Optional<CacheOverflow> overflow() {
+        return Optional.ofNullable(overflow);
+    }
+
+    private static String group(HasMetadata object) {
+        String namespace = object.getMetadata().getNamespace();
+        return object.getPlural() + (namespace == null ? "" : " in the namespace " + namespace);
     }
 }

@@ -49,8 +49,9 @@ final class CacheSerialization extends KubernetesSerialization {
                 tokens++;
             }
             if (tokens > MAX_TOKENS) {
-                budget.markExceeded();
-                throw new IOException("a response has more than " + MAX_TOKENS + " JSON tokens");
+                String cause = "a response of the API server has more than " + MAX_TOKENS + " JSON tokens";
+                budget.markExceeded(cause);
+                throw new IOException(cause);
             }
         }
     }

@@ -1,41 +1,46 @@
 package org.bowline.kubernetes.client.api;
 
-import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Selects the objects of one kind that are cached.
  *
- * @param labels the label selector
- * @param fields the field selector
- * @param capacity the number of objects above which the least recently changed are dropped
+ * @param labels the label selector; empty for all objects
+ * @param expendable selects the objects that may be dropped if there are too many of them
  */
-record CachedKind<T extends HasMetadata>(
-        Class<T> type, Map<String, String> labels, Map<String, String> fields, int capacity) {
-    static final CachedKind<Secret> HELM_RELEASES =
-            new CachedKind<>(Secret.class, Map.of("owner", "helm"), Map.of(), Integer.MAX_VALUE);
+record CachedKind<T extends HasMetadata>(Class<T> type, String labels, Predicate<T> expendable) {
+    static final CachedKind<Secret> SECRETS =
+            new CachedKind<>(Secret.class, "owner in (helm,bowline)", secret -> false);
+    static final CachedKind<Pod> PODS = new CachedKind<>(Pod.class, "", CachedKind::isExpendable);
 
-    /** Events only explain a problem, and a failing workload can produce any number of them. */
-    static final CachedKind<Event> WARNINGS = new CachedKind<>(Event.class, Map.of(), Map.of("type", "Warning"), 2000);
-
-    private static final long PAGE_SIZE = 10; // objects of up to 1.5 MiB; a page is in the heap several times
-    private static final long EVENT_PAGE_SIZE = 50;
+    private static final Set<String> REPLACING_OWNERS = Set.of("Job", "ReplicaSet");
 
     static <T extends HasMetadata> CachedKind<T> all(Class<T> type) {
-        return new CachedKind<>(type, Map.of(), Map.of(), Integer.MAX_VALUE);
+        return new CachedKind<>(type, "", object -> false);
+    }
+
+    /** A failed pod that nothing replaces is an outage, and even a finished pod prevents the restore of its claim. */
+    private static boolean isExpendable(Pod pod) {
+        String phase = pod.getStatus().getPhase();
+        boolean replaced = pod.getMetadata().getOwnerReferences().stream()
+                .anyMatch(owner -> REPLACING_OWNERS.contains(owner.getKind()));
+        boolean finished = "Succeeded".equals(phase) || ("Failed".equals(phase) && replaced);
+        return finished
+                && pod.getSpec().getVolumes().stream().allMatch(volume -> volume.getPersistentVolumeClaim() == null);
     }
 
     /** Returns an informer that has not been started, and never resynchronises. */
     SharedIndexInformer<T> informer(KubernetesClient client) {
         return client.resources(type)
                 .inAnyNamespace()
-                .withLabels(labels)
-                .withFields(fields)
-                .withLimit(type == Event.class ? EVENT_PAGE_SIZE : PAGE_SIZE)
+                .withLabelSelector(labels)
+                .withLimit(ApiCalls.PAGE_SIZE)
                 .runnableInformer(0);
     }
 }

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.ByteArrayInputStream;
@@ -29,7 +30,6 @@ import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
@@ -39,7 +39,6 @@ import org.bowline.base.thread.ThreadPools;
 /** Creates fabric8 clients that use neither {@code ServiceLoader} nor the environment's kubeconfig and proxy. */
 public final class Clients {
     private static final int REQUEST_TIMEOUT_MILLIS = 15_000;
-    private static final int CONNECT_TIMEOUT_SECONDS = 4;
     private static final int RECONNECT_MILLIS = 100; // fabric8 doubles it up to five times
 
     private Clients() {}
@@ -79,20 +78,16 @@ public final class Clients {
      * do not close it.
      */
     static KubernetesClient forCache(KubernetesClient client, CacheBudget budget) {
-        HttpClient.Factory shared = new JdkHttpClientFactory() {
-            @Override
-            public HttpClient.Builder newBuilder(Config config) {
-                return (HttpClient.Builder) client.getHttpClient()
-                        .newBuilder()
-                        .addOrReplaceInterceptor("page-limit", new PageLimit(budget));
-            }
-        };
-        return new KubernetesClientBuilder()
-                .withConfig(client.getConfiguration())
-                .withKubernetesSerialization(withKinds(new CacheSerialization(newMapper(), budget)))
-                .withHttpClientFactory(shared)
-                .withTaskExecutor(ThreadPools.queued("bowline-kubernetes-informer", 2))
+        HttpClient limited = client.getHttpClient()
+                .newBuilder()
+                .addOrReplaceInterceptor("page-limit", new PageLimit(budget))
                 .build();
+        // KubernetesClientBuilder does not accept an existing HTTP client.
+        return new KubernetesClientImpl(
+                new SerialPages(limited),
+                client.getConfiguration(),
+                () -> ThreadPools.queued("bowline-kubernetes-informer", 2),
+                withKinds(new CacheSerialization(newMapper(), budget)));
     }
 
     static boolean isWatch(HttpRequest request) {
@@ -157,10 +152,11 @@ public final class Clients {
         public HttpClient.Builder newBuilder(Config config) {
             HttpClient.Builder builder = newBuilder();
             builder.tag(config.getRequestConfig());
+            // No connect timeout: its timer would keep a connection's first response for as long as it is open.
+            // The request timeout also covers connecting.
             return builder.sslContext(keys, trust)
                     .proxyType(HttpClient.ProxyType.DIRECT)
                     .preferHttp11()
-                    .connectTimeout(CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .addOrReplaceInterceptor("bowline", new Headers());
         }
 

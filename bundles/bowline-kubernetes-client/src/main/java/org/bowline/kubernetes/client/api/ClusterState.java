@@ -1,6 +1,5 @@
 package org.bowline.kubernetes.client.api;
 
-import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
@@ -12,7 +11,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.time.Duration;
 import java.util.Collection;
@@ -35,10 +33,11 @@ public final class ClusterState {
     /** The age from which a state is stale. It allows for two missed checks of the API server. */
     public static final Duration MAX_AGE = Duration.ofSeconds(10);
 
+    /** Events are omitted: they can flood, and the API server cannot resume their watch after a quiet period. */
     static final List<CachedKind<?>> KINDS = List.of(
             CachedKind.all(Node.class),
             CachedKind.all(Namespace.class),
-            CachedKind.all(Pod.class),
+            CachedKind.PODS,
             CachedKind.all(Service.class),
             CachedKind.all(PersistentVolumeClaim.class),
             CachedKind.all(PersistentVolume.class),
@@ -46,9 +45,7 @@ public final class ClusterState {
             CachedKind.all(Deployment.class),
             CachedKind.all(StatefulSet.class),
             CachedKind.all(DaemonSet.class),
-            CachedKind.all(Job.class),
-            CachedKind.HELM_RELEASES,
-            CachedKind.WARNINGS);
+            CachedKind.SECRETS);
 
     private final Map<Class<?>, ObjectIndex<?>> indexes;
     private final Duration age;
@@ -100,6 +97,7 @@ public final class ClusterState {
         return index(Namespace.class);
     }
 
+    /** Returns the pods. If hundreds have finished, some of those are missing, but none that mounts a claim. */
     public ObjectIndex<Pod> pods() {
         return index(Pod.class);
     }
@@ -132,18 +130,9 @@ public final class ClusterState {
         return index(DaemonSet.class);
     }
 
-    public ObjectIndex<Job> jobs() {
-        return index(Job.class);
-    }
-
-    /** Returns the Secrets in which Helm stores its revisions, with their metadata only. */
-    public ObjectIndex<Secret> helmReleases() {
+    /** Returns the metadata of the Secrets whose label {@code owner} is {@code helm} or {@code bowline}. */
+    public ObjectIndex<Secret> secrets() {
         return index(Secret.class);
-    }
-
-    /** Returns up to 2000 Events of the type {@code Warning}. */
-    public ObjectIndex<Event> warnings() {
-        return index(Event.class);
     }
 
     @SuppressWarnings("unchecked") // each index is stored under the class of its objects

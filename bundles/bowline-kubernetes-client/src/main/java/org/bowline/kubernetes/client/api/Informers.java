@@ -31,7 +31,7 @@ final class Informers {
 
     private <T extends HasMetadata> SharedIndexInformer<T> add(
             CachedKind<T> kind, KubernetesClient client, Runnable changed) {
-        ObjectStore<T> store = new ObjectStore<>(kind.capacity(), budget, changed);
+        ObjectStore<T> store = new ObjectStore<>(kind.expendable(), budget, changed);
         SharedIndexInformer<T> informer =
                 kind.informer(client).removeNamespaceIndex().itemStore(store);
         stores.put(kind.type(), store);
@@ -50,8 +50,8 @@ final class Informers {
         return informers.stream().allMatch(SharedIndexInformer::isWatching);
     }
 
-    boolean hasOverflowed() {
-        return budget.isExceeded();
+    Optional<CacheOverflow> overflow() {
+        return budget.overflow();
     }
 
     boolean isStopped() {
@@ -66,7 +66,7 @@ final class Informers {
         Map<Class<?>, ObjectIndex<?>> indexes = new HashMap<>();
         stores.forEach((type, store) -> indexes.put(type, store.index()));
         // Checked last, because objects may have been dropped in the meantime.
-        return stopped || hasOverflowed() ? Optional.empty() : Optional.of(indexes);
+        return stopped || overflow().isPresent() ? Optional.empty() : Optional.of(indexes);
     }
 
     void stop() {

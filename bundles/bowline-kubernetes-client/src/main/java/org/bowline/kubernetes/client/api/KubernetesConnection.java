@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,7 @@ public final class KubernetesConnection implements Closeable {
     private volatile Informers informers;
     private volatile long confirmedAt; // System.nanoTime()
     private volatile boolean loaded;
-    private volatile boolean overflowed; // stays set during a reload
+    private volatile @Nullable CacheOverflow lastOverflow; // stays set during a reload
     private volatile boolean closed;
     private volatile String lastError = "the API server does not respond";
 
@@ -74,7 +75,7 @@ public final class KubernetesConnection implements Closeable {
 
     /**
      * Returns the cached objects, which may be stale, or empty until all kinds have been loaded once. Also empty while
-     * {@link #isOverLimit}. Does not block.
+     * there is an {@link #overflow}. Does not block.
      */
     public Optional<ClusterState> state() {
         if (!loaded) {
@@ -85,11 +86,11 @@ public final class KubernetesConnection implements Closeable {
     }
 
     /**
-     * Returns whether the objects need more than 48 MiB, or some are too large to parse. That lasts until the cache has
-     * been loaded again. Does not block.
+     * Returns the limit that the objects exceed, if any. That lasts until the cache has been loaded again. Does not
+     * block.
      */
-    public boolean isOverLimit() {
-        return overflowed || informers.hasOverflowed();
+    public Optional<CacheOverflow> overflow() {
+        return informers.overflow().or(() -> Optional.ofNullable(lastOverflow));
     }
 
     /**
@@ -111,13 +112,13 @@ public final class KubernetesConnection implements Closeable {
     }
 
     /** Discards a cache that has overflowed, and loads it again later, when objects may have been deleted. */
-    private synchronized Duration reload() {
+    private synchronized Duration reload(CacheOverflow overflow) {
         if (!informers.isStopped()) {
             LOG.error(
-                    "The Kubernetes objects do not fit in the cache of {} MiB, or some are too large to read. Use bowline kubectl to delete or scale down the largest workloads",
-                    CacheBudget.LIMIT_MIB);
+                    "The Kubernetes objects do not fit in the cache: {}. Use bowline kubectl to delete or scale down the largest workloads",
+                    overflow.cause());
             informers.stop();
-            overflowed = true;
+            lastOverflow = overflow;
             changed.run();
             return reloads.recordFailure();
         }
@@ -141,15 +142,16 @@ public final class KubernetesConnection implements Closeable {
     }
 
     private Duration round() {
-        if (informers.hasOverflowed()) {
-            return reload();
+        Optional<CacheOverflow> overflow = informers.overflow();
+        if (overflow.isPresent()) {
+            return reload(overflow.get());
         }
         boolean current = loaded && age().compareTo(ClusterState.MAX_AGE) < 0;
         if (current != reportedCurrent) {
             reportedCurrent = current;
             if (current) {
                 reloads.reset();
-                overflowed = false;
+                lastOverflow = null;
                 LOG.info("The cache of Kubernetes objects is current");
             } else {
                 LOG.warn("The cache of Kubernetes objects is stale: {}", lastError);

@@ -3,28 +3,35 @@ package org.bowline.kubernetes.client.api;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Stores an informer's objects without their bulky parts, and indexes them on demand. Thread-safe. */
 final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
+    private static final long MAX_EXPENDABLE = 8 << 20; // bytes of the budget
+
     private record Sized<T>(T object, long bytes) {}
 
-    private final int capacity;
+    private final Predicate<T> isExpendable;
     private final CacheBudget budget;
     private final Runnable changed;
 
     // Guarded by this.
-    private final Map<String, Sized<T>> objects = new LinkedHashMap<>(); // least recently changed first
+    private final Map<String, Sized<T>> objects = new HashMap<>();
+    private final Set<String> expendable = new LinkedHashSet<>(); // keys, least recently changed first
+    private long expendableBytes;
     private @Nullable ObjectIndex<T> index;
 
     /** @param changed called after each change, without this store's lock */
-    ObjectStore(int capacity, CacheBudget budget, Runnable changed) {
+    ObjectStore(Predicate<T> isExpendable, CacheBudget budget, Runnable changed) {
         this.budget = budget;
-        this.capacity = capacity;
+        this.isExpendable = isExpendable;
         this.changed = changed;
     }
 
@@ -42,16 +49,29 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
         T previous;
         synchronized (this) {
             previous = discard(key);
-            if (budget.reserve(bytes)) {
+            if (isExpendable.test(object)) {
+                addExpendable(key, object, bytes);
+            } else if (budget.reserve(object, bytes)) {
                 objects.put(key, new Sized<>(object, bytes));
-            }
-            if (objects.size() > capacity) {
-                discard(objects.keySet().iterator().next());
             }
             index = null;
         }
         changed.run();
         return previous;
+    }
+
+    private void addExpendable(String key, T object, long bytes) {
+        if (bytes > MAX_EXPENDABLE) {
+            return;
+        }
+        while (expendableBytes + bytes > MAX_EXPENDABLE) {
+            discard(expendable.iterator().next());
+        }
+        if (budget.reserve(object, bytes)) {
+            objects.put(key, new Sized<>(object, bytes));
+            expendable.add(key);
+            expendableBytes += bytes;
+        }
     }
 
     @Override
@@ -93,7 +113,7 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
 
     /** Frees the objects. fabric8's cancelled timers can keep a stopped informer, and so its store, for minutes. */
     synchronized void clear() {
-        objects.clear();
+        List.copyOf(objects.keySet()).forEach(this::discard);
         index = null;
     }
 
@@ -102,7 +122,10 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
         if (removed == null) {
             return null;
         }
-        budget.release(removed.bytes());
+        if (expendable.remove(key)) {
+            expendableBytes -= removed.bytes();
+        }
+        budget.release(removed.object(), removed.bytes());
         return removed.object();
     }
 }

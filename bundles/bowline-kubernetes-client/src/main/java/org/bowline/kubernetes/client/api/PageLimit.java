@@ -26,8 +26,9 @@ record PageLimit(CacheBudget budget) implements Interceptor {
             long bytes = received.addAndGet(
                     buffers.stream().mapToLong(ByteBuffer::remaining).sum());
             if (bytes > MAX_MIB << 20) {
-                budget.markExceeded();
-                throw new IOException("a response is larger than " + MAX_MIB + " MiB");
+                String cause = "a page of " + request.uri().getPath() + " is larger than " + MAX_MIB + " MiB";
+                budget.markExceeded(cause);
+                throw new IOException(cause);
             }
             next.consume(buffers, body);
         };
