@@ -18,6 +18,7 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
+import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
@@ -52,7 +53,14 @@ public final class KubernetesVolumes {
      */
     public record VolumeRow(String name, String claim, HostId host, String hostName, long bytes, String state) {}
 
-    private final KubernetesDriver driver;
+    /** This node's API server. It refuses unless this host is running a control-plane node. */
+    interface ApiServer {
+        KubernetesClient client() throws IOException;
+    }
+
+    private final Supplier<Optional<Cluster>> currentCluster;
+    private final Supplier<Optional<ClusterState>> cache;
+    private final ApiServer apiServer;
     private final Volumes volumes;
     private final Group group;
     private final Audit audit;
@@ -64,7 +72,19 @@ public final class KubernetesVolumes {
             @Reference Volumes volumes,
             @Reference Group group,
             @Reference Audit audit) {
-        this.driver = driver;
+        this(driver::cluster, driver::currentState, () -> driver.controlPlane().api(), volumes, group, audit);
+    }
+
+    KubernetesVolumes(
+            Supplier<Optional<Cluster>> currentCluster,
+            Supplier<Optional<ClusterState>> cache,
+            ApiServer apiServer,
+            Volumes volumes,
+            Group group,
+            Audit audit) {
+        this.currentCluster = currentCluster;
+        this.cache = cache;
+        this.apiServer = apiServer;
         this.volumes = volumes;
         this.group = group;
         this.audit = audit;
@@ -82,7 +102,7 @@ public final class KubernetesVolumes {
     /** Returns the volumes of all linked hosts. Works on any host, with or without a cluster. */
     public List<VolumeRow> volumes() {
         GroupView view = group.view();
-        Optional<ClusterState> objects = driver.currentState();
+        Optional<ClusterState> objects = cache.get();
         Set<String> reserved = reserved();
         return volumes.all().stream()
                 .map(one -> new VolumeRow(
@@ -113,7 +133,7 @@ public final class KubernetesVolumes {
             return VolumeRules.State.DETACHED;
         }
         boolean reserved = reserved().contains(volume.name()); // first, because it ends when the claim is bound
-        KubernetesClient api = driver.controlPlane().api();
+        KubernetesClient api = apiServer.client();
         PersistentVolume object = ApiCalls.get(api.persistentVolumes().withName(volume.name())::get);
         if (object != null && object.getSpec().getClaimRef() != null) {
             ObjectReference reference = object.getSpec().getClaimRef();
@@ -127,7 +147,8 @@ public final class KubernetesVolumes {
     }
 
     private boolean isAttached(Volumes.HostVolume volume) {
-        return driver.cluster()
+        return currentCluster
+                .get()
                 .filter(cluster -> cluster.id().equals(volume.cluster()))
                 .flatMap(cluster -> cluster.node(volume.host()))
                 .isPresent();
@@ -159,7 +180,7 @@ public final class KubernetesVolumes {
                         e);
             }
             if (state == VolumeRules.State.RELEASED) {
-                KubernetesClient api = driver.controlPlane().api();
+                KubernetesClient api = apiServer.client();
                 ApiCalls.run(() -> api.persistentVolumes().withName(name).delete());
             }
         });

@@ -46,6 +46,7 @@ final class EtcdMember {
     private final Path data;
     private final StateFile stateFile;
     private final ControlPlaneClient controlPlane;
+    private final ConfigFile config;
     private final Backoff joins = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private volatile State state;
 
@@ -55,9 +56,15 @@ final class EtcdMember {
      */
     private record State(long epoch, boolean forceNewCluster) {}
 
-    EtcdMember(NodePaths paths, ControlPlaneClient controlPlane) throws IOException {
+    /** The file from which etcd reads its configuration when it starts. */
+    interface ConfigFile {
+        void write(String yaml) throws IOException;
+    }
+
+    EtcdMember(NodePaths paths, ControlPlaneClient controlPlane, ConfigFile config) throws IOException {
         this.paths = paths;
         this.controlPlane = controlPlane;
+        this.config = config;
         data = paths.node().resolve("etcd");
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
@@ -173,27 +180,25 @@ final class EtcdMember {
     }
 
     private void write(NodeSpec spec, String initialCluster, String initialState, boolean force) throws IOException {
-        NodePaths.writeConfig(
+        config.write(Templates.render(
                 "etcd.yaml",
-                Templates.render(
-                        "etcd.yaml",
-                        Map.of(
-                                "name",
-                                spec.self().name(),
-                                "node",
-                                paths.node(),
-                                "config",
-                                NodePaths.CONFIG,
-                                "cluster",
-                                spec.assignment().cluster(),
-                                "peerUrl",
-                                spec.etcdPeerUrl(spec.self()),
-                                "initialCluster",
-                                initialCluster,
-                                "initialState",
-                                initialState,
-                                "forceNewCluster",
-                                force)));
+                Map.of(
+                        "name",
+                        spec.self().name(),
+                        "node",
+                        paths.node(),
+                        "config",
+                        NodePaths.CONFIG,
+                        "cluster",
+                        spec.assignment().cluster(),
+                        "peerUrl",
+                        spec.etcdPeerUrl(spec.self()),
+                        "initialCluster",
+                        initialCluster,
+                        "initialState",
+                        initialState,
+                        "forceNewCluster",
+                        force)));
     }
 
     private void save(State next) throws IOException {

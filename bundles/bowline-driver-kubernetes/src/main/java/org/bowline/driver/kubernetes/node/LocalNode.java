@@ -93,7 +93,7 @@ public final class LocalNode {
         paths = bundles.paths();
         reports = controlPlane.reports();
         credentials = new NodeCredentials(paths, controlPlane);
-        member = new EtcdMember(paths, controlPlane);
+        member = new EtcdMember(paths, controlPlane, yaml -> NodePaths.writeConfig("etcd.yaml", yaml));
         snapshots = new EtcdSnapshots(paths);
         runtime = new ContainerRuntime(paths);
         for (String name : DAEMONS) {

@@ -2,6 +2,7 @@ package org.bowline.driver.kubernetes.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
@@ -20,7 +21,6 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Actor;
 import org.bowline.api.cluster.Cluster;
-import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.content.ContentUser;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
@@ -204,11 +203,13 @@ class ClusterControllerApiIT {
         provision(claim);
 
         var spec = api.persistentVolumes().withName(name).require().getSpec();
+        assertThat(spec.getStorageClassName()).isEqualTo("local");
+        assertThat(spec.getCapacity()).isEqualTo(claim.getSpec().getResources().getRequests());
         assertThat(spec.getLocal().getPath()).isEqualTo(directory);
         assertThat(spec.getPersistentVolumeReclaimPolicy()).isEqualTo("Retain");
         assertThat(spec.getClaimRef().getUid()).isEqualTo(claim.getMetadata().getUid());
         assertThat(spec.getNodeAffinity().toString())
-                .contains(NodeSpec.HOST_LABEL, FIRST.host().value());
+                .contains(NodeSpec.HOST_LABEL, "operator=In", FIRST.host().value());
         await().until(() -> changes.get() > 0);
         assertThat(volumes.all())
                 .containsExactly(new Volumes.HostVolume(name, "default/db", TestCluster.ID, FIRST.host(), 0));
@@ -236,7 +237,9 @@ class ClusterControllerApiIT {
         Node worker = create(TestObjects.node(WORKER, "True"));
         cluster.parameters.put("control-plane-workloads", "false");
         updateNodes(first, worker);
-        assertThat(live(first).getSpec().getTaints()).extracting(Taint::getKey).contains(CONTROL_PLANE);
+        assertThat(live(first).getSpec().getTaints())
+                .extracting(Taint::getKey, Taint::getEffect)
+                .contains(tuple(CONTROL_PLANE, "NoSchedule"));
         assertThat(live(worker).getSpec().getTaints())
                 .isEqualTo(worker.getSpec().getTaints());
         assertThat(live(worker).getMetadata().getLabels()).containsKey("node-role.kubernetes.io/worker");
@@ -317,17 +320,7 @@ class ClusterControllerApiIT {
 
     @Test
     void anImageIsProtectedWhileAPodOfThisClusterUsesIt() throws IOException {
-        Cluster current = new Cluster(
-                TestCluster.ID,
-                "plant",
-                new Cluster.Provider("kubernetes", null, "", Map.of()),
-                FIRST.host(),
-                Cluster.Phase.RUNNING,
-                "",
-                Instant.EPOCH,
-                List.of(),
-                UpgradeProgress.NONE,
-                Map.of());
+        Cluster current = cluster.stored();
         cluster.group.commit(Commit.of(
                 Actor.SYSTEM, cluster.group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, current)));
         ContentUser.Needs none = imagesInUse.needs();
@@ -343,7 +336,7 @@ class ClusterControllerApiIT {
 
         imagesInUse.update("deleted", SERVER.state());
         assertThat(imagesInUse.needs()).isEqualTo(none);
-        imagesInUse.update(TestCluster.ID, SERVER.state());
+        controller.reconcile(cluster.spec(FIRST), List.of(), SERVER.state(), api);
         assertThat(imagesInUse.needs())
                 .isEqualTo(new ContentUser.Needs(Map.of(APP.digest(), "pods in the namespace default"), List.of()));
 

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.cluster.Cluster;
-import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentUser;
 import org.bowline.api.content.Digest;
@@ -44,17 +43,7 @@ class ImagesInUseTest {
     private final ImagesInUse imagesInUse = new ImagesInUse(group, images);
 
     ImagesInUseTest() throws IOException {
-        Cluster cluster = new Cluster(
-                TestCluster.ID,
-                "plant",
-                new Cluster.Provider("kubernetes", null, "", Map.of()),
-                FIRST.host(),
-                Cluster.Phase.RUNNING,
-                "",
-                Instant.EPOCH,
-                List.of(),
-                UpgradeProgress.NONE,
-                Map.of());
+        Cluster cluster = new TestCluster().stored();
         group.commit(Commit.of(
                 Actor.SYSTEM, group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, cluster)));
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.driver.kubernetes.model.NodeSpec;
@@ -103,5 +104,17 @@ class LoadBalancersTest {
 
         assertThat(balancers.addresses()).containsExactly(FIRST.address(), WORKER.address());
         assertThat(balancers.reservedPorts()).contains(22);
+    }
+
+    @Test
+    void aNodeWithoutAnAddressIsNotPublished() throws IOException {
+        TestCluster cluster = new TestCluster();
+        cluster.parameters.remove("virtual-ip");
+        cluster.nodes.retainAll(List.of(FIRST));
+        cluster.nodes.add(new Peer(WORKER.host(), WORKER.name(), "", WORKER.role(), WORKER.number()));
+
+        assertThat(LoadBalancers.of(cluster.spec(FIRST), List.of(), TestHost.linkableFacts("a"))
+                        .addresses())
+                .containsExactly(FIRST.address());
     }
 }

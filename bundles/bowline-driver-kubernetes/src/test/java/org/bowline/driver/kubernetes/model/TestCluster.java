@@ -6,6 +6,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,8 @@ import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
@@ -89,5 +92,32 @@ public final class TestCluster {
 
     public ClusterHosts seenFrom(Peer self) throws RefusedException {
         return new ClusterHosts(spec(self), reports(self).snapshot(), group.view(), List.copyOf(lost));
+    }
+
+    /** Returns the cluster as the group would store it, with all nodes joined. */
+    public Cluster stored() {
+        List<Cluster.Node> joined = nodes.stream()
+                .map(node -> new Cluster.Node(
+                        node.host(),
+                        1,
+                        node.role(),
+                        node.equals(FIRST),
+                        Cluster.Stage.JOINED,
+                        "",
+                        0,
+                        node.name(),
+                        node.number()))
+                .toList();
+        return new Cluster(
+                id,
+                "plant",
+                new Cluster.Provider("kubernetes", null, "", Map.of()),
+                FIRST.host(),
+                Cluster.Phase.RUNNING,
+                "",
+                Instant.EPOCH,
+                joined,
+                UpgradeProgress.NONE,
+                Map.of());
     }
 }

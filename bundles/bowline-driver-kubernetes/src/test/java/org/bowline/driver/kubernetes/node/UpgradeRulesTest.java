@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UpgradeRulesTest {
-    private static KubernetesManifest bundle(String version, String etcd) {
+    static KubernetesManifest bundle(String version, String etcd) {
         KubernetesManifest.Program program = new KubernetesManifest.Program(1, "0".repeat(64));
         return new KubernetesManifest(
                 version,

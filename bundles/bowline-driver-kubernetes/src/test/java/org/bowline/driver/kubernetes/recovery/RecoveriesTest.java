@@ -24,6 +24,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
@@ -307,5 +308,30 @@ class RecoveriesTest {
         attempt();
         other.commit(TestCluster.ID, SNAPSHOT, Actor.SYSTEM);
         assertThat(attempt().progress().failure()).contains("Another recovery");
+    }
+
+    @Test
+    void aPlanNamesWhatIsLostAndAppliesToOneCluster() throws IOException {
+        Plan restore = recoveries.plan(SNAPSHOT);
+        assertThat(restore.warnings()).asString().contains("later changes");
+        assertThat(restore.changes())
+                .asString()
+                .contains("set their etcd data aside")
+                .doesNotContain("takes over");
+        assertThat(recoveries.plan("").warnings()).asString().contains("had not reached host-b");
+
+        cluster.id = "c2";
+        assertRefused("plan-changed", "plant", Approval.of(restore));
+    }
+
+    @Test
+    void aRecoveryCannotBeCancelledWhileItChangesTheGroup() throws IOException {
+        loseQuorum();
+        String id = start("").id();
+
+        for (RecoveryJob.Phase next : List.of(RecoveryJob.Phase.REQUESTING, RecoveryJob.Phase.REBUILDING)) {
+            assertThatThrownBy(() -> recoveries.cancel(id, Actor.SYSTEM)).isInstanceOf(RefusedException.class);
+            assertThat(attempt().state().phase()).isEqualTo(next);
+        }
     }
 }

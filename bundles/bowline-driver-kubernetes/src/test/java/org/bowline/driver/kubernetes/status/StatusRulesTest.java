@@ -33,6 +33,8 @@ import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusRulesTest {
     private final TestCluster cluster = new TestCluster();
@@ -306,5 +308,23 @@ class StatusRulesTest {
 
         service.getSpec().setType("ClusterIP");
         assertThat(problems()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STARTING, false", "UNHEALTHY, false", "FAILED, true", "WAITING, true"})
+    void aMemberWithAProcessCanStillRestoreTheQuorum(ComponentState second, boolean lost) throws IOException {
+        cluster.report(FIRST, EtcdState.NO_QUORUM);
+        cluster.reports(SECOND).publish(new NodeReports.Report(Map.of("etcd", second), EtcdState.UNKNOWN, false, ""));
+        cluster.powerOff(THIRD);
+
+        assertThat(status().quorumLost()).isEqualTo(lost);
+    }
+
+    @Test
+    void theDataOnALostHostIsNamedWithoutTheApi() throws IOException {
+        addVolume("pv-db", "db", TestCluster.ID, WORKER);
+        cluster.powerOff(WORKER);
+
+        assertThat(status(ClusterState.MAX_AGE).problems().get(0).detail()).contains("default/db");
     }
 }

@@ -61,6 +61,29 @@ class LocalVolumesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "..", "/etc", "pvc-../../../../../../../../../../../etc"})
     void aNameCannotPointOutsideTheVolume(String name) {
+        assertThatThrownBy(() -> volumes().data(name)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Volume(name, "shop/orders", "id", 0)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aVolumeWithADamagedDescriptionStaysListed() throws Exception {
+        Files.writeString(volumes().create(ORDERS).resolveSibling("volume.json"), "{");
+
+        assertThat(volumes().list()).extracting(Volume::name).containsExactly(ORDERS.name());
+    }
+
+    @Test
+    void anImportedVolumeKeepsItsFilesAndPermissions() throws Exception {
+        volumes().create(STOCK);
+        Path files = Files.createTempDirectory(directory, "restored");
+        Files.createFile(files.resolve("table"));
+
+        volumes().importFiles(ORDERS, files);
+        assertThat(volumes().list()).containsExactly(ORDERS, STOCK);
+
+        Path data = volumes().create(ORDERS);
+        assertThat(data.resolve("table")).exists();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
+                .isEqualTo("rwx------");
     }
 }

@@ -1,0 +1,232 @@
+package org.bowline.driver.kubernetes.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.bowline.api.Actor;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Member;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Peers;
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.base.process.FileTree;
+import org.bowline.base.rpc.Rpc;
+import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
+import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.testkit.LoopbackNetwork;
+import org.bowline.testkit.LoopbackPeers;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.MemoryTrust;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
+import org.bowline.testkit.TestServices;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Recovers the first node's member. A script stands in for etcdctl, and one agent for all other nodes. */
+class EtcdMemberTest {
+    private static final String SNAPSHOT = "000001-manual";
+    private static final Recovery KEEP = new Recovery(TestCluster.ID, 7, FIRST.host(), "");
+    private static final Recovery RESTORE = new Recovery(TestCluster.ID, 7, FIRST.host(), SNAPSHOT);
+    private static final Recovery REJOIN = new Recovery(TestCluster.ID, 7, SECOND.host(), "");
+    private static final String ETCDCTL = """
+            #!/bin/sh -e
+            if [ "$3" = --help ]; then echo --bump-revision; exit; fi
+            target="${4#--data-dir=}"
+            mkdir "$target" "$target/member" "$target/member/wal"
+            grep -q intact "$3"
+            echo "$@" >"$target/member/wal/log"
+            """;
+
+    private final TestCluster cluster = new TestCluster();
+    private final NodeSpec spec = cluster.spec(FIRST);
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final LoopbackNetwork network = new LoopbackNetwork();
+    private final List<LoopbackPeers> agents = new ArrayList<>();
+    private final NodePaths paths;
+    private final EtcdSnapshots snapshots;
+    private final ControlPlaneClient controlPlane;
+    private final Daemon daemon;
+    private final Path log;
+    private final Path logSetAside;
+    private volatile boolean admits = true;
+    private String config = "";
+
+    private final class OtherNode implements ProtocolHandler {
+        @Override
+        public String protocol() {
+            return ControlPlaneClient.PROTOCOL;
+        }
+
+        @Override
+        public void handle(Channel channel) throws IOException {
+            Rpc.serve(channel, (client, request) -> {
+                if (!admits) {
+                    throw new IOException("not recovered yet");
+                }
+                var operation = request.operation(ControlPlaneClient.Operation.class);
+                requests.add(operation + " " + request.argument(Long.class));
+                return operation == ControlPlaneClient.Operation.ADD_MEMBER ? "admitted-members" : true;
+            });
+        }
+    }
+
+    EtcdMemberTest(@TempDir Path root) throws IOException {
+        paths = new NodePaths(root);
+        snapshots = new EtcdSnapshots(paths);
+        log = Files.createDirectories(paths.node().resolve("etcd/member/wal")).resolve("log");
+        logSetAside = paths.node().resolve("etcd.before-recovery-7/member/wal/log");
+        Files.writeString(log, "original");
+        Files.createDirectories(snapshots.file(""));
+        Files.setPosixFilePermissions(
+                Files.writeString(root.resolve("etcdctl"), ETCDCTL), PosixFilePermissions.fromString("rwx------"));
+        daemon = new Daemon(paths, "etcd");
+        controlPlane = new ControlPlaneClient(connectToOtherNode(), cluster.reports(FIRST));
+    }
+
+    private Peers connectToOtherNode() throws IOException {
+        MemoryGroup own = startAgent("a");
+        MemoryGroup other = startAgent("b");
+        HostId id = other.view().self();
+        own.commit(
+                Commit.of(Actor.SYSTEM, new Change.Admit(other.view().member(id).orElseThrow())));
+        other.follow(own.invitation(id));
+        agents.get(1).host(new OtherNode());
+        return TestServices.proxy(
+                Peers.class, (self, method, arguments) -> agents.get(0).open(id, ControlPlaneClient.PROTOCOL));
+    }
+
+    private MemoryGroup startAgent(String name) throws IOException {
+        TestIdentity identity = new TestIdentity();
+        MemoryTrust trust = new MemoryTrust();
+        var endpoint = network.reserve();
+        agents.add(new LoopbackPeers(network.join(endpoint, identity, trust), trust));
+        Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts(name, endpoint), 0);
+        return new MemoryGroup(cluster.world, member, trust);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+
+        for (LoopbackPeers agent : agents) {
+            agent.close();
+        }
+    }
+
+    /** Returns a new instance, as after a restart of the agent. */
+    private EtcdMember member() throws IOException {
+        return new EtcdMember(paths, controlPlane, yaml -> config = yaml);
+    }
+
+    private EtcdMember recover(Recovery recovery) throws IOException {
+        var programs = new Bundles.Programs(cluster.bundle, UpgradeRulesTest.bundle("1.34.3", "3.5.9"), paths.root());
+        EtcdMember member = member();
+        member.recover(spec, recovery, programs, snapshots);
+        return member;
+    }
+
+    @Test
+    void theSeedKeepsItsDataAndDropsTheOtherMembersOnlyUntilItLeads() throws IOException {
+        recover(KEEP).advance(spec, EtcdState.NO_QUORUM);
+        member().configure(spec, daemon);
+        assertThat(config).contains("force-new-cluster: true", "state: existing");
+        assertThat(member().needs(KEEP)).isFalse();
+        assertThat(member().isCurrent(7)).isFalse();
+
+        member().advance(spec, EtcdState.LEADER);
+        assertThat(config).contains("force-new-cluster: false");
+        assertThat(List.of(6L, 7L, 8L)).filteredOn(member()::isCurrent).containsExactly(7L);
+        assertThat(member().needs(new Recovery(TestCluster.ID, 6, SECOND.host(), "")))
+                .isFalse();
+        assertThat(log).hasContent("original");
+    }
+
+    @Test
+    void anotherNodeSetsItsDataAsideOnlyAfterItHasBeenAdmitted() throws IOException {
+        recover(new Recovery(TestCluster.ID, 6, FIRST.host(), ""));
+        admits = false;
+        assertThatThrownBy(() -> recover(REJOIN)).isInstanceOf(NotReadyException.class);
+        assertThat(log).hasContent("original");
+        assertThat(member().needs(REJOIN)).isTrue();
+
+        admits = true;
+        recover(REJOIN).configure(spec, daemon);
+        assertThat(log).doesNotExist();
+        assertThat(logSetAside).hasContent("original");
+        assertThat(config).contains("admitted-members", "state: existing", "force-new-cluster: false");
+
+        member().advance(spec, EtcdState.LEARNER);
+        assertThat(requests).containsExactly("ADD_MEMBER 7", "PROMOTE_MEMBER 7");
+    }
+
+    @Test
+    void neitherAFailedNorARepeatedRestoreLosesTheOriginalData() throws IOException {
+        Files.writeString(snapshots.file(SNAPSHOT), "damaged");
+        assertThatIOException().isThrownBy(() -> recover(RESTORE));
+        assertThat(log).hasContent("original");
+        assertThat(member().needs(RESTORE)).isTrue();
+
+        Files.writeString(snapshots.file(SNAPSHOT), "intact");
+        recover(RESTORE);
+        recover(RESTORE);
+        assertThat(log)
+                .content()
+                .contains(SNAPSHOT, "--bump-revision", "--mark-compacted", "token=" + TestCluster.ID + 7);
+        assertThat(logSetAside).hasContent("original");
+        assertThat(member().isCurrent(7)).isTrue();
+    }
+
+    @Test
+    void aNodeWithoutALogCreatesTheClusterOrAsksOnceToJoinIt() throws IOException {
+        FileTree.delete(log.getParent());
+        EtcdMember member = member();
+        member.configure(new NodeSpec(spec.assignment(), spec.config(), Set.of(), true), daemon);
+        assertThat(config).contains("state: new");
+
+        member.configure(spec, daemon);
+        member.configure(spec, daemon);
+        assertThat(config).contains("admitted-members", "state: existing");
+        assertThat(requests).containsExactly("ADD_MEMBER 0");
+    }
+
+    @Test
+    void onlyAMemberOfAQuorumServesAnApiServer() throws IOException {
+        Set<EtcdState> serving = Set.of(EtcdState.LEADER, EtcdState.FOLLOWER, EtcdState.ALARM);
+        for (EtcdState state : EtcdState.values()) {
+            assertThat(member().advance(spec, state).isEmpty())
+                    .as("%s", state)
+                    .isEqualTo(serving.contains(state))
+                    .isEqualTo(state.hasQuorum());
+        }
+    }
+
+    @Test
+    void completeSnapshotsAreListedByNumberWhateverTheirTime() throws IOException {
+        Files.createFile(snapshots.file(SNAPSHOT));
+        Files.createFile(snapshots.file("partial"));
+        Files.setLastModifiedTime(Files.createFile(snapshots.file("000002-scheduled")), FileTime.fromMillis(0));
+
+        assertThat(snapshots.list())
+                .extracting(EtcdSnapshots.EtcdSnapshot::name)
+                .containsExactly("000002-scheduled", SNAPSHOT);
+    }
+}
