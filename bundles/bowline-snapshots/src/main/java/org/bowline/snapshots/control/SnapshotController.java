@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -61,8 +62,8 @@ public final class SnapshotController {
     private final Subscription watch;
 
     // Confined to the loop's thread.
-    private final HostTimers lostHosts = new HostTimers(System::nanoTime);
-    private final HostTimers fullHosts = new HostTimers(System::nanoTime);
+    private final HostTimers lostHosts;
+    private final HostTimers fullHosts;
     private @Nullable Reconciled last;
 
     /** @param revision the group's revision, which covers the jobs */
@@ -84,16 +85,31 @@ public final class SnapshotController {
             @Reference Snapshotter snapshotter,
             @Reference Replacements replacements,
             @Reference JobSteps steps) {
+        this(group, reader, catalog, jobs, snapshotter, replacements, steps, System::nanoTime);
+        runner.start();
+        loop.start();
+    }
+
+    /** Runs no jobs; the caller runs each {@link #round}. */
+    SnapshotController(
+            Group group,
+            ClusterReader reader,
+            SnapshotCatalog catalog,
+            Jobs jobs,
+            Snapshotter snapshotter,
+            Replacements replacements,
+            JobSteps steps,
+            LongSupplier nanoTime) {
         this.group = group;
         this.reader = reader;
         this.catalog = catalog;
         this.jobs = jobs;
         this.replacements = replacements;
+        lostHosts = new HostTimers(nanoTime);
+        fullHosts = new HostTimers(nanoTime);
         runner = new OperationRunner<>(jobs, steps);
         scheduled = new ScheduledSnapshots(catalog, jobs, snapshotter, this::onTaskEnded);
         watch = reader.watch(this::onChange);
-        runner.start();
-        loop.start();
     }
 
     @Deactivate
@@ -116,7 +132,7 @@ public final class SnapshotController {
         loop.wake();
     }
 
-    private Duration round() {
+    Duration round() {
         Optional<Input> input = readInput();
         jobs.voters().setReady(input.isPresent());
         if (input.isEmpty() || !jobs.voters().isFirst()) {

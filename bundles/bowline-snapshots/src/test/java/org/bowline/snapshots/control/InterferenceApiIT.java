@@ -186,4 +186,18 @@ class InterferenceApiIT extends VolumeScenario {
         guard.check(a.id);
         assertThatIOException().isThrownBy(() -> guard.check(c.id)).withMessageContaining("operation");
     }
+
+    @Test
+    void aSiteBackupIsRestoredDespiteARunningHostAndAFailedMove() throws IOException {
+        a.snapshotter.record(Map.of(original, snapshot("first").contents()), "backup", Snapshot.Trigger.BACKUP);
+        await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
+        a.jobs.cancel(start(Job.Type.MOVE, "c").id(), USER);
+        assertThat(finish()).contains("Cancelled");
+        a.catalog.setFailure(namespace, "An earlier failure");
+
+        a.replacements.startAutomatically(Job.Type.RESTORE, namespace, original::equals);
+
+        assertThat(finish()).isEmpty();
+        assertThat(a.catalog.failure(namespace)).isEmpty();
+    }
 }

@@ -138,4 +138,12 @@ class ScheduleTest {
         timers.restart(Set.of(A));
         assertThat(timers.update(Set.of(A), delay).expired()).isEmpty();
     }
+
+    @Test
+    void aVolumeFromTheFutureAndAReplacedOneAreDueAtOnce() {
+        cluster.createdSecondsAgo(-3600);
+        cluster.addVolume("shop/data", B, Use.REPLACED);
+
+        assertThat(schedule().snapshots()).hasSize(2).allMatch(Schedule.Upcoming::isDue);
+    }
 }

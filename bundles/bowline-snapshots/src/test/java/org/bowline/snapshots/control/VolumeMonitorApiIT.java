@@ -1,8 +1,10 @@
 package org.bowline.snapshots.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -36,5 +38,9 @@ class VolumeMonitorApiIT extends VolumeScenario {
 
         driver.setCacheAge(ClusterState.MAX_AGE);
         assertThat(gauges()).containsEntry("bowline_volume_protected", 0);
+
+        driver.setCacheAge(Duration.ZERO);
+        claim().delete();
+        await().until(() -> !gauges().containsKey("bowline_volume_protected"));
     }
 }

@@ -175,4 +175,28 @@ class VolumePlannerTest {
 
         assertThat(move("").plan().changes()).extracting(Plan.Change::subject).contains("Pod bare");
     }
+
+    @Test
+    void aRecoveredSnapshotIsSuggestedOnlyIfItIsNewerAndIsMarkedAsUnverified() throws Exception {
+        cluster.add(SCHEDULED, 5, A);
+        cluster.add(Snapshot.Trigger.RECOVERED, 9, B);
+        pods.add(Fixtures.pod("shop", "database", "data"));
+
+        assertThat(restore("shop", "", "").plan().warnings())
+                .asString()
+                .contains("replaced: database")
+                .doesNotContain("9m");
+        assertThat(restore("shop", "9m", "").plan().warnings()).asString().contains("not verified", "edge-b");
+    }
+
+    @Test
+    void aConfirmationDoesNotCoverALaterSnapshotWithTheSameName() throws Exception {
+        cluster.add(SCHEDULED, 1, A);
+        Approval approval = Approval.of(restore("shop", "1m", "").plan());
+        cluster.add(SCHEDULED, 1, A);
+
+        assertRefused(
+                Refusal.PLAN_CHANGED,
+                () -> approval.check(restore("shop", "1m", "").plan()));
+    }
 }
