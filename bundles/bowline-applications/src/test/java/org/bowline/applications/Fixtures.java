@@ -68,6 +68,10 @@ public final class Fixtures {
 
     /** Returns a request whose id, package and snapshot are numbered after the revision that it starts from. */
     public static Request request(Action action, int base) {
+        return request(action, base, action == Action.UPGRADE ? "snapshot-" + base : "");
+    }
+
+    public static Request request(Action action, int base, String snapshot) {
         return new Request(
                 "app-" + base,
                 action,
@@ -80,7 +84,7 @@ public final class Fixtures {
                 0,
                 true,
                 List.of(),
-                action == Action.UPGRADE ? "snapshot-" + base : "",
+                snapshot,
                 Map.of(),
                 300,
                 Actor.SYSTEM,

@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,7 @@ import org.bowline.applications.state.Phase;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.status.PodLogs;
 import org.bowline.applications.status.StatusMonitor;
+import org.bowline.base.json.Json;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
@@ -58,6 +61,7 @@ import org.bowline.testkit.MemoryPresence;
 import org.bowline.testkit.MemorySettings;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
+import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.AfterEach;
@@ -70,27 +74,29 @@ public abstract class ModuleFixture {
 
     private static final int MAX_ATTEMPTS = 40;
 
-    final TestContent content = new TestContent();
-    final MemorySettings settings = new MemorySettings();
+    protected final TestContent content = new TestContent();
+    protected final MemorySettings settings = new MemorySettings();
     final MemorySnapshots snapshots = new MemorySnapshots();
     final ApplicationData data = new ApplicationData();
     final List<Volume> volumes = new CopyOnWriteArrayList<>();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
     final List<UpdatesView.Publisher> publishers = new CopyOnWriteArrayList<>();
     volatile boolean stale;
-    volatile String clusterId = "cluster";
+    protected volatile String clusterId = "cluster";
     volatile Optional<Reason> unavailable = Optional.empty();
 
+    protected final MemoryGroup.World world = new MemoryGroup.World();
+    protected Troubleshooter troubleshooter;
     protected KubernetesClient api;
     protected ReleaseName shop;
     TestHost host;
     Path kubeconfig;
-    MemoryGroup group;
+    protected MemoryGroup group;
     MemoryAudit audit;
     protected KubernetesAccess kubernetes;
-    ApplicationOperations operations;
+    protected ApplicationOperations operations;
     protected ApplicationSlice slice;
-    Packages packages;
+    protected Packages packages;
     Releases releases;
     StatusMonitor monitor;
     PodLogs logs;
@@ -119,7 +125,7 @@ public abstract class ModuleFixture {
         TestIdentity identity = new TestIdentity();
         host = TestHost.linkable("a", directory.resolve("data"));
         Presence presence = new MemoryPresence(new MemoryPresence.Board(), identity.id(), "boot");
-        group = new MemoryGroup(new MemoryGroup.World(), new Member(identity.id(), identity.key(), host.facts(), 0));
+        group = new MemoryGroup(world, new Member(identity.id(), identity.key(), host.facts(), 0));
         audit = new MemoryAudit(identity.id());
         kubernetes = access(new Node("a", identity.id(), "a", "192.0.2.1", false, true, true));
         operations = new ApplicationOperations(group, presence, kubernetes, audit);
@@ -140,14 +146,8 @@ public abstract class ModuleFixture {
         monitor = new StatusMonitor(kubernetes, group, slice, operations, releases);
         logs = new PodLogs(kubernetes, releases);
         Helm helm = new Helm(kubernetes, host);
-        steps = new OperationSteps(
-                kubernetes,
-                slice,
-                packages,
-                helm,
-                releases,
-                new Troubleshooter(kubernetes, releases, monitor, logs),
-                data);
+        troubleshooter = new Troubleshooter(kubernetes, releases, monitor, logs);
+        steps = new OperationSteps(kubernetes, slice, packages, helm, releases, troubleshooter, data);
         Planner planner = new Planner(
                 kubernetes,
                 packages,
@@ -193,7 +193,7 @@ public abstract class ModuleFixture {
         });
     }
 
-    void configure(boolean requireSignature, int keepVersions) {
+    protected void configure(boolean requireSignature, int keepVersions) {
         settings.put(
                 ApplicationSettings.PID,
                 Map.of(
@@ -274,7 +274,7 @@ public abstract class ModuleFixture {
     }
 
     /** Provisions a volume for a claim that will be created. */
-    Volume provision(String claim, String name) {
+    protected Volume provision(String claim, String name) {
         Volume volume = new Volume(
                 shop.namespace() + "-" + name,
                 shop.namespace() + "/" + claim,
@@ -313,5 +313,37 @@ public abstract class ModuleFixture {
         assertThat(refused).as("the refusal %s", type.code()).isNotNull();
         assertThat(refused.refusal()).as(refused.detail()).isEqualTo(type);
         return refused.detail();
+    }
+
+    /** Stores a revision of the chart {@code foreign} as another Helm client would, but creates none of its objects. */
+    protected void storeRevision(int number, String status, String... objects) throws IOException {
+        byte[] release = TestImages.gzip(Json.bytes(Map.of(
+                "name",
+                shop.name(),
+                "namespace",
+                shop.namespace(),
+                "version",
+                number,
+                "info",
+                Map.of("status", status),
+                "chart",
+                Map.of("metadata", Map.of("name", "foreign", "version", "0.1.0")),
+                "config",
+                Map.of("password", "hunter22"),
+                "manifest",
+                String.join("\n---\n", objects))));
+        String yaml = """
+                metadata:
+                  name: sh.helm.release.v1.shop.v%1$d
+                  namespace: %2$s
+                  labels: {owner: helm, name: shop, version: '%1$d', status: %3$s}
+                type: helm.sh/release.v1
+                """;
+        Secret secret = Fixtures.object(Secret.class, yaml.formatted(number, shop.namespace(), status));
+        secret.setStringData(Map.of("release", Base64.getEncoder().encodeToString(release)));
+        api.resource(secret).create();
+        server.awaitState(state -> state.secrets()
+                .get(shop.namespace(), secret.getMetadata().getName())
+                .isPresent());
     }
 }

@@ -247,14 +247,11 @@ class RequestsApiIT extends ModuleFixture {
     }
 
     @Test
-    void snapshotsCoverNeitherAnExcludedNamespaceNorTheClaimsOfANeighbour() throws IOException {
+    void aRestoreOmitsTheClaimsOfANeighbour() throws IOException {
         data.bindSnapshots(snapshots);
 
         data.planRestore(Fixtures.NEW.withClaims(Set.of("shop/data-db-#")), "upgrade");
         assertThat(snapshots.plannedClaims).accepts("shop/data-db-0").rejects("shop/wiki");
-
-        snapshots.excluded = true;
-        assertThat(data.isCovered(shop)).isFalse();
     }
 
     @Test

@@ -21,9 +21,11 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.content.Kind;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Envelope;
@@ -96,17 +98,23 @@ public final class TestContent implements Images {
             """;
 
     /** The names of the items that cannot be removed, because pods use their images. */
-    final Set<String> inUse = ConcurrentHashMap.newKeySet();
+    public final Set<String> inUse = ConcurrentHashMap.newKeySet();
+
+    public final Map<HostId, Map<Digest, HostContentStatus>> statusByHost = new ConcurrentHashMap<>();
 
     private final Map<Digest, byte[]> blobs = new ConcurrentHashMap<>();
     private final List<CatalogItem> archives = new CopyOnWriteArrayList<>();
 
     public void addImage(Digest digest) {
-        add("image.tar", new Image(List.of(IMAGE), digest, List.of(Image.hostPlatform()), 1, false));
+        addImage(digest, Image.hostPlatform());
+    }
+
+    public void addImage(Digest digest, String platform) {
+        add("image.tar", new Image(List.of(IMAGE), digest, List.of(platform), 1, false));
     }
 
     /** Adds an unsigned package, and returns its id. */
-    Digest addPackage(String version) throws IOException {
+    public Digest addPackage(String version) throws IOException {
         return addPackage(version, new TestTar());
     }
 
@@ -195,7 +203,7 @@ public final class TestContent implements Images {
 
     public Catalog catalog() {
         return TestServices.proxy(Catalog.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "statusByHost" -> Map.of();
+            case "statusByHost" -> Map.copyOf(statusByHost);
             case "remove" -> remove((Digest) arguments[0]);
             default -> throw new UnsupportedOperationException(method.getName());
         });

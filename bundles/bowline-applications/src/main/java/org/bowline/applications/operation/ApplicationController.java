@@ -2,6 +2,7 @@ package org.bowline.applications.operation;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
 import org.bowline.applications.state.ApplicationOperations;
@@ -56,9 +57,7 @@ public final class ApplicationController implements AutoCloseable {
 
     private Duration publishReadiness() {
         try {
-            HostId self = voters.self();
-            boolean healthy =
-                    kubernetes.nodes().stream().anyMatch(node -> node.host().equals(self) && node.servesApi());
+            boolean healthy = servesApi(voters.self(), kubernetes.nodes());
             Duration grace = outage.remainingGrace(healthy, System.nanoTime());
             voters.setReady(!grace.isZero());
             return healthy || grace.isZero() ? ReconcileLoop.IDLE : grace;
@@ -67,5 +66,9 @@ public final class ApplicationController implements AutoCloseable {
             voters.setReady(false);
             return ReconcileLoop.IDLE;
         }
+    }
+
+    static boolean servesApi(HostId host, List<KubernetesAccess.Node> nodes) {
+        return nodes.stream().anyMatch(node -> node.host().equals(host) && node.servesApi());
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -50,13 +51,14 @@ public final class Cleanup implements AutoCloseable {
     private final Packages packages;
     private final Catalog catalog;
     private final Settings settings;
+    private final LongSupplier nanoTime;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-applications-cleanup", this::round);
     private final AtomicBoolean sweepWanted = new AtomicBoolean(true);
     private final List<Subscription> watches;
 
     // Confined to the loop's thread.
     private final Sweeper sweeper;
-    private long sweptAt = System.nanoTime();
+    private long sweptAt;
     private long prunedAt;
     private long prunedRevision = -1;
     private boolean pruned;
@@ -70,6 +72,20 @@ public final class Cleanup implements AutoCloseable {
             @Reference Packages packages,
             @Reference Catalog catalog,
             @Reference Settings settings) {
+        this(kubernetes, slice, operations, group, packages, catalog, settings, System::nanoTime);
+        loop.start();
+    }
+
+    /** Starts no thread; the caller runs each {@link #round}. */
+    Cleanup(
+            KubernetesAccess kubernetes,
+            ApplicationSlice slice,
+            ApplicationOperations operations,
+            Group group,
+            Packages packages,
+            Catalog catalog,
+            Settings settings,
+            LongSupplier nanoTime) {
         this.kubernetes = kubernetes;
         this.slice = slice;
         this.operations = operations;
@@ -77,9 +93,10 @@ public final class Cleanup implements AutoCloseable {
         this.packages = packages;
         this.catalog = catalog;
         this.settings = settings;
+        this.nanoTime = nanoTime;
+        sweptAt = nanoTime.getAsLong();
         sweeper = new Sweeper(kubernetes, slice);
         watches = List.of(group.watch(loop::wake), kubernetes.watch(this::requestSweep));
-        loop.start();
     }
 
     @Deactivate
@@ -95,7 +112,7 @@ public final class Cleanup implements AutoCloseable {
         }
     }
 
-    private Duration round() {
+    Duration round() {
         GroupView view = group.view();
         if (!view.leads()) {
             return ReconcileLoop.IDLE;
@@ -114,12 +131,12 @@ public final class Cleanup implements AutoCloseable {
     }
 
     private void pruneIfDue(long revision) throws IOException {
-        boolean retryDue = !pruned && System.nanoTime() - prunedAt >= RETRY.toNanos();
+        boolean retryDue = !pruned && nanoTime.getAsLong() - prunedAt >= RETRY.toNanos();
         if (revision == prunedRevision && !retryDue) {
             return;
         }
         prunedRevision = revision;
-        prunedAt = System.nanoTime();
+        prunedAt = nanoTime.getAsLong();
         pruned = false;
         requestSweep();
         for (Application orphan : slice.orphans()) {
@@ -129,11 +146,11 @@ public final class Cleanup implements AutoCloseable {
     }
 
     private void sweepIfDue() throws IOException {
-        if (!sweepWanted.get() || System.nanoTime() - sweptAt < SWEEP_INTERVAL.toNanos()) {
+        if (!sweepWanted.get() || nanoTime.getAsLong() - sweptAt < SWEEP_INTERVAL.toNanos()) {
             return;
         }
         sweepWanted.set(false);
-        sweptAt = System.nanoTime();
+        sweptAt = nanoTime.getAsLong();
         if (kubernetes.clusterId().isPresent()) {
             boolean more = sweeper.sweep(retention());
             if (more) {

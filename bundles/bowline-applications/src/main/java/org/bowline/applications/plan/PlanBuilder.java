@@ -23,6 +23,7 @@ import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.Difference;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.ApplicationData.Coverage;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
@@ -78,7 +79,7 @@ final class PlanBuilder {
     }
 
     /** Lists volumes with their effect: reused, snapshotted, kept or erased. */
-    void addVolumes(List<Volume> volumes, String effect) {
+    private void addVolumes(List<Volume> volumes, String effect) {
         for (Volume volume :
                 volumes.stream().sorted(Comparator.comparing(Volume::name)).toList()) {
             findings.change(
@@ -98,6 +99,40 @@ final class PlanBuilder {
         for (Volume volume : dropped) {
             warn("The application will no longer use the data in " + volume.claimName()
                     + ", and will start without it");
+        }
+    }
+
+    /** Lists the volumes in the snapshot before an upgrade, and warns about the data that gets none. */
+    void describeSnapshot(Coverage coverage, List<Volume> volumes) {
+        Set<String> claims = from.rendered().claims().keySet();
+        List<Volume> inNamespace = volumes.stream()
+                .filter(volume -> volume.claim().startsWith(release.namespace() + "/"))
+                .toList();
+        if (claims.isEmpty() && inNamespace.isEmpty()) { // an operator's claims are not in the chart
+            return;
+        }
+        basedOn(coverage.name());
+        String consequence = "No snapshot is taken, so the data cannot be rolled back. ";
+        switch (coverage) {
+            case COVERED -> listSnapshotted(usedBy(from.rendered(), inNamespace), claims);
+            case NOT_COVERED ->
+                warn(consequence + "The namespace " + release.namespace()
+                        + " is excluded from snapshots, or uses no local volume");
+            case MODULE_STOPPED ->
+                warn(consequence
+                        + "The snapshots module is not running. If an update is in progress, wait for it to finish");
+        }
+    }
+
+    private void listSnapshotted(List<Volume> volumes, Set<String> claims) {
+        addVolumes(volumes, "snapshotted");
+        Set<String> omitted = new TreeSet<>(claims);
+        for (Volume volume : volumes) {
+            Rendered.match(claims, volume.claim()).ifPresent(omitted::remove);
+        }
+        if (!omitted.isEmpty()) {
+            warn("The snapshot omits %s, because it includes only the local volumes in the namespace %s"
+                    .formatted(String.join(", ", omitted), release.namespace()));
         }
     }
 

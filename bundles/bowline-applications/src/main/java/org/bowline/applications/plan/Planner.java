@@ -35,6 +35,7 @@ import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ApplicationData;
+import org.bowline.applications.state.ApplicationData.Coverage;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
@@ -156,11 +157,9 @@ public final class Planner {
 
     /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */
     private String planSnapshot(PlanBuilder plan, ReleaseState state) throws IOException {
-        if (!data.isCovered(state.application().release())) {
-            return "";
-        }
-        plan.addVolumes(state.application().volumes(kubernetes.currentVolumes()), "snapshotted");
-        return "upgrade-" + randomId();
+        Coverage coverage = data.coverage(state.application().release());
+        plan.describeSnapshot(coverage, kubernetes.currentVolumes());
+        return coverage == Coverage.COVERED ? "upgrade-" + randomId() : "";
     }
 
     private Values values(ReleaseState state, SchemaSecrets schema, DeployRequest request, MemoryBudget budget)

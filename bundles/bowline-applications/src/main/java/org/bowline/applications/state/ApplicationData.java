@@ -25,6 +25,14 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class ApplicationData {
     private final AtomicReference<@Nullable VolumeSnapshots> service = new AtomicReference<>();
 
+    /** Whether a snapshot of a namespace can be taken now. */
+    public enum Coverage {
+        COVERED,
+        /** The namespace is excluded, or uses no local volume. */
+        NOT_COVERED,
+        MODULE_STOPPED
+    }
+
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     public void bindSnapshots(VolumeSnapshots added) {
         service.set(added);
@@ -40,10 +48,13 @@ public final class ApplicationData {
                 .orElseThrow(() -> new RefusedException(Refusal.STARTING, "The snapshots module is not running"));
     }
 
-    /** Returns whether an upgrade starts with a snapshot. */
-    public boolean isCovered(ReleaseName release) throws IOException {
+    /** Returns whether an upgrade starts with a snapshot, or why it does not. */
+    public Coverage coverage(ReleaseName release) throws IOException {
         VolumeSnapshots snapshots = service.get();
-        return snapshots != null && snapshots.covers(release.namespace());
+        if (snapshots == null) {
+            return Coverage.MODULE_STOPPED;
+        }
+        return snapshots.covers(release.namespace()) ? Coverage.COVERED : Coverage.NOT_COVERED;
     }
 
     /** Performs {@link Phase#SNAPSHOT}. */

@@ -3,6 +3,10 @@ package org.bowline.applications.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import org.bowline.applications.Fixtures;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 
 class ApiOutageTest {
@@ -25,5 +29,16 @@ class ApiOutageTest {
         assertThat(report(false, 200)).isZero();
         assertThat(report(true, 201)).isPositive();
         assertThat(report(false, 202)).isEqualTo(ApiOutage.GRACE);
+    }
+
+    @Test
+    void onlyTheNodesOwnServerCounts() {
+        Node failed = new Node("a", Fixtures.HOST, "a", "192.0.2.1", false, false, true);
+        Node working = new Node("b", new TestIdentity().id(), "b", "192.0.2.2", false, true, true);
+
+        assertThat(ApplicationController.servesApi(failed.host(), List.of(failed, working)))
+                .isFalse();
+        assertThat(ApplicationController.servesApi(working.host(), List.of(failed, working)))
+                .isTrue();
     }
 }

@@ -98,4 +98,12 @@ class DataRulesTest {
         assertThat(IDLE.goneApplications(ClusterState.of(releaseSecret("shop", "shop", "deployed")), List.of()))
                 .isEmpty();
     }
+
+    @Test
+    void theCapacityOfAnotherStorageClassIsNotChanged() {
+        PersistentVolume foreign = boundTo("deleted", 2026);
+        foreign.getSpec().setLocal(null);
+
+        assertThat(ClaimRules.reserved(foreign, "5Gi").getSpec().getCapacity()).isEmpty();
+    }
 }

@@ -9,12 +9,22 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.bowline.api.Actor;
+import org.bowline.api.content.Digest;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.Member;
 import org.bowline.applications.ModuleFixture;
+import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.values.Values;
+import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +34,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SweeperApiIT extends ModuleFixture {
     @RegisterExtension
     static final TestApiServer SERVER = new TestApiServer();
+
+    private Duration now = Duration.ZERO;
 
     SweeperApiIT() {
         super(SERVER);
@@ -60,5 +72,64 @@ class SweeperApiIT extends ModuleFixture {
         await().atMost(Duration.ofSeconds(30)).until(() -> sweeper.sweep(unchanged));
         sweeper.sweep(unchanged);
         assertThat(OperationData.read(api, "app-refused")).isEmpty();
+    }
+
+    private Cleanup cleanupOn(Group member) {
+        return new Cleanup(
+                kubernetes, slice, operations, member, packages, content.catalog(), settings, () -> now.toNanos());
+    }
+
+    @Test
+    void sweepsAreFiveMinutesApartHoweverOftenTheCleanupIsWoken() throws IOException {
+        slice.replaceIdle(slice.get(shop), slice.get(shop));
+        try (Cleanup cleanup = cleanupOn(group)) {
+            for (int second : List.of(0, 1, 300, 301, 599)) {
+                now = Duration.ofSeconds(second);
+                assertThat(cleanup.round()).isEqualTo(Duration.ofMinutes(5));
+                assertThat(slice.all()).hasSize(1);
+            }
+
+            now = Duration.ofSeconds(600);
+            cleanup.round();
+            assertThat(slice.all()).isEmpty();
+        }
+    }
+
+    @Test
+    void onlyTheLeaderCleansUp() throws IOException {
+        TestIdentity identity = new TestIdentity();
+        Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts("b"), 0);
+        MemoryGroup follower = new MemoryGroup(world, member);
+        group.commit(Commit.of(Actor.SYSTEM, new Change.Admit(member)));
+        follower.follow(group.invitation(identity.id()));
+        slice.replaceIdle(slice.get(shop), slice.get(shop));
+        clusterId = "next";
+
+        try (Cleanup cleanup = cleanupOn(follower)) {
+            cleanup.round();
+        }
+
+        assertThat(slice.orphans()).hasSize(1);
+    }
+
+    @Test
+    void removingAPackageThatPodsUseIsRetriedAfterADelay() throws IOException {
+        configure(false, 1);
+        content.addPackage("3.0.0");
+        content.inUse.add("shop-1.0.0.tar");
+        List<Digest> installed = packages.all().stream().map(ChartPackage::id).toList();
+        slice.replaceIdle(slice.get(shop), slice.get(shop).withPackages(installed));
+
+        try (Cleanup cleanup = cleanupOn(group)) {
+            Duration delay = cleanup.round();
+            assertThat(delay).isEqualTo(Duration.ofSeconds(30));
+            content.inUse.clear();
+            cleanup.round();
+            assertThat(packages.all()).hasSize(3);
+
+            now = delay;
+            cleanup.round();
+            assertThat(packages.all()).hasSize(2);
+        }
     }
 }

@@ -3,11 +3,22 @@ package org.bowline.applications.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bowline.api.Actor;
 import org.bowline.applications.Fixtures;
+import org.bowline.applications.ModuleFixture;
+import org.bowline.applications.model.Action;
+import org.bowline.applications.state.Task;
 import org.bowline.base.operation.StepAttempt;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,9 +26,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs without a garbage collector, so that the finalizer shows what would happen to the dependents. */
 @Timeout(300)
-class WorkloadsApiIT {
+class WorkloadsApiIT extends ModuleFixture {
     @RegisterExtension
     static final TestApiServer SERVER = new TestApiServer();
+
+    private static final StepAttempt ENDED = () -> {
+        throw new IOException("ended");
+    };
+
+    WorkloadsApiIT() {
+        super(SERVER);
+    }
 
     @Test
     void aStatefulSetIsDeletedWithoutTheClaimsThatItOwns() {
@@ -33,16 +52,85 @@ class WorkloadsApiIT {
                 """.formatted(SERVER.newNamespace());
         Resource<StatefulSet> database = SERVER.client().resource(Fixtures.object(StatefulSet.class, yaml));
         database.create();
-        StepAttempt untilMarked = () -> {
-            if (database.require().isMarkedForDeletion()) {
-                throw new IOException("marked");
-            }
-        };
 
         assertThatThrownBy(() -> new Workloads(SERVER.client())
-                        .delete(Fixtures.revision(yaml).rendered().workloads(), untilMarked))
+                        .delete(Fixtures.revision(yaml).rendered().workloads(), untilMarked(database)))
                 .hasMessage("marked");
 
         assertThat(database.require().getFinalizers()).containsExactly("orphan");
+    }
+
+    @Test
+    void aDeploymentIsDeletedWithItsPodsButNotByAnAttemptThatHasEnded() {
+        String yaml = """
+                kind: Deployment
+                metadata: {name: web, namespace: %s}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}
+                """.formatted(shop.namespace());
+        Resource<Deployment> web = api.resource(Fixtures.object(Deployment.class, yaml));
+        web.create();
+        var workloads = Fixtures.revision(yaml).rendered().workloads();
+
+        assertThatThrownBy(() -> new Workloads(api).delete(workloads, ENDED)).hasMessage("ended");
+        assertThat(web.require().isMarkedForDeletion()).isFalse();
+
+        assertThatThrownBy(() -> new Workloads(api).delete(workloads, untilMarked(web)))
+                .hasMessage("marked");
+        assertThat(web.require().getFinalizers()).containsExactly("foregroundDeletion");
+    }
+
+    private static StepAttempt untilMarked(Resource<? extends HasMetadata> workload) {
+        return () -> {
+            if (workload.require().isMarkedForDeletion()) {
+                throw new IOException("marked");
+            }
+        };
+    }
+
+    @Test
+    void onlyTheApplicationsVolumesAreRetainedAndOnlyByARunningAttempt() throws IOException {
+        provision("other", "other");
+        Set<String> own = Set.of(provision("rows", "rows").claim());
+        Claims claims = new Claims(kubernetes);
+
+        assertThatThrownBy(() -> claims.retainAll(ENDED)).hasMessage("ended");
+        claims.retain(own, () -> {});
+
+        assertThat(api.persistentVolumes().list().getItems())
+                .extracting(volume -> volume.getSpec().getPersistentVolumeReclaimPolicy())
+                .containsExactly("Delete", "Retain");
+    }
+
+    @Test
+    void aClaimInUseKeepsItsVolumeAndIsNotDeletedByAnAttemptThatHasEnded() throws IOException {
+        Volume volume = provision("rows", "rows");
+        String yaml = """
+                metadata: {name: rows, namespace: %s}
+                spec: {volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+                """.formatted(shop.namespace(), volume.name());
+        var claim = api.resource(Fixtures.object(PersistentVolumeClaim.class, yaml));
+        String uid = claim.create().getMetadata().getUid();
+        var bound = api.persistentVolumes().withName(volume.name());
+        bound.accept(live -> live.getSpec().getClaimRef().setUid(uid));
+        Claims claims = new Claims(kubernetes);
+
+        claims.rebind(Map.of(volume.claim(), "1Mi"), () -> {});
+        assertThatThrownBy(() -> claims.erase(volume, Actor.SYSTEM, ENDED)).hasMessage("ended");
+
+        assertThat(bound.require().getSpec().getClaimRef().getUid()).isEqualTo(uid);
+        assertThat(claim.require().isMarkedForDeletion()).isFalse();
+    }
+
+    @Test
+    void theWorkloadsAreBlamedOnlyIfHelmTimedOutWaitingForThem() throws IOException {
+        storeRevision(1, "deployed", "{kind: Deployment, metadata: {name: missing}}");
+        Task task = Task.of(shop, Fixtures.request(Action.UPGRADE, 1));
+
+        assertThat(troubleshooter.explain(task, "context deadline exceeded")).contains("did not become ready");
+        for (String message : List.of("hook failed: context deadline exceeded", "invalid port")) {
+            assertThat(troubleshooter.explain(task, message)).isEqualTo(message);
+        }
     }
 }

@@ -22,6 +22,7 @@ import org.bowline.api.plan.Plan;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.PackageRow.Signature;
+import org.bowline.applications.state.ApplicationData.Coverage;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
@@ -178,5 +179,73 @@ class PlanTest {
         assertRefused(ApplicationRefusals.EXISTS, () -> Preconditions.checkInstalled(Action.INSTALL, INSTALLED));
         assertRefused(Refusal.REQUEST_INVALID, () -> Preconditions.timeoutSeconds(Optional.of(9)));
         assertRefused(Refusal.REQUEST_INVALID, () -> Preconditions.timeoutSeconds(Optional.of(7201)));
+    }
+
+    @Test
+    void theLimitsOfTheTimeoutAreAllowed() throws RefusedException {
+        assertThat(Preconditions.timeoutSeconds(Optional.of(10))).isEqualTo(10);
+        assertThat(Preconditions.timeoutSeconds(Optional.of(7200))).isEqualTo(7200);
+        assertThat(Preconditions.timeoutSeconds(Optional.empty())).isEqualTo(300);
+    }
+
+    @Test
+    void anUninstallationListsWhatIsErasedKeptAndDeleted() {
+        builder.eraseVolumes(List.of(volume("c", "logs"), volume("b", "cache"), volume("a", "rows")), List.of("cache"));
+        Plan plan = builder.buildUninstall();
+
+        assertThat(section(plan, "Volumes")).containsExactly("cache erased", "rows kept", "logs kept");
+        assertThat(section(plan, "Deleted objects")).containsOnly("StatefulSet db", "Deployment web");
+        assertThat(plan.warnings()).singleElement().asString().contains("snapshots");
+    }
+
+    @Test
+    void anObjectThatBecomesAHookIsDeletedAndANewWorkloadIsNotRestarted() {
+        String hook = "{kind: Deployment, metadata: {name: web, annotations: {helm.sh/hook: pre-upgrade}}}";
+        Plan plan = plan(builder, DATABASE.formatted("db"), DATABASE.formatted("added"), hook);
+
+        assertThat(section(plan, "Deleted objects")).containsExactly("Deployment web");
+        assertThat(section(plan, "New objects")).containsExactly("StatefulSet 1 new");
+        assertThat(section(plan, "Restarts")).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatBothVersionsUseIsNotListed() {
+        builder.compareVolumes(List.of(volume("a", "data-db-0")), builder.from().rendered());
+
+        assertThat(section(plan(builder), "Volumes")).isEmpty();
+    }
+
+    @Test
+    void aVolumeInAnotherNamespaceIsNotPromisedASnapshot() {
+        String claim = "{kind: PersistentVolumeClaim, metadata: {name: rows, namespace: shop-2}}";
+        PlanBuilder upgrade = new PlanBuilder(Action.UPGRADE, INSTALLED, revision(DATABASE.formatted("db"), claim));
+        upgrade.describeSnapshot(
+                Coverage.COVERED,
+                List.of(
+                        volume("a", "data-db-0"),
+                        volume("b", "dropped"),
+                        new Volume("c", "shop-2/rows", HOST, "b", 1)));
+
+        assertThat(section(plan(upgrade), "Volumes")).containsExactly("data-db-0 snapshotted");
+        assertThat(plan(upgrade).warnings())
+                .singleElement()
+                .asString()
+                .contains("omits shop-2/rows,")
+                .doesNotContain("data-db");
+    }
+
+    @Test
+    void aMissingSnapshotMattersOnlyIfTheChartHasClaimsOrTheNamespaceHasVolumes() {
+        builder.describeSnapshot(Coverage.NOT_COVERED, List.of());
+        assertThat(plan(builder).warnings()).hasSize(1);
+
+        PlanBuilder withoutClaims = new PlanBuilder(Action.UPGRADE, INSTALLED, revision());
+        withoutClaims.describeSnapshot(Coverage.MODULE_STOPPED, List.of());
+        Plan stateless = plan(withoutClaims);
+        assertThat(stateless.warnings()).isEmpty();
+
+        withoutClaims.describeSnapshot(Coverage.MODULE_STOPPED, List.of(volume("a", "of-an-operator")));
+        assertThat(plan(withoutClaims).warnings()).hasSize(1);
+        assertThat(plan(withoutClaims).fingerprint()).isNotEqualTo(stateless.fingerprint());
     }
 }

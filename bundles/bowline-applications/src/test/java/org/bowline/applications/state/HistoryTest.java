@@ -66,4 +66,38 @@ class HistoryTest {
         assertThat(FAILED.finish(succeeded(Action.INSTALL, 0)).lastSnapshotOf(1))
                 .isEmpty();
     }
+
+    @Test
+    void theHistoryKeepsTheNewestFortyOperations() {
+        Application application = INSTALLED;
+        for (int base = 1; base <= 40; base++) {
+            application = application.finish(succeeded(Action.UPGRADE, base));
+        }
+
+        assertThat(application.history()).hasSize(40).startsWith(succeeded(Action.UPGRADE, 40));
+    }
+
+    @Test
+    void aPackageThatIsInstalledAgainBecomesTheMostRecentAndCountsOnce() {
+        assertThat(FAILED.finish(succeeded(Action.INSTALL, 0)).packages()).containsExactly(digest(0), digest(1));
+    }
+
+    @Test
+    void theRevisionOfAnInterruptedAttemptCannotBeRestored() {
+        Finished resumed = new Finished(request(Action.UPGRADE, 1), List.of(3, 2), Instant.EPOCH, "");
+        List<Stored> revisions = List.of(stored(3, "deployed"), stored(2, "superseded"), stored(1, "superseded"));
+
+        assertThat(new ReleaseState(INSTALLED.finish(resumed), revisions).restorable())
+                .extracting(Stored::number)
+                .containsExactly(1);
+    }
+
+    @Test
+    void aRevisionThatARollbackReplacedHasNeitherTheRestoredNorALaterSnapshot() {
+        Finished restored = new Finished(request(Action.ROLLBACK, 2, "snapshot-1"), List.of(3), Instant.EPOCH, "");
+        Application application =
+                INSTALLED.finish(succeeded(Action.UPGRADE, 1)).finish(restored).finish(succeeded(Action.UPGRADE, 3));
+
+        assertThat(application.lastSnapshotOf(2)).isEmpty();
+    }
 }

@@ -5,7 +5,10 @@ import static org.bowline.applications.Fixtures.HOST;
 import static org.bowline.applications.Fixtures.SHOP;
 import static org.bowline.applications.Fixtures.request;
 
+import java.time.Duration;
+import java.util.List;
 import org.bowline.api.Actor;
+import org.bowline.applications.helm.Helm;
 import org.bowline.applications.model.Action;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.Step;
@@ -37,8 +40,26 @@ class TaskTypeTest {
         assertThat(Phase.values()).filteredOn(phase -> step(phase).mandatory()).containsExactly(Phase.RECORD);
     }
 
+    @Test
+    void aStepOutlastsHelmAndTheCopyingOfData() {
+        Request withData = request(Action.ROLLBACK, 2, "snapshot-1");
+        Duration day = Duration.ofDays(1);
+
+        for (Phase phase : List.of(Phase.APPLY, Phase.REVERT, Phase.UNINSTALL)) {
+            assertThat(step(phase).deadline())
+                    .isGreaterThan(Helm.limit(withData.timeout()))
+                    .isLessThan(day);
+        }
+        for (Phase phase : List.of(Phase.SNAPSHOT, Phase.RESTORE, Phase.REVERT)) {
+            assertThat(step(new Task(SHOP, withData, phase)).deadline()).isGreaterThanOrEqualTo(day);
+        }
+    }
+
     private static Step<Task> step(Phase phase) {
-        Task task = new Task(SHOP, request(Action.UPGRADE, 1), phase);
+        return step(new Task(SHOP, request(Action.UPGRADE, 1), phase));
+    }
+
+    private static Step<Task> step(Task task) {
         return new TaskType(new MemoryAudit(HOST)).step(Run.of("app-1", "shop", Actor.SYSTEM, HOST, task));
     }
 }

@@ -359,4 +359,36 @@ class StatusBuilderTest {
 
         assertThat(status(CHART, next).problems().get(0).detail()).endsWith(Settings.MASK + " or " + Settings.MASK);
     }
+
+    @Test
+    void aScheduledPodIsNotExcusedByALostHostAndAtMostFiveProblemsAreListed() {
+        for (int i = 0; i < 3; i++) {
+            webPod("a", CRASHING);
+            databasePod("a", CRASHING);
+        }
+
+        assertThat(problems()).hasSize(5).allMatch(problem -> problem.contains("exited"));
+    }
+
+    @Test
+    void aBarePodOfTheChartCountsInAnyNamespaceButItsNeighboursDoNot() {
+        Pod bare = pod("None", "tool", "a", CRASHING);
+        bare.getMetadata().setOwnerReferences(List.of());
+        bare.getMetadata().setName("tool");
+        bare.getMetadata().setNamespace("other");
+        pod("Cluster", "queue", "a", READY).getMetadata().setNamespace("other");
+        Revision chart = revision("{kind: Pod, metadata: {name: tool, namespace: other}}");
+
+        assertThat(status(chart, chart).workloads()).containsExactly(new Workload("Pod", "other", "tool", 0, 1));
+    }
+
+    @Test
+    void anUnscheduledPodIsBlamedOnlyOnALostHostThatHasItsOwnData() {
+        webPod("", STARTING);
+        assertThat(problems()).noneMatch(problem -> problem.contains("unreachable"));
+
+        databasePod("", STARTING);
+        nodes.set(0, new Node("b", HOST, "b", "192.0.2.2", false, false, true));
+        assertThat(problems()).noneMatch(problem -> problem.contains("unreachable"));
+    }
 }
