@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -14,13 +15,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bowline.base.file.MountPoints;
+import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.process.ProcessTable;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +35,7 @@ record ContainerRuntime(NodePaths paths) {
 
     static final Path SOCKET = NodePaths.RUNTIME.resolve("containerd.sock");
 
-    private record Shim(@Nullable String address) {}
+    private static final Pattern SHIM_ID = Pattern.compile(" -id (\\S+)");
 
     /** The part of runc's state that identifies a container's first process. */
     private record InitProcess(
@@ -96,16 +99,11 @@ record ContainerRuntime(NodePaths paths) {
                     "--force",
                     container.getFileName());
         }
-        ProcessHandle.allProcesses()
-                .filter(process -> process.info()
-                        .commandLine()
-                        .filter(line -> line.contains("containerd-shim") && line.contains(" " + SOCKET))
-                        .isPresent())
-                .forEach(ProcessHandle::destroyForcibly);
-        for (Path task : FileTree.children(NodePaths.RUNTIME.resolve("state/io.containerd.runtime.v2.task/k8s.io"))) {
-            Optional<Path> socket = shimSocket(task);
+        for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+            Optional<Path> socket = process.info().commandLine().flatMap(ContainerRuntime::shimSocket);
             if (socket.isPresent()) {
-                Files.deleteIfExists(socket.get());
+                Files.deleteIfExists(socket.get()); // first, because only the process identifies it
+                process.destroyForcibly();
             }
         }
         for (Path result : FileTree.children(Path.of("/var/lib/cni/results"))) {
@@ -121,18 +119,17 @@ record ContainerRuntime(NodePaths paths) {
     }
 
     /**
-     * Returns the socket of a task's shim, which is always in {@code /run/containerd/s}. containerd 1 and 2 record it
-     * in different files, and an upgraded node has shims of both versions.
+     * Returns the socket of the shim with this command line, or empty if it is not one of this node's shims. containerd
+     * names the socket after a hash of its own address, the namespace and the sandbox. A task's directory records the
+     * socket too, but a shim can outlive all of its tasks.
      */
-    static Optional<Path> shimSocket(Path task) throws IOException {
-        Optional<String> address = Optional.empty();
-        if (Files.exists(task.resolve("address"))) {
-            address = Optional.of(Files.readString(task.resolve("address")));
-        } else if (Files.exists(task.resolve("bootstrap.json"))) {
-            address = Json.parse(Files.readString(task.resolve("bootstrap.json")), Shim.class)
-                    .map(Shim::address);
+    static Optional<Path> shimSocket(String commandLine) {
+        Matcher id = SHIM_ID.matcher(commandLine);
+        if (!commandLine.contains("containerd-shim") || !commandLine.contains(" " + SOCKET) || !id.find()) {
+            return Optional.empty();
         }
-        return address.map(url -> Path.of(url.replace("unix://", "")));
+        String key = SOCKET + "/k8s.io/" + id.group(1);
+        return Optional.of(Path.of("/run/containerd/s", Sha256.hex(key.getBytes(StandardCharsets.UTF_8))));
     }
 
     /** Removes the kubelet's files and cgroups. Volumes are unmounted first, so their data is never deleted. */

@@ -2,21 +2,26 @@ package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ContainerRuntimeTest {
-    @Test
-    void findsTheShimSocketsOfBothVersions(@TempDir Path first, @TempDir Path second) throws IOException {
-        assertThat(ContainerRuntime.shimSocket(first)).isEmpty();
-        Files.writeString(first.resolve("address"), "unix:///run/containerd/s/1");
-        Files.writeString(
-                second.resolve("bootstrap.json"), "{\"version\":3,\"address\":\"unix:///run/containerd/s/2\"}");
+    private static final String SHIM = "/usr/bin/containerd-shim-runc-v2 -namespace k8s.io"
+            + " -id 1e5df0c20917b1066c4bcc1be8313afd767c62876251bbab141791d0f419d800 -address ";
 
-        assertThat(ContainerRuntime.shimSocket(first)).contains(Path.of("/run/containerd/s/1"));
-        assertThat(ContainerRuntime.shimSocket(second)).contains(Path.of("/run/containerd/s/2"));
+    /** containerd 2.1.9 created this socket for this sandbox. */
+    @Test
+    void findsTheSocketOfAShimWithoutItsTasks() {
+        assertThat(ContainerRuntime.shimSocket(SHIM + "/run/bowline-kubernetes/runtime/containerd.sock"))
+                .contains(
+                        Path.of("/run/containerd/s/7a2d9654bc118d5bd5e69f22a6e76fd7b5061c23bd8e27514fd21f8196457489"));
+    }
+
+    @Test
+    void ignoresTheShimsOfAnotherContainerdAndOtherPrograms() {
+        assertThat(ContainerRuntime.shimSocket(SHIM + "/run/containerd/containerd.sock"))
+                .isEmpty();
+        assertThat(ContainerRuntime.shimSocket("ctr -address " + ContainerRuntime.SOCKET + " shim -id 1"))
+                .isEmpty();
     }
 }
