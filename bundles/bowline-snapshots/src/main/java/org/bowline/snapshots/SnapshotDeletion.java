@@ -37,10 +37,14 @@ record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
             plan.basedOn(Long.toString(snapshot.number()));
         }
         for (String claim : claims) {
-            boolean covered = index.ofClaim(claim).stream()
-                    .anyMatch(other -> !found.contains(other.name()) && copies.isAvailable(other));
-            if (!covered) {
+            List<Snapshot> remaining = index.ofClaim(claim).stream()
+                    .filter(other -> !found.contains(other.name()) && copies.isAvailable(other))
+                    .toList();
+            if (remaining.isEmpty()) {
                 plan.warning("No reachable snapshot of " + claim + " remains").basedOn(claim);
+            } else if (remaining.stream().allMatch(Snapshot::isRecovered)) {
+                plan.warning("Only recovered snapshots of " + claim + " remain, which are never restored automatically")
+                        .basedOn("recovered " + claim);
             }
         }
         return new SnapshotDeletion(deleted, plan.build());

@@ -30,6 +30,14 @@ class SnapshotDeletionTest {
     }
 
     @Test
+    void aRecoveredSnapshotDoesNotCountAsRemaining() throws RefusedException {
+        cluster.add(Snapshot.Trigger.RECOVERED, 2, B);
+        cluster.add(MANUAL, 1, A);
+
+        assertThat(plan().warnings()).singleElement().asString().contains("shop/data", "recovered");
+    }
+
+    @Test
     void aConfirmationDoesNotCoverALaterSnapshotWithTheSameName() throws RefusedException {
         Snapshot first = cluster.add(MANUAL, 1, A);
         Plan confirmed = plan();
