@@ -42,7 +42,7 @@ final class AssignmentFiles {
         Map<Path, Assignment> files = files();
         Set<Path> current = new HashSet<>();
         for (Assignment assignment : catalog.assignments(self)) {
-            Path file = directory.resolve(assignment.group() + "-" + assignment.serial() + SUFFIX);
+            Path file = fileOf(assignment);
             current.add(file);
             if (!files.containsKey(file)) {
                 new StateFile(file).write(Json.bytes(assignment));
@@ -56,6 +56,15 @@ final class AssignmentFiles {
             }
         }
         saved = catalog;
+    }
+
+    /** Returns whether an assignment is known to be on disk. */
+    synchronized boolean isSaved(Assignment assignment) {
+        return loaded != null && loaded.containsKey(fileOf(assignment));
+    }
+
+    private Path fileOf(Assignment assignment) {
+        return directory.resolve(assignment.group() + "-" + assignment.serial() + SUFFIX);
     }
 
     private static boolean isObsolete(Assignment old, SnapshotCatalog.State catalog, HostId self) {

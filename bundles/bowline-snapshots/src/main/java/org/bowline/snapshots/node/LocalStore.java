@@ -125,6 +125,16 @@ public final class LocalStore {
         }
     }
 
+    /**
+     * Returns the serial numbers of this host's assignments that are not on disk. A takeover could lose those copies.
+     */
+    List<Long> unsavedSerials() {
+        return catalog.state().assignments(group.view().self()).stream()
+                .filter(assignment -> !assignments.isSaved(assignment))
+                .map(Assignment::serial)
+                .toList();
+    }
+
     /** Returns the saved assignments that the catalog has never seen, with the newest snapshot first. */
     List<Assignment> unknownAssignments() throws IOException {
         return assignments.unknownTo(catalog.state().history()).stream()

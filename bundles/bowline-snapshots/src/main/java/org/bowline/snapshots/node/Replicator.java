@@ -155,8 +155,8 @@ public final class Replicator implements ProtocolHandler {
         if (serial == 0 && clusters.get(Cluster.KEY).isEmpty() && published == null) {
             return ReconcileLoop.IDLE;
         }
-        List<Long> missing =
-                incomplete().stream().map(one -> assigned(one).serial()).toList();
+        Set<Long> missing =
+                incomplete().stream().map(one -> assigned(one).serial()).collect(Collectors.toCollection(HashSet::new));
         String problem =
                 failures.values().stream().map(Failure::reason).findAny().orElse("");
         ContentStore.Space space = new ContentStore.Space(0, 0, 0);
@@ -164,13 +164,14 @@ public final class Replicator implements ProtocolHandler {
             space = local.ifOpen().isPresent() ? local.open().space() : space;
             local.saveAssignments();
         } catch (IOException e) {
+            missing.addAll(local.unsavedSerials());
             problem = SnapshotRefusals.detail(e);
         }
         HolderReport report = new HolderReport(
                 groupId,
                 0,
                 serial,
-                missing,
+                List.copyOf(missing),
                 rounded(space.used()),
                 rounded(space.free()),
                 space.used() > 9 * space.free(),

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.bowline.snapshots.state.Snapshot.Trigger.MANUAL;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -86,6 +87,23 @@ class ReplicatorTest {
         Snapshot sameSerial = take(b, a);
 
         assertThat(b.catalog.copies().of(sameSerial)).doesNotContain(a.id);
+    }
+
+    @Test
+    void aCopyDoesNotCountUntilItsAssignmentIsSaved() throws IOException {
+        Path directory = Files.createDirectories(b.host.data().resolve("snapshots"));
+        Path obstacle = Files.createFile(directory.resolve("assignments"));
+        Snapshot snapshot = take(a, b);
+        await().until(() ->
+                b.replicator.isComplete(snapshot) && a.catalog.copies().isReachable(b.id));
+
+        take(a, c); // a report that covers this serial number was made after the copy
+        await().until(() -> a.catalog.copies().reports().get(b.id).to() == a.catalog.serial());
+        assertThat(a.catalog.copies().of(snapshot)).doesNotContain(b.id);
+
+        Files.delete(obstacle);
+        site.setLeaving(Set.of()); // any commit saves waiting for the timer
+        awaitCopy(b, snapshot);
     }
 
     @Test
