@@ -12,7 +12,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
-import org.bowline.snapshots.state.Assignment;
+import org.bowline.snapshots.state.CopyAssignment;
 import org.bowline.snapshots.state.History;
 import org.bowline.snapshots.state.SnapshotCatalog;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ final class AssignmentFiles {
     private final Path directory;
 
     // Guarded by this.
-    private @Nullable Map<Path, Assignment> loaded;
+    private @Nullable Map<Path, CopyAssignment> loaded;
     private SnapshotCatalog.@Nullable State saved;
 
     AssignmentFiles(Path directory) {
@@ -39,9 +39,9 @@ final class AssignmentFiles {
         if (catalog.equals(saved)) {
             return;
         }
-        Map<Path, Assignment> files = files();
+        Map<Path, CopyAssignment> files = files();
         Set<Path> current = new HashSet<>();
-        for (Assignment assignment : catalog.assignments(self)) {
+        for (CopyAssignment assignment : catalog.assignments(self)) {
             Path file = fileOf(assignment);
             current.add(file);
             if (!files.containsKey(file)) {
@@ -49,7 +49,7 @@ final class AssignmentFiles {
                 files.put(file, assignment);
             }
         }
-        for (Map.Entry<Path, Assignment> file : Map.copyOf(files).entrySet()) {
+        for (Map.Entry<Path, CopyAssignment> file : Map.copyOf(files).entrySet()) {
             if (!current.contains(file.getKey()) && isObsolete(file.getValue(), catalog, self)) {
                 new StateFile(file.getKey()).delete();
                 files.remove(file.getKey());
@@ -59,15 +59,15 @@ final class AssignmentFiles {
     }
 
     /** Returns whether an assignment is known to be on disk. */
-    synchronized boolean isSaved(Assignment assignment) {
+    synchronized boolean isSaved(CopyAssignment assignment) {
         return loaded != null && loaded.containsKey(fileOf(assignment));
     }
 
-    private Path fileOf(Assignment assignment) {
+    private Path fileOf(CopyAssignment assignment) {
         return directory.resolve(assignment.group() + "-" + assignment.serial() + SUFFIX);
     }
 
-    private static boolean isObsolete(Assignment old, SnapshotCatalog.State catalog, HostId self) {
+    private static boolean isObsolete(CopyAssignment old, SnapshotCatalog.State catalog, HostId self) {
         return catalog.history().contains(old)
                 || OfferRules.findListed(old.snapshot(), catalog.index())
                         .filter(listed -> listed.holders().containsKey(self))
@@ -75,20 +75,20 @@ final class AssignmentFiles {
     }
 
     /** Returns the assignments that a catalog has never seen. */
-    synchronized List<Assignment> unknownTo(History history) throws IOException {
+    synchronized List<CopyAssignment> unknownTo(History history) throws IOException {
         return files().values().stream()
                 .filter(assignment -> !history.contains(assignment))
                 .toList();
     }
 
-    private Map<Path, Assignment> files() throws IOException {
+    private Map<Path, CopyAssignment> files() throws IOException {
         if (loaded == null) {
-            Map<Path, Assignment> found = new HashMap<>();
+            Map<Path, CopyAssignment> found = new HashMap<>();
             List<Path> children = Files.notExists(directory) ? List.of() : FileTree.children(directory);
             for (Path file : children) {
                 if (file.toString().endsWith(SUFFIX)) {
                     new StateFile(file)
-                            .readOrSetAside(bytes -> Json.read(bytes, Assignment.class))
+                            .readOrSetAside(bytes -> Json.read(bytes, CopyAssignment.class))
                             .ifPresent(assignment -> found.put(file, assignment));
                 }
             }

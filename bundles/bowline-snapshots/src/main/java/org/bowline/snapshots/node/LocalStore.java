@@ -25,7 +25,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.settings.Settings;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.snapshots.state.Assignment;
+import org.bowline.snapshots.state.CopyAssignment;
 import org.bowline.snapshots.state.HolderReport;
 import org.bowline.snapshots.state.Policy;
 import org.bowline.snapshots.state.SnapshotCatalog;
@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chunks of this host's snapshots. A copy is deleted only if the catalog has seen its {@link Assignment} and has
- * withdrawn it, so neither a takeover nor unlinking deletes anything. Thread-safe. Owns the thread
+ * The chunks of this host's snapshots. A copy is deleted only if the catalog has seen its {@link CopyAssignment} and
+ * has withdrawn it, so neither a takeover nor unlinking deletes anything. Thread-safe. Owns the thread
  * {@code bowline-snapshots-store}, which collects garbage and verifies the chunks daily.
  */
 @Component(service = LocalStore.class)
@@ -131,12 +131,12 @@ public final class LocalStore {
     List<Long> unsavedSerials() {
         return catalog.state().assignments(group.view().self()).stream()
                 .filter(assignment -> !assignments.isSaved(assignment))
-                .map(Assignment::serial)
+                .map(CopyAssignment::serial)
                 .toList();
     }
 
     /** Returns the saved assignments that the catalog has never seen, with the newest snapshot first. */
-    List<Assignment> unknownAssignments() throws IOException {
+    List<CopyAssignment> unknownAssignments() throws IOException {
         return assignments.unknownTo(catalog.state().history()).stream()
                 .sorted(Comparator.comparing(assignment -> assignment.snapshot().time(), Comparator.reverseOrder()))
                 .toList();

@@ -20,7 +20,7 @@ import org.bowline.api.transport.Channel;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.snapshots.state.Assignment;
+import org.bowline.snapshots.state.CopyAssignment;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.SnapshotCatalog;
 import org.bowline.snapshots.state.SnapshotIndex;
@@ -47,7 +47,7 @@ public final class SnapshotOffers implements ProtocolHandler {
         OFFER
     }
 
-    private record Offer(Assignment assignment, String rootChunkBase64) {
+    private record Offer(CopyAssignment assignment, String rootChunkBase64) {
         Offer {
             Objects.requireNonNull(assignment, "assignment");
             Objects.requireNonNull(rootChunkBase64, "rootChunkBase64");
@@ -105,7 +105,7 @@ public final class SnapshotOffers implements ProtocolHandler {
             return backoff.remaining();
         }
         try {
-            List<Assignment> unknown = local.unknownAssignments();
+            List<CopyAssignment> unknown = local.unknownAssignments();
             if (unknown.isEmpty()) {
                 backoff.reset();
                 return ReconcileLoop.IDLE;
@@ -117,9 +117,9 @@ public final class SnapshotOffers implements ProtocolHandler {
         return backoff.recordFailure(); // only the catalog confirms an offer
     }
 
-    private void offerAll(HostId leader, List<Assignment> unknown) throws IOException {
+    private void offerAll(HostId leader, List<CopyAssignment> unknown) throws IOException {
         int invalid = 0;
-        for (Assignment assignment : unknown) {
+        for (CopyAssignment assignment : unknown) {
             if (closed) {
                 return;
             }
@@ -134,7 +134,7 @@ public final class SnapshotOffers implements ProtocolHandler {
     }
 
     /** Returns false if the offer is invalid. Throws if the leader accepts no offers from this host now. */
-    boolean offer(HostId leader, Assignment assignment, byte[] rootChunk) throws IOException {
+    boolean offer(HostId leader, CopyAssignment assignment, byte[] rootChunk) throws IOException {
         Offer offer = new Offer(assignment, Base64.getEncoder().encodeToString(rootChunk));
         return leader.equals(group.view().self())
                 ? accept(leader, offer)

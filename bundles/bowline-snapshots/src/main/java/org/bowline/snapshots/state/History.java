@@ -28,7 +28,7 @@ public record History(Map<String, Long> lastSerials) {
     }
 
     /** Returns whether the catalog has seen an assignment. Only then does its absence prove that it was withdrawn. */
-    public boolean contains(Assignment assignment) {
+    public boolean contains(CopyAssignment assignment) {
         return assignment.serial() <= lastSerials.getOrDefault(assignment.group(), 0L);
     }
 

@@ -40,12 +40,12 @@ public final class SnapshotCatalog {
 
     /** The snapshots and the history that led to them, at the same moment. It is cheap to compare. */
     public record State(History history, SnapshotIndex index) {
-        public List<Assignment> assignments(HostId host) {
-            List<Assignment> assignments = new ArrayList<>();
+        public List<CopyAssignment> assignments(HostId host) {
+            List<CopyAssignment> assignments = new ArrayList<>();
             for (Snapshot snapshot : index.all()) {
                 Long serial = snapshot.holders().get(host);
                 if (serial != null) {
-                    assignments.add(new Assignment(history.groupOf(serial), serial, snapshot));
+                    assignments.add(new CopyAssignment(history.groupOf(serial), serial, snapshot));
                 }
             }
             return assignments;

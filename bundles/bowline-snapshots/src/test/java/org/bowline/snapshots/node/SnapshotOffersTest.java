@@ -18,7 +18,7 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.content.store.PrivateChunkStores;
 import org.bowline.snapshots.TestSite;
 import org.bowline.snapshots.TestSite.Agent;
-import org.bowline.snapshots.state.Assignment;
+import org.bowline.snapshots.state.CopyAssignment;
 import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.Snapshot.Source;
 import org.bowline.snapshots.state.Snapshot.Trigger;
@@ -98,7 +98,7 @@ class SnapshotOffersTest {
         Snapshot.Contents contents = new Snapshot.Contents(root, Instant.MAX, 0, 0);
         Snapshot forged = new Snapshot(
                 1, name, Trigger.BACKUP, new Source(claim, "pvc-1", a.id), contents, Map.of(b.id, 1L), true);
-        return c.offers.offer(a.id, new Assignment("invented", 1, forged), proof);
+        return c.offers.offer(a.id, new CopyAssignment("invented", 1, forged), proof);
     }
 
     @ParameterizedTest

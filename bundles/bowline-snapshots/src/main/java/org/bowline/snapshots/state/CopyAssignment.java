@@ -7,8 +7,8 @@ import java.util.Objects;
  *
  * @param group the id of the group that made the change
  */
-public record Assignment(String group, long serial, Snapshot snapshot) {
-    public Assignment {
+public record CopyAssignment(String group, long serial, Snapshot snapshot) {
+    public CopyAssignment {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(snapshot, "snapshot");
     }
