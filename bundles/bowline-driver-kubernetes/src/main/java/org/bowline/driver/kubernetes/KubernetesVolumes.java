@@ -41,6 +41,11 @@ public final class KubernetesVolumes {
             409,
             "The volume was not erased",
             "Check that its host is reachable and that no pod uses it.");
+    private static final RefusalType JOBS_UNKNOWN = RefusalType.of(
+            "volume-jobs-unknown",
+            503,
+            "A restore or a move may need the volume",
+            "Wait until the module bowline-snapshots is running, and try again.");
 
     /**
      * A volume on a linked host.
@@ -95,15 +100,21 @@ public final class KubernetesVolumes {
         return () -> reservations.remove(names);
     }
 
-    private Set<String> reserved() {
-        return reservations.stream().flatMap(names -> names.get().stream()).collect(Collectors.toSet());
+    /** Returns empty while no module reports its reservations. Its operations continue when it returns. */
+    private Optional<Set<String>> reserved() {
+        List<Supplier<Set<String>>> sources = List.copyOf(reservations);
+        if (sources.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                sources.stream().flatMap(names -> names.get().stream()).collect(Collectors.toSet()));
     }
 
     /** Returns the volumes of all linked hosts. Works on any host, with or without a cluster. */
     public List<VolumeRow> volumes() {
         GroupView view = group.view();
         Optional<ClusterState> objects = cache.get();
-        Set<String> reserved = reserved();
+        Set<String> reserved = reserved().orElse(Set.of());
         return volumes.all().stream()
                 .map(one -> new VolumeRow(
                         one.name(),
@@ -132,7 +143,9 @@ public final class KubernetesVolumes {
         if (!isAttached(volume)) {
             return VolumeRules.State.DETACHED;
         }
-        boolean reserved = reserved().contains(volume.name()); // first, because it ends when the claim is bound
+        // Read this first, because a reservation ends when the claim is bound.
+        Set<String> reserved = reserved()
+                .orElseThrow(() -> new RefusedException(JOBS_UNKNOWN, "The module bowline-snapshots is not running"));
         KubernetesClient api = apiServer.client();
         PersistentVolume object = ApiCalls.get(api.persistentVolumes().withName(volume.name())::get);
         if (object != null && object.getSpec().getClaimRef() != null) {
@@ -143,7 +156,7 @@ public final class KubernetesVolumes {
                     .get());
             RefusedException.throwIf(VolumeRules.cannotEraseReserved(object, claim, Instant.now()));
         }
-        return VolumeRules.stateOf(object, reserved);
+        return VolumeRules.stateOf(object, reserved.contains(volume.name()));
     }
 
     private boolean isAttached(Volumes.HostVolume volume) {
@@ -158,8 +171,8 @@ public final class KubernetesVolumes {
      * Erases a volume that no claim in the cluster can use. Its host must be reachable.
      *
      * @param confirmation the volume's claim
-     * @throws RefusedException {@code NOT_FOUND}, {@code not-confirmed}, {@code volume-in-use}, {@code volume-reserved}
-     *     or {@code volume-not-erased}
+     * @throws RefusedException {@code NOT_FOUND}, {@code not-confirmed}, {@code volume-in-use},
+     *     {@code volume-reserved}, {@code volume-jobs-unknown} or {@code volume-not-erased}
      */
     public void deleteVolume(String name, String confirmation, Actor actor) throws IOException {
         audit.run(actor, "kubernetes.volume-delete", name, "Erased the data of " + confirmation, () -> {

@@ -97,17 +97,19 @@ class KubernetesVolumesApiIT {
     void aReleasedVolumeIsErasedWithItsObjectOnceItIsConfirmedAndNotReserved() throws IOException {
         Resource<PersistentVolume> object = createObject("Released");
         assertKept(service, "other", CLAIM, "not-found");
-        assertKept(service, NAME, "yes", "not-confirmed");
         Subscription reservation = service.reserve(() -> Set.of(NAME));
         assertThat(state()).isEqualTo("reserved");
         assertKept(service, NAME, CLAIM, "volume-reserved");
 
         reservation.close();
+        assertKept(service, NAME, CLAIM, "volume-jobs-unknown");
+        service.reserve(Set::of);
+        assertKept(service, NAME, "yes", "not-confirmed");
         service.deleteVolume(NAME, CLAIM, Actor.SYSTEM);
 
         assertThat(data).doesNotExist();
         assertThat(object.require().isMarkedForDeletion()).isTrue();
-        assertThat(audit.events()).hasSize(4);
+        assertThat(audit.events()).hasSize(5);
     }
 
     @ParameterizedTest
@@ -115,6 +117,7 @@ class KubernetesVolumesApiIT {
     void aClaimProtectsItsVolumeBeforeItIsCached(String phase) {
         createObject(phase);
         api.resource(TestObjects.claim("db", FIRST)).create();
+        service.reserve(Set::of);
 
         assertThat(state()).isEqualTo("released");
         assertKept(service, NAME, CLAIM, "volume-in-use");
@@ -151,7 +154,9 @@ class KubernetesVolumesApiIT {
         follower.follow(cluster.group.invitation(WORKER.host()));
         Volumes remote = new Volumes(follower, cluster.reports(WORKER).presence(), unreachable, root);
         try {
-            assertKept(serviceOver(remote), NAME, CLAIM, "volume-not-erased");
+            KubernetesVolumes onWorker = serviceOver(remote);
+            onWorker.reserve(Set::of);
+            assertKept(onWorker, NAME, CLAIM, "volume-not-erased");
             assertThat(object.require().isMarkedForDeletion()).isFalse();
             assertThatIOException()
                     .isThrownBy(

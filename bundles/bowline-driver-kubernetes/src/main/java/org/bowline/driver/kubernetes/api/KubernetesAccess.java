@@ -67,8 +67,8 @@ public interface KubernetesAccess {
     /**
      * Erases a volume whose claim has been deleted, and records that in the audit log. Blocks on the volume's host.
      *
-     * @throws org.bowline.api.RefusedException also {@code volume-in-use}, {@code volume-reserved} or
-     *     {@code volume-not-erased}
+     * @throws org.bowline.api.RefusedException also {@code volume-in-use}, {@code volume-reserved},
+     *     {@code volume-jobs-unknown} or {@code volume-not-erased}
      */
     void eraseVolume(Volume volume, Actor actor) throws IOException;
 
@@ -88,7 +88,8 @@ public interface KubernetesAccess {
 
     /**
      * Prevents this host from erasing the volumes that an operation needs, even if they have no PersistentVolume yet.
-     * Works on any host. The caller closes the subscription.
+     * Without a subscription, as during a hot update, none of the cluster's volumes can be erased. Works on any host.
+     * The caller closes the subscription.
      *
      * @param names returns the names of the volumes that are reserved now; called on any thread, and must not block
      */
