@@ -87,10 +87,9 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
             if (e instanceof RefusedException refused && refused.reason().is(Refusal.USE_THE_LEADER)) {
                 throw refused;
             }
-            String cause = SnapshotRefusals.detail(e);
             return new VolumeList(
                     kubernetes.volumes().stream()
-                            .map(volume -> unknown(volume, cause))
+                            .map(volume -> unknown(volume, e))
                             .sorted(Comparator.comparing(VolumeStatus::claim))
                             .toList(),
                     age);
@@ -123,9 +122,12 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
         return List.copyOf(all);
     }
 
-    private static VolumeStatus unknown(KubernetesAccess.Volume volume, String cause) {
+    private static VolumeStatus unknown(KubernetesAccess.Volume volume, IOException cause) {
+        String fix =
+                cause instanceof RefusedException refused ? refused.reason().fix() : "Check the Cluster page.";
         Reason problem = new Reason(
-                "The protection of the volume " + volume.claim() + " is unknown. " + cause, "Check the Cluster page.");
+                "The protection of the volume " + volume.claim() + " is unknown. " + SnapshotRefusals.detail(cause),
+                fix);
         return new VolumeStatus(
                 volume.claim(),
                 volume.name(),

@@ -3,6 +3,7 @@ package org.bowline.snapshots.state;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
@@ -17,6 +18,8 @@ record JobRules(Audit audit) implements OperationType<Job> {
     private static final Duration STOP_DEADLINE = Duration.ofHours(1);
     private static final Duration BIND_DEADLINE = Duration.ofMinutes(2);
     private static final int MAX_ATTEMPTS = 25; // over 3 minutes, which lets an agent restart
+    private static final Set<String> OUTAGES =
+            Set.of(SnapshotRefusals.STALE.code(), "kubernetes-unavailable", "kubernetes-cache-full");
 
     @Override
     public String kind() {
@@ -63,7 +66,8 @@ record JobRules(Audit audit) implements OperationType<Job> {
 
     @Override
     public boolean isWaiting(IOException error) {
-        return error instanceof RefusedException refused && refused.refusal() == SnapshotRefusals.STALE;
+        return error instanceof RefusedException refused
+                && OUTAGES.contains(refused.reason().code());
     }
 
     @Override

@@ -8,12 +8,16 @@ import static org.bowline.snapshots.TestCluster.C;
 import java.util.List;
 import java.util.Map;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.Step;
 import org.bowline.snapshots.state.Job.Phase;
 import org.bowline.snapshots.state.Snapshot.Source;
 import org.bowline.testkit.MemoryAudit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JobRulesTest {
     private static Step<Job> step(Phase phase) {
@@ -36,5 +40,18 @@ class JobRulesTest {
         Job job = Job.replace(Job.Type.MOVE, "shop", List.of(item));
 
         assertThat(List.of(A, B, C)).filteredOn(job::involves).containsExactly(A, B);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "volumes-unknown, true",
+        "kubernetes-unavailable, true",
+        "kubernetes-cache-full, true",
+        "snapshot-unavailable, false"
+    })
+    void anOutageOfTheApiOrItsCacheUsesNoAttempts(String code, boolean waiting) {
+        RefusedException error = new RefusedException(RefusalType.of(code, 503, "Title", "Fix."), "Detail");
+
+        assertThat(new JobRules(new MemoryAudit(A)).isWaiting(error)).isEqualTo(waiting);
     }
 }
