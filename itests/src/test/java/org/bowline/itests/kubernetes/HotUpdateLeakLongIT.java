@@ -21,6 +21,7 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
     private static final List<String> FEATURES =
             List.of("bowline-driver-kubernetes", "bowline-applications", "bowline-snapshots");
     private static final int WARM_UP = 5;
+    private static final int SAMPLE_INTERVAL = 5; // updates between two lines of output
     private static final int UPDATES = Integer.getInteger("updates", 30);
 
     /** A pooled thread can keep the version that started it. A leak keeps at least one loader for each update. */
@@ -69,6 +70,9 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
             eventually(() ->
                     assertThat(status("guestbook").path("health").asText()).isEqualTo("healthy"));
             site.complete("/volumes/guestbook/snapshots", Map.of());
+            if ((number - 1) % SAMPLE_INTERVAL == 0) {
+                usage();
+            }
         }
     }
 
