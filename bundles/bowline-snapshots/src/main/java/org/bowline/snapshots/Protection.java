@@ -138,6 +138,12 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         if (needsNode()) {
             return "Add a node to the cluster. To accept the risk, set the number of copies to 0.";
         }
+        boolean recoveredFillANode = cluster.snapshots().find(Snapshot::isRecovered).stream()
+                .flatMap(snapshot -> snapshot.holders().keySet().stream())
+                .anyMatch(cluster.copies()::isFull);
+        if (recoveredFillANode) {
+            return "A node is short of space. Delete the recovered snapshots that you do not need; see volume:snapshots.";
+        }
         return "Check the nodes and their free disk space, and then run volume:snapshot "
                 + volume.source().namespace() + ".";
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import org.bowline.api.Reason;
 import org.bowline.snapshots.VolumeStatus.State;
 import org.bowline.snapshots.control.VolumeIndex;
+import org.bowline.snapshots.state.Snapshot;
 import org.bowline.snapshots.state.Snapshot.Source;
 import org.junit.jupiter.api.Test;
 
@@ -145,5 +146,15 @@ class ProtectionTest {
 
         cluster.add(old, RELEASED, 1, B);
         assertThat(status(1, "").newest()).map(SnapshotRow::name).contains("1m");
+    }
+
+    @Test
+    void aFullNodePointsToItsRecoveredSnapshotsBecauseTheyNeverExpire() {
+        cluster.add(Snapshot.Trigger.RECOVERED, 1, B);
+        cluster.full.add(C);
+        assertThat(problem().fix()).doesNotContain("recovered");
+
+        cluster.full.add(B);
+        assertThat(problem().fix()).contains("recovered");
     }
 }

@@ -100,11 +100,14 @@ public final class Snapshotter {
             throw new RefusedException(
                     SnapshotRefusals.FAILED, host + " returned an invalid snapshot. Check its clock");
         }
-        for (Snapshot other : cluster.snapshots().all()) {
-            if (other.root().equals(contents.root()) && !other.source().claim().equals(volume.claim())) {
-                // Listing this root would allow the host to fetch the other volume's data.
-                throw new RefusedException(SnapshotRefusals.FAILED, host + " returned the snapshot of another volume");
-            }
+        boolean ofAnotherClaim = cluster.snapshots().all().stream()
+                .anyMatch(other -> other.root().equals(contents.root())
+                        && !other.source().claim().equals(volume.claim()));
+        boolean alreadyReadable =
+                cluster.snapshots().rootsAssignedTo(volume.host()).contains(contents.root());
+        if (ofAnotherClaim && !alreadyReadable) {
+            // Listing this root would allow the host to fetch the other volume's data.
+            throw new RefusedException(SnapshotRefusals.FAILED, host + " returned the snapshot of another volume");
         }
         return contents.time().isAfter(now) ? contents.at(now) : contents;
     }

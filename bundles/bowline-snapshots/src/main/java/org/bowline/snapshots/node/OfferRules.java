@@ -1,9 +1,10 @@
 package org.bowline.snapshots.node;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
 import org.bowline.snapshots.state.Snapshot;
@@ -25,19 +26,14 @@ final class OfferRules {
      *
      * @param rootChunk proves that the host can already read the snapshot, which being its holder would allow
      */
-    static boolean isValid(Snapshot offered, byte[] rootChunk, SnapshotIndex index) {
+    static boolean isValid(Snapshot offered, byte[] rootChunk) {
         Source source = offered.source();
         boolean wellFormed = NAME.matcher(offered.name()).matches()
                 && NAME.matcher(source.volume()).matches()
                 && CLAIM.matcher(source.claim()).matches()
                 && offered.contents().bytes() >= 0
                 && !offered.time().isBefore(Instant.EPOCH);
-        boolean ofAnotherClaim = index.all().stream()
-                .anyMatch(other -> other.root().equals(offered.root())
-                        && !other.source().claim().equals(source.claim()));
-        return wellFormed
-                && !ofAnotherClaim
-                && Sha256.hex(rootChunk).equals(offered.root().hex());
+        return wellFormed && Sha256.hex(rootChunk).equals(offered.root().hex());
     }
 
     static boolean hasReachedLimit(HostId host, SnapshotIndex index) {
@@ -49,22 +45,34 @@ final class OfferRules {
         return index.ofClaim(offered.source().claim()).stream()
                 .filter(listed ->
                         listed.root().equals(offered.root()) && listed.source().equals(offered.source()))
-                .filter(listed ->
-                        listed.name().equals(offered.name()) || names(offered).contains(listed.name()))
+                .filter(listed -> isNameOf(offered, listed.name()))
                 .findFirst();
     }
 
-    /** Returns a name that hides no other snapshot of the claim, or empty if there is none. */
-    static Optional<String> unusedName(Snapshot offered, SnapshotIndex index) {
-        List<String> used = index.ofClaim(offered.source().claim()).stream()
+    /** Returns a name that hides no other snapshot of the claim. */
+    static String unusedName(Snapshot offered, SnapshotIndex index) {
+        Set<String> used = index.ofClaim(offered.source().claim()).stream()
                 .map(Snapshot::name)
-                .toList();
-        return names(offered).stream().filter(name -> !used.contains(name)).findFirst();
+                .collect(Collectors.toSet());
+        String name = preferredName(offered);
+        for (int number = 1; used.contains(name); number++) {
+            name = alternativePrefix(offered) + number;
+        }
+        return name;
     }
 
-    /** The first name is the same for all snapshots that were taken together. */
-    private static List<String> names(Snapshot offered) {
-        String name = offered.name().startsWith(PREFIX) ? offered.name() : PREFIX + offered.name();
-        return List.of(name, name + "-" + offered.root().hex().substring(0, 8));
+    private static boolean isNameOf(Snapshot offered, String name) {
+        return name.equals(offered.name())
+                || name.equals(preferredName(offered))
+                || name.startsWith(alternativePrefix(offered));
+    }
+
+    /** This name is the same for all snapshots that were taken together. */
+    private static String preferredName(Snapshot offered) {
+        return offered.name().startsWith(PREFIX) ? offered.name() : PREFIX + offered.name();
+    }
+
+    private static String alternativePrefix(Snapshot offered) {
+        return preferredName(offered) + "-" + offered.root().hex().substring(0, 8) + "-";
     }
 }

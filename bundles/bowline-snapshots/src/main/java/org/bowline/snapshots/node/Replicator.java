@@ -72,7 +72,8 @@ public final class Replicator implements ProtocolHandler {
     /** What decides whether this host has all of its copies. It is cheap to compare. */
     private record Holdings(SnapshotIndex index, Optional<Long> lostChunks) {}
 
-    private record Failure(Backoff backoff, String reason) {}
+    /** @param expected whether the snapshot was recovered, so that its copy may never have been complete */
+    private record Failure(Backoff backoff, String reason, boolean expected) {}
 
     private final Group group;
     private final Peers peers;
@@ -157,8 +158,11 @@ public final class Replicator implements ProtocolHandler {
         }
         Set<Long> missing =
                 incomplete().stream().map(one -> assigned(one).serial()).collect(Collectors.toCollection(HashSet::new));
-        String problem =
-                failures.values().stream().map(Failure::reason).findAny().orElse("");
+        String problem = failures.values().stream()
+                .filter(failure -> !failure.expected())
+                .map(Failure::reason)
+                .findAny()
+                .orElse("");
         ContentStore.Space space = new ContentStore.Space(0, 0, 0);
         try {
             space = local.ifOpen().isPresent() ? local.open().space() : space;
@@ -228,7 +232,7 @@ public final class Replicator implements ProtocolHandler {
         Backoff backoff =
                 last == null ? new Backoff(System::nanoTime, Duration.ofSeconds(1), MAX_RETRY_DELAY) : last.backoff();
         backoff.recordFailure();
-        failures.put(assigned(snapshot), new Failure(backoff, reason));
+        failures.put(assigned(snapshot), new Failure(backoff, reason, snapshot.isRecovered()));
         reporting.wake();
         if (last == null && !closed) {
             LOG.warn(
@@ -330,9 +334,7 @@ public final class Replicator implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         awaitSerial(Json.read(Frames.receive(channel, 32, INTERVAL), Long.class));
-        if (clusters.get(Cluster.KEY)
-                .flatMap(cluster -> cluster.value().node(channel.peer()))
-                .isEmpty()) {
+        if (!catalog.mayHold(channel.peer())) {
             throw new IOException(channel.peer() + " is not a node of the cluster");
         }
         Set<Digest> roots = catalog.index().rootsAssignedTo(channel.peer());

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Subscription;
-import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
-import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.ProtocolHandler;
@@ -58,7 +56,6 @@ public final class SnapshotOffers implements ProtocolHandler {
     private final SnapshotCatalog catalog;
     private final LocalStore local;
     private final Rpc rpc;
-    private final Slice<Cluster> clusters;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-offer", this::round);
     private final Backoff backoff = new Backoff(System::nanoTime, Duration.ofSeconds(1), Duration.ofMinutes(1));
     private final Subscription watch;
@@ -74,9 +71,8 @@ public final class SnapshotOffers implements ProtocolHandler {
         this.catalog = catalog;
         this.local = local;
         rpc = new Rpc(peers, protocol());
-        clusters = group.slice(Cluster.SLICE, Cluster.class);
         watch = group.watch(() -> {
-            if (clusters.get(Cluster.KEY).isPresent()) {
+            if (catalog.mayHold(group.view().self())) {
                 loop.wake();
             }
         });
@@ -90,15 +86,9 @@ public final class SnapshotOffers implements ProtocolHandler {
         loop.close();
     }
 
-    private boolean isNode(HostId host) {
-        return clusters.get(Cluster.KEY)
-                .flatMap(cluster -> cluster.value().node(host))
-                .isPresent();
-    }
-
     private Duration round() {
         GroupView view = group.view();
-        if (!view.hasState() || view.leader().isEmpty() || !isNode(view.self())) {
+        if (!view.hasState() || view.leader().isEmpty() || !catalog.mayHold(view.self())) {
             return ReconcileLoop.IDLE;
         }
         if (!backoff.isDue()) {
@@ -149,7 +139,7 @@ public final class SnapshotOffers implements ProtocolHandler {
     @Override
     public void handle(Channel channel) throws IOException {
         Rpc.serve(channel, (client, request) -> {
-            if (!isNode(client)) {
+            if (!catalog.mayHold(client)) {
                 throw new IOException(client + " is not a node of the cluster");
             }
             return switch (request.operation(Method.class)) {
@@ -167,7 +157,7 @@ public final class SnapshotOffers implements ProtocolHandler {
             throw new IOException("the host has " + OfferRules.MAX_RECOVERED + " recovered snapshots. Delete some");
         }
         Snapshot offered = offer.assignment().snapshot();
-        if (!OfferRules.isValid(offered, Base64.getDecoder().decode(offer.rootChunkBase64()), catalog.index())) {
+        if (!OfferRules.isValid(offered, Base64.getDecoder().decode(offer.rootChunkBase64()))) {
             return false;
         }
         catalog.edit(edit -> {
@@ -188,8 +178,7 @@ public final class SnapshotOffers implements ProtocolHandler {
         Instant now = Instant.now();
         Snapshot.Contents contents =
                 offered.time().isAfter(now) ? offered.contents().at(now) : offered.contents();
-        OfferRules.unusedName(offered, index)
-                .ifPresent(name ->
-                        edit.add(name, Snapshot.Trigger.RECOVERED, offered.source(), contents, List.of(holder)));
+        String name = OfferRules.unusedName(offered, index);
+        edit.add(name, Snapshot.Trigger.RECOVERED, offered.source(), contents, List.of(holder));
     }
 }

@@ -14,6 +14,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
@@ -57,6 +58,7 @@ public final class SnapshotCatalog {
     private final Slice<Snapshot> snapshots;
     private final Slice<History> heads;
     private final Slice<String> failures;
+    private final Slice<Cluster> clusters;
     private volatile Indexed indexed = new Indexed(Map.of(), new SnapshotIndex(List.of()));
 
     @Activate
@@ -66,6 +68,14 @@ public final class SnapshotCatalog {
         snapshots = group.slice("snapshots", Snapshot.class);
         heads = group.slice("snapshot-catalog", History.class);
         failures = group.slice("snapshot-failures", String.class);
+        clusters = group.slice(Cluster.SLICE, Cluster.class);
+    }
+
+    /** Returns whether a host may fetch and offer snapshots, which only the cluster's nodes may. */
+    public boolean mayHold(HostId host) {
+        return clusters.get(Cluster.KEY)
+                .flatMap(cluster -> cluster.value().node(host))
+                .isPresent();
     }
 
     /** Returns the snapshots, as the same instance until they change. */

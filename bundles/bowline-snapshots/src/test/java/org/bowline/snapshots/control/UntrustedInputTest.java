@@ -88,4 +88,15 @@ class UntrustedInputTest {
                         .all())
                 .isEmpty();
     }
+
+    @Test
+    void aHolderCannotBlockAnUnchangedVolumeByListingItsRootForAnotherClaim() throws Exception {
+        Snapshot honest = cluster.add(SCHEDULED, 5, A, B);
+        Source other = new Source("wiki/data", "pvc-2", B);
+        cluster.snapshots.add(
+                new Snapshot(2, "forged", Snapshot.Trigger.RECOVERED, other, honest.contents(), Map.of(B, 2L), false));
+
+        assertThat(Snapshotter.validate(cluster.view(), cluster.data, honest.contents(), NOW))
+                .isEqualTo(honest.contents());
+    }
 }

@@ -15,6 +15,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.rpc.Rpc;
 import org.bowline.content.store.PrivateChunkStores;
 import org.bowline.snapshots.TestSite;
 import org.bowline.snapshots.TestSite.Agent;
@@ -204,7 +205,7 @@ class SnapshotOffersTest {
         byte[] other = {1};
 
         assertThat(offer("good", "shop/data", root, other)).isFalse();
-        assertThat(offer("good", "shop/other", root, root)).isFalse();
+
         assertThat(offer("good", "no-namespace", other, other)).isFalse();
         assertThat(offer("two\nlines", "shop/data", other, other)).isFalse();
         assertThat(a.catalog.index().all()).containsExactly(good);
@@ -223,5 +224,58 @@ class SnapshotOffersTest {
 
         assertThat(offer("last", "shop/data", root, root)).isTrue();
         assertThatIOException().isThrownBy(() -> offer("more", "shop/data", root, root));
+    }
+
+    @Test
+    void aHostCannotBlockAnOfferByTakingItsRootOrItsNames() throws IOException {
+        byte[] root = {0};
+        offer("good", "shop/other", root, root);
+        offer("good", "shop/data", new byte[] {1}, new byte[] {1});
+        offer("good-" + Sha256.hex(root).substring(0, 8) + "-1", "shop/data", new byte[] {2}, new byte[] {2});
+
+        assertThat(offer("good", "shop/data", root, root)).isTrue();
+        assertThat(offer("good", "shop/data", root, root)).isTrue();
+
+        assertThat(a.catalog.index().ofClaim("shop/data"))
+                .extracting(Snapshot::name)
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+    }
+
+    private enum Method {
+        OFFER
+    }
+
+    @Test
+    void aMalformedRequestChangesNothing() throws IOException {
+        Snapshot good = take("good", a);
+        Rpc rpc = new Rpc(c.peers, a.offers.protocol());
+        List<Object> requests = List.of(
+                "text",
+                Map.of(),
+                Map.of("assignment", Map.of("group", "invented", "snapshot", Map.of()), "rootChunkBase64", ""),
+                Map.of("assignment", new CopyAssignment("invented", 1, good), "rootChunkBase64", "?"));
+
+        for (Object request : requests) {
+            assertThatIOException().isThrownBy(() -> rpc.call(a.id, Method.OFFER, request, Boolean.class));
+        }
+
+        assertThat(a.catalog.index().all()).containsExactly(good);
+    }
+
+    @Test
+    void anIncompleteCopyIsNotCountedAndDoesNotMakeItsHostFail() throws IOException {
+        Snapshot older = take("older", a);
+        Snapshot.Contents incomplete =
+                new Snapshot.Contents(new Digest(Digest.PREFIX + "0".repeat(64)), Instant.now(), 0, 0);
+
+        a.catalog.edit(edit -> {
+            edit.addHolder(older, c.id);
+            edit.add("recovered-part", Trigger.RECOVERED, older.source(), incomplete, List.of(c.id));
+        });
+        awaitListed("older", c); // the newer snapshot has been tried first
+
+        assertThat(a.catalog.copies().of(a.catalog.index().all().get(0))).isEmpty();
+        assertThat(a.catalog.copies().problem(c.id)).isEmpty();
     }
 }
