@@ -47,4 +47,17 @@ class SnapshotDeletionTest {
 
         assertThat(plan().fingerprint()).isNotEqualTo(confirmed.fingerprint());
     }
+
+    @Test
+    void aConfirmationExpiresWhenOnlyRecoveredSnapshotsWouldRemain() throws RefusedException {
+        cluster.add(Snapshot.Trigger.RECOVERED, 3, A);
+        cluster.add(MANUAL, 2, B);
+        cluster.add(MANUAL, 1, A);
+        Plan confirmed = plan();
+        assertThat(confirmed.warnings()).isEmpty();
+
+        cluster.lost.add(B);
+
+        assertThat(plan().fingerprint()).isNotEqualTo(confirmed.fingerprint());
+    }
 }

@@ -162,4 +162,20 @@ class CopyPlacementTest {
                 .hasSize(12)
                 .noneMatch(Set::isEmpty);
     }
+
+    @Test
+    void aLeavingNodeHandsOverARecoveredSnapshot() {
+        Snapshot recovered = cluster.add(Snapshot.Trigger.RECOVERED, 1, C);
+        cluster.leaving.add(C);
+
+        assertThat(place().get(recovered)).contains(B, C, D);
+    }
+
+    @Test
+    void loweringTheNumberOfCopiesKeepsTheExistingOnes() {
+        Snapshot snapshot = cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.copies = 1;
+
+        assertThat(place().get(snapshot)).containsOnly(A, B, C);
+    }
 }

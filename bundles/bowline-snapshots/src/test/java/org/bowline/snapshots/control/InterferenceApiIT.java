@@ -200,4 +200,29 @@ class InterferenceApiIT extends VolumeScenario {
         assertThat(finish()).isEmpty();
         assertThat(a.catalog.failure(namespace)).isEmpty();
     }
+
+    @Test
+    void aPodIsDeletedByForceOnlyIfItsOwnHostIsLost() throws IOException {
+        var database = createPod("database", "data");
+        start(Job.Type.MOVE, "c");
+        advanceTo(Phase.STOPPING);
+
+        powerOff(c);
+        a.step(new InterruptedSteps<>(a.steps, 10));
+        assertThat(database.get()).isNotNull().matches(Pod::isMarkedForDeletion);
+
+        powerOff(b);
+        a.step(a.steps);
+        assertThat(database.get()).isNull();
+    }
+
+    @Test
+    void aSuccessfulMoveDoesNotDelayAnAutomaticOne() throws IOException {
+        start(Job.Type.MOVE, "c");
+        assertThat(finish()).isEmpty();
+
+        a.replacements.startAutomatically(Job.Type.MOVE, namespace, volume -> true);
+
+        assertThat(a.jobs.unfinished()).hasSize(1);
+    }
 }

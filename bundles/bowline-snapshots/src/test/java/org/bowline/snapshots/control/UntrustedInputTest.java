@@ -99,4 +99,52 @@ class UntrustedInputTest {
         assertThat(Snapshotter.validate(cluster.view(), cluster.data, honest.contents(), NOW))
                 .isEqualTo(honest.contents());
     }
+
+    @Test
+    void aSnapshotThatArrivesLateKeepsItsTime() throws Exception {
+        Snapshot.Contents contents = cluster.add(SCHEDULED, 90, A).contents();
+
+        assertThat(Snapshotter.validate(cluster.view(), cluster.data, contents, NOW))
+                .isEqualTo(contents);
+    }
+
+    @Test
+    void aHookRunsInTheNamedContainer() throws Exception {
+        PodBuilder pod = new PodBuilder(Fixtures.pod("shop", "database"));
+        for (String name : List.of("a", "b")) {
+            pod.editSpec().addNewContainer().withName(name).endContainer().endSpec();
+            pod.editOrNewStatus()
+                    .addNewContainerStatus()
+                    .withName(name)
+                    .withContainerID("containerd://" + name.repeat(64))
+                    .withNewState()
+                    .withNewRunning(NOW.toString())
+                    .endState()
+                    .endContainerStatus()
+                    .endStatus();
+        }
+        pod.editMetadata()
+                .addToAnnotations("bowline.io/post-snapshot", "resume")
+                .addToAnnotations("bowline.io/snapshot-container", "b")
+                .endMetadata();
+
+        assertThat(Pods.hook(pod.build())).contains(new NodeTasks.ContainerHook("b".repeat(64), "", "resume"));
+    }
+
+    @Test
+    void aPendingClaimDoesNotReplaceAVolume() {
+        PersistentVolume volume = Fixtures.volume(cluster.data);
+        volume.getMetadata().setCreationTimestamp(NOW.toString());
+        PersistentVolumeClaim pending = Fixtures.claim(cluster.data)
+                .edit()
+                .withNewStatus()
+                .withPhase("Pending")
+                .endStatus()
+                .build();
+        pending.getSpec().setVolumeName(null);
+
+        VolumeIndex index = PersistentVolumes.index(List.of(volume), List.of(pending), List.of());
+
+        assertThat(index.all()).extracting(VolumeIndex.Volume::use).containsExactly(VolumeIndex.Use.UNUSED);
+    }
 }

@@ -37,10 +37,12 @@ import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives each test three hosts, and a new namespace whose claim {@code data} has a volume with one file on host b. */
+@Timeout(300)
 abstract class VolumeScenario {
     static final Actor USER = new Actor("anna", "rest");
 
