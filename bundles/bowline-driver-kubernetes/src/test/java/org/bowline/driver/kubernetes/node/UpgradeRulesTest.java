@@ -82,4 +82,12 @@ class UpgradeRulesTest {
                         .orElseThrow())
                 .contains("1.34");
     }
+
+    @Test
+    void anUnfinishedPatchUpgradeCanBeRolledBack() {
+        List<NodeRole> pending = List.of(NodeRole.WORKER);
+
+        assertThat(UpgradeRules.problem(bundle("1.34.4", "3.5.9"), bundle("1.34.3", "3.5.9"), false, pending))
+                .isEmpty();
+    }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
+import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -333,5 +334,13 @@ class RecoveriesTest {
             assertThatThrownBy(() -> recoveries.cancel(id, Actor.SYSTEM)).isInstanceOf(RefusedException.class);
             assertThat(attempt().state().phase()).isEqualTo(next);
         }
+    }
+
+    @Test
+    void aStoppedAgentOnAWorkerDoesNotPreventARecovery() throws IOException {
+        loseQuorum();
+        cluster.stopAgent(WORKER);
+
+        assertThat(refusal("")).isEmpty();
     }
 }

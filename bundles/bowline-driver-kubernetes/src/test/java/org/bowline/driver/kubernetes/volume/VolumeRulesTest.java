@@ -83,4 +83,12 @@ class VolumeRulesTest {
                 TestObjects.volume("older", "db", phaseOfOlder, 2020));
         return VolumeRules.current(List.of(OLDER, NEWER), state);
     }
+
+    @Test
+    void aReservationExpiresIfTheClockIsSetBack() {
+        PersistentVolume volume = TestObjects.volume("pv", "db", "Available", 2020);
+        volume.getStatus().setLastPhaseTransitionTime("2020-01-01T00:00:00Z");
+
+        assertThat(VolumeRules.cannotEraseReserved(volume, null, Instant.EPOCH)).isEmpty();
+    }
 }
