@@ -25,6 +25,7 @@ import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus.Health;
+import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
@@ -258,5 +259,31 @@ class StoredReleasesApiIT extends ModuleFixture {
         data.unbindSnapshots(snapshots);
 
         assertThat(data.requireSnapshots()).isSameAs(updated);
+    }
+
+    @Test
+    void aPasswordIsGeneratedAgainOnRequest() throws IOException {
+        storeRevision(1, "deployed");
+        DeployRequest request = new DeployRequest(
+                "shop:2.0.0",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.of(List.of("/password")),
+                Optional.empty());
+
+        String id = start(applications.upgrade(shop, request, USER));
+
+        assertThat(OperationData.read(api, id).orElseThrow().toValues().secrets())
+                .hasSize(1)
+                .doesNotContainValue("hunter22");
+    }
+
+    @Test
+    void anApprovalDoesNotCoverOtherValues() throws IOException {
+        Approval reviewed = Approval.of(install("text: reviewed").plan());
+
+        refusal(Refusal.PLAN_CHANGED, () -> install("text: other").start(reviewed));
     }
 }

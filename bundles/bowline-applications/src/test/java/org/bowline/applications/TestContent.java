@@ -113,6 +113,11 @@ public final class TestContent implements Images {
         add("image.tar", new Image(List.of(IMAGE), digest, List.of(platform), 1, false));
     }
 
+    /** Adds a chart without Bowline's manifest, as another tool would pack it. */
+    public void addForeignChart(String version) throws IOException {
+        add("foreign-" + version + ".tar", artifact(storeChart(version, new TestTar())));
+    }
+
     /** Adds an unsigned package, and returns its id. */
     public Digest addPackage(String version) throws IOException {
         return addPackage(version, new TestTar());
@@ -149,7 +154,7 @@ public final class TestContent implements Images {
         Envelope create(Digest chart) throws IOException;
     }
 
-    private Digest addPackage(String version, TestTar files, EnvelopeFactory envelopes) throws IOException {
+    private Digest storeChart(String version, TestTar files) throws IOException {
         byte[] archive = TestImages.gzip(files.file(
                         "shop/Chart.yaml", Json.bytes(Map.of("apiVersion", "v2", "name", "shop", "version", version)))
                 .file("shop/values.yaml", VALUES.getBytes(StandardCharsets.UTF_8))
@@ -159,7 +164,11 @@ public final class TestContent implements Images {
         Map<String, ?> config = descriptor(
                 "application/vnd.cncf.helm.config.v1+json", Json.bytes(Map.of("name", "shop", "version", version)));
         Map<String, ?> layer = descriptor("application/vnd.cncf.helm.chart.content.v1.tar+gzip", archive);
-        Digest chart = blob(Json.bytes(Map.of("config", config, "layers", List.of(layer))));
+        return blob(Json.bytes(Map.of("config", config, "layers", List.of(layer))));
+    }
+
+    private Digest addPackage(String version, TestTar files, EnvelopeFactory envelopes) throws IOException {
+        Digest chart = storeChart(version, files);
         byte[] envelope = envelopes.create(chart).json();
         Digest id = blob(Json.bytes(
                 Map.of("artifactType", ApplicationManifest.TYPE, "layers", List.of(descriptor("", envelope)))));

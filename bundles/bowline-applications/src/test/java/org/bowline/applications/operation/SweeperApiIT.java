@@ -132,4 +132,21 @@ class SweeperApiIT extends ModuleFixture {
             assertThat(packages.all()).hasSize(2);
         }
     }
+
+    @Test
+    void anExpiredArchiveFromAnotherToolStaysInTheCatalog() throws IOException {
+        configure(false, 1);
+        content.addForeignChart("3.0.0");
+        content.addPackage("4.0.0");
+        content.addPackage("5.0.0");
+        List<Digest> installed = packages.all().stream().map(ChartPackage::id).toList();
+        slice.replaceIdle(slice.get(shop), slice.get(shop).withPackages(installed));
+
+        try (Cleanup cleanup = cleanupOn(group)) {
+            cleanup.round();
+        }
+
+        assertThat(slice.get(shop).packages()).hasSize(2);
+        assertThat(packages.all()).extracting(ChartPackage::version).containsExactly("5.0.0", "4.0.0", "3.0.0");
+    }
 }

@@ -286,6 +286,9 @@ class StatusBuilderTest {
 
         assertThat(stuck(Duration.ZERO)).hasSize(stuck);
         assertThat(stuck(ClusterState.MAX_AGE)).isEmpty();
+
+        objects.remove(database);
+        assertThat(stuck(Duration.ZERO)).as("without its StatefulSet").isEmpty();
     }
 
     @ParameterizedTest
