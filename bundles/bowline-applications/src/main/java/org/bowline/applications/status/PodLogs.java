@@ -36,6 +36,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = PodLogs.class)
 public final class PodLogs {
     private static final int MAX_BYTES = 1 << 20;
+    private static final long MAX_READ_EVENTS = 2000; // per namespace
 
     private final KubernetesAccess kubernetes;
     private final Releases releases;
@@ -176,7 +177,9 @@ public final class PodLogs {
         EventList events = new EventList(status.release(), names, redactor(revisions));
         for (String namespace : namespaces(status)) {
             ApiCalls.forEach(
-                    kubernetes.api().v1().events().inNamespace(namespace).withFields(fields), events::add);
+                    kubernetes.api().v1().events().inNamespace(namespace).withFields(fields),
+                    MAX_READ_EVENTS,
+                    events::add);
         }
         return events.newestFirst();
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Turns fabric8's unchecked exceptions into checked ones, because an API server can fail on any day. Thread-safe. */
@@ -65,18 +66,47 @@ public final class ApiCalls {
      */
     public static <T extends HasMetadata> void forEach(
             Listable<? extends KubernetesResourceList<T>> source, Consumer<T> action) throws IOException {
+        forEach(source, Long.MAX_VALUE, action);
+    }
+
+    /** Like {@link #forEach(Listable, Consumer)}, but stops after the first objects, by namespace and name. */
+    public static <T extends HasMetadata> void forEach(
+            Listable<? extends KubernetesResourceList<T>> source, long maxObjects, Consumer<T> action)
+            throws IOException {
         ListOptions next = new ListOptions();
-        next.setLimit(PAGE_SIZE);
-        do {
+        long remaining = maxObjects;
+        while (remaining > 0) {
+            next.setLimit(Math.min(PAGE_SIZE, remaining));
             KubernetesResourceList<T> page = get(() -> source.list(next));
             run(() -> page.getItems().forEach(action));
-            next.setContinue(page.getMetadata().getContinue());
-        } while (next.getContinue() != null && !next.getContinue().isEmpty());
+            String cursor = page.getMetadata().getContinue();
+            if (cursor == null || cursor.isEmpty()) {
+                return;
+            }
+            next.setContinue(cursor);
+            remaining -= page.getItems().size();
+        }
     }
 
     /** Returns the HTTP status with which the server rejected a call, or 0 if the failure has another cause. */
     public static int status(IOException failure) {
         return failure.getCause() instanceof KubernetesClientException cause ? Math.max(0, cause.getCode()) : 0;
+    }
+
+    /** Explains why an asynchronous request failed, as a clause without exception text. */
+    static String describe(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof KubernetesClientException rejected && rejected.getCode() > 0) {
+                return "the API server responds with status " + rejected.getCode();
+            }
+            if (cause instanceof JacksonException) {
+                return "the API server's response cannot be parsed";
+            }
+            if (cause instanceof SSLException) {
+                return "the TLS connection to the API server failed";
+            }
+        }
+        return "the API server does not respond";
     }
 
     private static IOException checked(KubernetesClientException failure) {

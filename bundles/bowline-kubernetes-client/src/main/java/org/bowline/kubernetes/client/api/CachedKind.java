@@ -31,8 +31,7 @@ record CachedKind<T extends HasMetadata>(Class<T> type, String labels, Predicate
         boolean replaced = pod.getMetadata().getOwnerReferences().stream()
                 .anyMatch(owner -> REPLACING_OWNERS.contains(owner.getKind()));
         boolean finished = "Succeeded".equals(phase) || ("Failed".equals(phase) && replaced);
-        return finished
-                && pod.getSpec().getVolumes().stream().allMatch(volume -> volume.getPersistentVolumeClaim() == null);
+        return finished && ClaimRefs.mountedBy(pod).isEmpty();
     }
 
     /** Returns an informer that has not been started, and never resynchronises. */

@@ -9,9 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The informers and stores of all cached kinds. They can be started once. Thread-safe; no method blocks. */
 final class Informers {
+    private static final Logger LOG = LoggerFactory.getLogger(Informers.class);
+
     private final Map<Class<?>, ObjectStore<?>> stores = new HashMap<>();
     private final List<SharedIndexInformer<?>> informers = new ArrayList<>();
     private final CacheBudget budget;
@@ -23,7 +27,9 @@ final class Informers {
         KubernetesClient limited = Clients.forCache(client, budget);
         for (CachedKind<?> kind : ClusterState.KINDS) {
             add(kind, limited, changed).exceptionHandler((started, error) -> {
-                failed.accept("cannot watch " + HasMetadata.getPlural(kind.type()) + ": " + error);
+                String plural = HasMetadata.getPlural(kind.type());
+                LOG.debug("Cannot watch {}", plural, error);
+                failed.accept("cannot watch " + plural + ", because " + ApiCalls.describe(error));
                 return true; // retry
             });
         }

@@ -177,7 +177,8 @@ public final class KubernetesConnection implements Closeable {
                 .build();
         return http.sendAsync(request, byte[].class).whenComplete((response, error) -> {
             if (error != null) {
-                lastError = "the API server does not respond: " + error;
+                LOG.debug("Cannot check the API server", error);
+                lastError = ApiCalls.describe(error);
             } else if (!response.isSuccessful()) {
                 lastError = "the API server responds with status " + response.code();
             } else {
