@@ -51,10 +51,9 @@ final class ActiveNode {
     private final ClusterController controller;
     private final Group group;
     private final ChangeListeners changes;
-    private final LostHosts lostHosts = new LostHosts();
+    private final LostHosts lostHosts;
     private final Attempts attempts = new Attempts();
     private final ReconcileLoop networkLoop = new ReconcileLoop("bowline-kubernetes-network", this::networkRound);
-    private final ReconcileLoop lossLoop = new ReconcileLoop("bowline-kubernetes-lost-hosts", this::lossRound);
     private final ReconcileLoop controlLoop = new ReconcileLoop("bowline-kubernetes-control", this::controlRound);
     private final List<Subscription> watches;
     private volatile NodeSpec spec;
@@ -82,13 +81,15 @@ final class ActiveNode {
         this.controller = controller;
         this.group = group;
         this.changes = changes;
+        lostHosts =
+                new LostHosts(() -> isActing(this.spec), () -> node.connection().client());
         snapshotCheck.pauseFor(FIRST_SNAPSHOT_DELAY);
         watches = List.of(controlPlane.reports().presence().watch(networkLoop::wake), changes.watch(controlLoop::wake));
     }
 
     void start() {
         networkLoop.start();
-        lossLoop.start();
+        lostHosts.start();
         controlLoop.start();
     }
 
@@ -100,7 +101,7 @@ final class ActiveNode {
     void close() {
         watches.forEach(Subscription::close);
         networkLoop.close(STOP_TIMEOUT);
-        lossLoop.close(STOP_TIMEOUT);
+        lostHosts.close(STOP_TIMEOUT);
         controlLoop.close(STOP_TIMEOUT);
     }
 
@@ -112,29 +113,12 @@ final class ActiveNode {
     private Duration networkRound() {
         NodeSpec now = spec;
         attempts.run("probe the other hosts", () -> network.detectLostHosts(now));
-        lostHosts.forgetReturned(network.lost());
-        if (!network.lost().isEmpty()) {
-            lossLoop.wake();
-        }
+        lostHosts.update(network.lost());
         attempts.run("update the network", () -> network.update(now));
         if (now.isControlPlane()) {
             announceChanges(now);
         }
         return NETWORK_INTERVAL;
-    }
-
-    /**
-     * Has its own thread, because the API server can hang just after a loss, and the virtual IP must not wait for it.
-     * The control thread may be waiting for the lost host. Each network round wakes this one while a host is lost.
-     */
-    private Duration lossRound() {
-        List<Peer> lost = network.lost();
-        if (!lost.isEmpty() && isActing(spec)) {
-            attempts.run(
-                    "report a lost host",
-                    () -> lostHosts.report(node.connection().client(), lost));
-        }
-        return ReconcileLoop.IDLE;
     }
 
     private void announceChanges(NodeSpec now) {

@@ -3,9 +3,11 @@ package org.bowline.driver.kubernetes.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -16,12 +18,15 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,13 +36,20 @@ class NodeLossApiIT {
     @RegisterExtension
     static final TestApiServer SERVER = new TestApiServer();
 
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
     private final KubernetesClient api = SERVER.client();
     private final Node node = api.resource(TestObjects.node(WORKER, "True")).create();
     private final Pod affected =
             makeReady(api.resource(TestObjects.pod("affected", WORKER, "app")).create());
     private final Pod other =
             makeReady(api.resource(TestObjects.pod("other", FIRST, "app")).create());
-    private final LostHosts lostHosts = new LostHosts();
+    private final LostHosts lostHosts = new LostHosts(() -> true, () -> api);
+
+    private void report(Peer... lost) throws IOException {
+        lostHosts.update(List.of(lost));
+        lostHosts.report(api);
+    }
 
     private Pod makeReady(Pod pod) {
         Pod live = api.resource(pod).get();
@@ -81,7 +93,7 @@ class NodeLossApiIT {
         }
         EndpointSlice slice = createSlice("second-page", WORKER, FIRST);
 
-        lostHosts.report(api, List.of(THIRD, WORKER)); // the third node has never registered
+        report(THIRD, WORKER); // the third node has never registered
 
         assertThat(conditions(affected)).containsExactly("False", "True");
         assertThat(conditions(other)).containsOnly("True");
@@ -94,14 +106,13 @@ class NodeLossApiIT {
 
     @Test
     void aHostIsReportedOncePerLoss() throws IOException {
-        lostHosts.report(api, List.of(WORKER));
+        report(WORKER);
         makeReady(affected);
-        lostHosts.forgetReturned(List.of(WORKER));
-        lostHosts.report(api, List.of(WORKER));
+        report(WORKER);
         assertThat(conditions(affected)).containsOnly("True");
 
-        lostHosts.forgetReturned(List.of());
-        lostHosts.report(api, List.of(WORKER));
+        lostHosts.update(List.of());
+        report(WORKER);
         assertThat(conditions(affected)).contains("False");
     }
 
@@ -109,12 +120,12 @@ class NodeLossApiIT {
     void aReportThatFailsIsRepeated() throws IOException {
         SERVER.stop();
         try {
-            assertThatIOException().isThrownBy(() -> lostHosts.report(api, List.of(WORKER)));
+            assertThatIOException().isThrownBy(() -> report(WORKER));
         } finally {
             SERVER.start();
         }
 
-        lostHosts.report(api, List.of(WORKER));
+        report(WORKER);
 
         assertThat(conditions(affected)).contains("False");
     }
@@ -146,5 +157,57 @@ class NodeLossApiIT {
         assertThat(api.resource(affected).get()).isNull();
         assertThat(api.resource(other).get()).isNotNull();
         assertThat(api.resource(node).get()).isNull();
+    }
+
+    /** Returns a client that runs an action just before each change. */
+    private KubernetesClient beforeEachChange(Runnable action) {
+        return TestServices.proxy(KubernetesClient.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("resource")) {
+                action.run();
+            }
+            return method.invoke(api, arguments);
+        });
+    }
+
+    @Test
+    void aReportStopsWhenTheHostReturns() throws IOException {
+        Pod later =
+                makeReady(api.resource(TestObjects.pod("later", WORKER, "app")).create());
+        EndpointSlice slice = createSlice("web", WORKER);
+        lostHosts.update(List.of(WORKER));
+
+        lostHosts.report(beforeEachChange(() -> lostHosts.update(List.of())));
+
+        assertThat(conditions(later)).containsOnly("True");
+        assertThat(api.resource(slice).get()).isEqualTo(slice);
+        assertThat(KubernetesObjects.condition(api.resource(node).get(), "Ready"))
+                .isEqualTo("True");
+    }
+
+    @Test
+    void aHangingReportDelaysNoUpdateAndASecondLossDuringItIsReported() {
+        CompletableFuture<Void> hanging = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        KubernetesClient slow = beforeEachChange(() -> {
+            hanging.complete(null);
+            released.join();
+        });
+        LostHosts running = new LostHosts(() -> true, () -> slow);
+        running.start();
+        try {
+            assertTimeoutPreemptively(TIMEOUT, () -> {
+                running.update(List.of(WORKER));
+                hanging.get();
+                running.update(List.of());
+                running.update(List.of(WORKER));
+            });
+            released.complete(null);
+
+            await().atMost(TIMEOUT)
+                    .until(() -> KubernetesObjects.condition(api.resource(node).get(), "Ready"), "Unknown"::equals);
+        } finally {
+            released.complete(null);
+            running.close(TIMEOUT);
+        }
     }
 }

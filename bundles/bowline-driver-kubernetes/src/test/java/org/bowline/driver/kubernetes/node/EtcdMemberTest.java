@@ -42,7 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recovers the first node's member. A script stands in for etcdctl, and one agent for all other nodes. */
+/** Recovers the first node's member. A script replaces etcdctl, and one agent simulates all other nodes. */
 class EtcdMemberTest {
     private static final String SNAPSHOT = "000001-manual";
     private static final Recovery KEEP = new Recovery(TestCluster.ID, 7, FIRST.host(), "");
