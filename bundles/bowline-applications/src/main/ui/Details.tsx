@@ -95,7 +95,7 @@ export function Details({ page, application, notices }: Props & { notices: Compo
               <tr>
                 <th scope="row">{volume.claim}</th>
                 <td data-label="Host">{volume.hostName}</td>
-                <td data-label="Size">{bytes(volume.bytes)}</td>
+                <td data-label="Size">{volume.bytes ? bytes(volume.bytes) : 'Unknown'}</td>
               </tr>
             ))}
           </Table>

@@ -51,7 +51,7 @@ export function VolumesCard() {
                 <p class="hint">{volume.name}</p>
               </th>
               <td data-label="Host">{volume.hostName}</td>
-              <td data-label="Size">{bytes(volume.bytes)}</td>
+              <td data-label="Size">{volume.bytes ? bytes(volume.bytes) : 'Unknown'}</td>
               <td data-label="State">
                 <Chip tone={tone} text={text} />
               </td>
@@ -91,7 +91,7 @@ function DeleteDialog({ volume, onDeleted, onClose }: Props) {
       onClose={onClose}
     >
       <p>
-        This erases {bytes(volume.bytes)} of data on {volume.hostName}. Any snapshots of it are kept.
+        This erases all of the volume's data on {volume.hostName}. Any snapshots of it are kept.
       </p>
       <Field label={`Type “${volume.claim}” to confirm`} value={typed} onInput={setTyped} autofocus />
     </Confirm>

@@ -23,6 +23,7 @@ import org.bowline.applications.model.PackageRow;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.status.PodLogs;
 import org.bowline.applications.status.StatusMonitor;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
@@ -132,7 +133,8 @@ public final class ShowCommands {
             status.links().forEach(link -> out.line("Service %s: %s", link.service(), link.url()));
             status.volumes()
                     .forEach(one -> out.line(
-                            "Volume %s: %s on %s", one.claim(), CommandOutput.size(one.bytes()), one.hostName()));
+                            "Volume %s: %s on %s",
+                            one.claim(), KubernetesAccess.Volume.describeSize(one.bytes()), one.hostName()));
             out.line("");
         }
     }

@@ -58,7 +58,6 @@ import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
-import org.bowline.spi.shell.CommandOutput;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -178,7 +177,8 @@ public final class KubernetesDriver implements RoleDriver {
     public List<String> retainedData(HostId node) {
         return volumes.all().stream()
                 .filter(volume -> volume.host().equals(node))
-                .map(volume -> "Volume %s (%s)".formatted(volume.claim(), CommandOutput.size(volume.bytes())))
+                .map(volume -> "Volume %s (%s)"
+                        .formatted(volume.claim(), KubernetesAccess.Volume.describeSize(volume.bytes())))
                 .toList();
     }
 

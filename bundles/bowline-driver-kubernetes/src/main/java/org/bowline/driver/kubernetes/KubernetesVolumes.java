@@ -52,7 +52,7 @@ public final class KubernetesVolumes {
      *
      * @param name the name of its PersistentVolume
      * @param claim the claim that it was created for, as {@code namespace/name}; type it to confirm a deletion
-     * @param bytes the approximate size of its files
+     * @param bytes the approximate size of its files; 0 until its host has measured any data
      * @param state {@code bound}, {@code reserved} (a restore or a move needs it), {@code released} (its claim was
      *     deleted), {@code detached} (its host is not in the cluster that created it) or {@code unknown}
      */

@@ -11,6 +11,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.shell.CommandOutput;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -134,9 +135,14 @@ public interface KubernetesAccess {
      *
      * @param name the name of its PersistentVolume
      * @param claim the claim that it was created for, as {@code namespace/name}
-     * @param bytes the approximate size of its files
+     * @param bytes the approximate size of its files; 0 until its host has measured any data
      */
     record Volume(String name, String claim, HostId host, String hostName, long bytes) {
+        /** Formats a volume's size. Zero is unknown, because a volume is first measured before its pod has started. */
+        public static String describeSize(long bytes) {
+            return bytes == 0 ? "unknown size" : CommandOutput.size(bytes);
+        }
+
         /** Returns the claim's name without its namespace. */
         public String claimName() {
             return claim.substring(claim.indexOf('/') + 1);

@@ -20,6 +20,7 @@ import org.bowline.driver.kubernetes.Kubernetes;
 import org.bowline.driver.kubernetes.Kubernetes.Kubeconfig;
 import org.bowline.driver.kubernetes.KubernetesVolumes;
 import org.bowline.driver.kubernetes.KubernetesVolumes.VolumeRow;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.recovery.Recoveries;
@@ -225,7 +226,7 @@ public final class KubernetesCommands {
                     .column("name", VolumeRow::name)
                     .column("claim", VolumeRow::claim)
                     .column("host", VolumeRow::hostName)
-                    .column("size", row -> CommandOutput.size(row.bytes()))
+                    .column("size", row -> KubernetesAccess.Volume.describeSize(row.bytes()))
                     .column("state", VolumeRow::state);
             print(out, table, service(KubernetesVolumes.class).volumes(), "There are no volumes.");
             return OK;
@@ -261,8 +262,11 @@ public final class KubernetesCommands {
                     .orElseThrow(
                             () -> new RefusedException(Refusal.NOT_FOUND, "No linked host has the volume " + name));
             out.progress(
-                    "The volume is %s. It contains %s of data of %s on %s, which cannot be restored once it is erased.",
-                    volume.state(), CommandOutput.size(volume.bytes()), volume.claim(), volume.hostName());
+                    "The volume is %s. It contains data (%s) of %s on %s, which cannot be restored once it is erased.",
+                    volume.state(),
+                    KubernetesAccess.Volume.describeSize(volume.bytes()),
+                    volume.claim(),
+                    volume.hostName());
             kubernetes.deleteVolume(name, confirmation(out, confirm, volume.claim()), out.actor());
             out.line("Volume %s has been erased.", name);
             return OK;
