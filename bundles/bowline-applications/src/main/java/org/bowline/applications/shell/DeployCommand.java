@@ -62,7 +62,12 @@ public abstract class DeployCommand extends OperationCommand {
             single.put(pointer(path), TextNode.valueOf(out.promptSecret(path + ": ")));
         }
         try (MemoryBudget budget = MemoryBudget.open("The chart with its values")) {
-            single.putAll(assignedValues(source, budget));
+            if (!orNone(assignments).isEmpty()) {
+                List<String> secrets = service(Applications.class)
+                        .form(source, Optional.empty(), budget)
+                        .secrets();
+                single.putAll(assignedValues(orNone(assignments), secrets, budget));
+            }
             ObjectNode values = Values.parse(readFile(), budget);
             for (Map.Entry<String, JsonNode> value : single.entrySet()) {
                 Values.put(values, value.getKey(), value.getValue());
@@ -81,16 +86,10 @@ public abstract class DeployCommand extends OperationCommand {
     }
 
     /** Returns the values of {@code --set} by their JSON pointer. */
-    private Map<String, JsonNode> assignedValues(String source, MemoryBudget budget)
+    static Map<String, JsonNode> assignedValues(List<String> assignments, List<String> secrets, MemoryBudget budget)
             throws IOException, UsageException {
-        if (orNone(assignments).isEmpty()) {
-            return Map.of();
-        }
-        List<String> secrets = service(Applications.class)
-                .form(source, Optional.empty(), budget)
-                .secrets();
         Map<String, JsonNode> values = new LinkedHashMap<>();
-        for (String assignment : orNone(assignments)) {
+        for (String assignment : assignments) {
             String[] parts = assignment.split("=", 2);
             if (parts.length < 2) {
                 throw new UsageException("--set needs PATH=VALUE.");
