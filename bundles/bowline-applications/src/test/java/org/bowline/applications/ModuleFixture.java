@@ -158,6 +158,9 @@ public abstract class ModuleFixture {
                 settings,
                 data);
         applications = new Applications(kubernetes, slice, operations, group, packages, releases, planner, audit);
+        MemorySnapshots excluding = new MemorySnapshots(); // until a test binds its own
+        excluding.excluded = true;
+        data.bindSnapshots(excluding);
         configure(false, 3);
         content.addImage(Fixtures.digest(1));
         content.addPackage("1.0.0");

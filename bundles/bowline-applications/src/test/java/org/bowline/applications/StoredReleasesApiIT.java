@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -23,6 +25,7 @@ import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.Action;
+import org.bowline.applications.model.ApplicationEvent;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.DeployRequest;
@@ -62,11 +65,13 @@ class StoredReleasesApiIT extends ModuleFixture {
     }
 
     @Test
-    void anUpgradeWithoutASnapshotExplainsWhyAndNeedsItsOwnApproval() throws IOException {
+    void anUpgradeSkipsItsSnapshotOnlyIfExcludedAndThenNeedsItsOwnApproval() throws IOException {
         storeRevision(1, "deployed", CLAIM);
         provision("rows", "rows");
         Applications.Proposal upgrade = upgrade("claims: [rows]");
-        assertThat(upgrade.plan().warnings()).anyMatch(text -> text.contains("snapshots module is not running"));
+        data.unbindSnapshots(data.requireSnapshots());
+        refusal(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, () -> start(upgrade));
+        assertThat(operations.all()).isEmpty();
 
         data.bindSnapshots(snapshots);
         Plan covered = upgrade.plan();
@@ -285,5 +290,31 @@ class StoredReleasesApiIT extends ModuleFixture {
         Approval reviewed = Approval.of(install("text: reviewed").plan());
 
         refusal(Refusal.PLAN_CHANGED, () -> install("text: other").start(reviewed));
+    }
+
+    @Test
+    void atMost2000EventsAreReadFromANamespace() throws IOException {
+        storeRevision(1, "deployed", CLAIM);
+        IntStream.rangeClosed(1, 2001).parallel().forEach(this::createEvent);
+
+        assertThat(logs.events(monitor.find("shop")))
+                .extracting(ApplicationEvent::message)
+                .containsExactly("2000");
+    }
+
+    /** The events are listed by their number. Those below 2000 belong to another application. */
+    private void createEvent(int number) {
+        api.resource(new EventBuilder()
+                        .withNewMetadata()
+                        .withNamespace(shop.namespace())
+                        .withName("event-%04d".formatted(number))
+                        .endMetadata()
+                        .withNewInvolvedObject()
+                        .withNamespace(shop.namespace())
+                        .withName(number < 2000 ? "other" : "rows")
+                        .endInvolvedObject()
+                        .withMessage(Integer.toString(number))
+                        .build())
+                .create();
     }
 }

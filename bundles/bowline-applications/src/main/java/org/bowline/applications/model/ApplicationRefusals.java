@@ -18,6 +18,11 @@ public final class ApplicationRefusals {
             409,
             "Bowline cannot read the Helm release",
             "Manage the release with Helm directly, or uninstall it with app:uninstall, which keeps its volumes.");
+    public static final RefusalType SNAPSHOTS_UNAVAILABLE = RefusalType.of(
+            "application-snapshots-unavailable",
+            503,
+            "The upgrade cannot take its snapshot",
+            "If an update is in progress, wait for it to finish, and try again. Otherwise, check the agent's log.");
     public static final RefusalType NO_REVISION = RefusalType.of(
             "application-revision-unknown",
             409,

@@ -28,7 +28,6 @@ import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
-import org.bowline.spi.shell.CommandOutput;
 
 /** Collects the findings of one plan, and compares the two versions. Performs no I/O. Not thread-safe. */
 final class PlanBuilder {
@@ -73,6 +72,10 @@ final class PlanBuilder {
         findings.basedOn(value);
     }
 
+    Set<String> installedClaims() {
+        return from.rendered().claims().keySet();
+    }
+
     /** See {@link Plan.Builder#include}. */
     void include(Plan other) {
         findings.include(other);
@@ -83,7 +86,7 @@ final class PlanBuilder {
         for (Volume volume :
                 volumes.stream().sorted(Comparator.comparing(Volume::name)).toList()) {
             findings.change(
-                    volume.claimName(), effect, CommandOutput.size(volume.bytes()) + " on " + volume.hostName());
+                    volume.claimName(), effect, Volume.describeSize(volume.bytes()) + " on " + volume.hostName());
             basedOn(volume.name());
         }
     }
@@ -102,9 +105,12 @@ final class PlanBuilder {
         }
     }
 
-    /** Lists the volumes in the snapshot before an upgrade, and warns about the data that gets none. */
+    /**
+     * Lists the volumes in the snapshot before an upgrade, and warns about the data that gets none. Every agent has the
+     * snapshots module, so its absence is a restart or a fault, and refuses the upgrade.
+     */
     void describeSnapshot(Coverage coverage, List<Volume> volumes) {
-        Set<String> claims = from.rendered().claims().keySet();
+        Set<String> claims = installedClaims();
         List<Volume> inNamespace = volumes.stream()
                 .filter(volume -> volume.claim().startsWith(release.namespace() + "/"))
                 .toList();
@@ -112,15 +118,13 @@ final class PlanBuilder {
             return;
         }
         basedOn(coverage.name());
-        String consequence = "No snapshot is taken, so the data cannot be rolled back. ";
         switch (coverage) {
             case COVERED -> listSnapshotted(usedBy(from.rendered(), inNamespace), claims);
             case NOT_COVERED ->
-                warn(consequence + "The namespace " + release.namespace()
+                warn("No snapshot is taken, so the data cannot be rolled back. The namespace " + release.namespace()
                         + " is excluded from snapshots, or uses no local volume");
             case MODULE_STOPPED ->
-                warn(consequence
-                        + "The snapshots module is not running. If an update is in progress, wait for it to finish");
+                refuse(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, "The snapshots module is not running");
         }
     }
 

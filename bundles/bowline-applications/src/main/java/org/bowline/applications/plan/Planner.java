@@ -150,7 +150,7 @@ public final class Planner {
         return new Planned(
                 plan.build(source.version(), signature.text(), values, rendered),
                 state.application(),
-                plan.from().rendered().claims().keySet(),
+                plan.installedClaims(),
                 request(action, state, target, request.timeoutSeconds(), actor),
                 OperationData.of(values, digests, rendered.claims()));
     }
@@ -216,7 +216,7 @@ public final class Planner {
                         to.values(),
                         to.rendered()),
                 state.application(),
-                plan.from().rendered().claims().keySet(),
+                plan.installedClaims(),
                 request(
                         Action.ROLLBACK,
                         state,
@@ -262,7 +262,7 @@ public final class Planner {
         return new Planned(
                 plan.buildUninstall(),
                 state.application(),
-                plan.from().rendered().claims().keySet(),
+                plan.installedClaims(),
                 request(
                         Action.UNINSTALL,
                         state,

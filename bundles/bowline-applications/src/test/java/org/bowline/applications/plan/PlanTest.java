@@ -243,9 +243,17 @@ class PlanTest {
         withoutClaims.describeSnapshot(Coverage.MODULE_STOPPED, List.of());
         Plan stateless = plan(withoutClaims);
         assertThat(stateless.warnings()).isEmpty();
+        assertThat(stateless.missing()).isEmpty();
 
         withoutClaims.describeSnapshot(Coverage.MODULE_STOPPED, List.of(volume("a", "of-an-operator")));
-        assertThat(plan(withoutClaims).warnings()).hasSize(1);
+        assertThat(plan(withoutClaims).missing()).hasSize(1);
         assertThat(plan(withoutClaims).fingerprint()).isNotEqualTo(stateless.fingerprint());
+    }
+
+    @Test
+    void aVolumeThatWasMeasuredOnlyAtItsCreationIsNotShownAsEmpty() {
+        Plan plan = erasing(new Volume("a", "shop/rows", HOST, "b", 0));
+
+        assertThat(plan.changes()).extracting(Plan.Change::note).contains("unknown size on b");
     }
 }
