@@ -143,7 +143,7 @@ function VolumeRow({ page, volume }: { page: Page; volume: Volume }) {
     <tr>
       <th scope="row">
         {claim}
-        <small>{bytes(volume.bytes)}</small>
+        <small>{volume.bytes ? bytes(volume.bytes) : 'Unknown size'}</small>
         <ProblemNotice problem={failed} />
       </th>
       <td data-label="Node">{volume.hostName}</td>

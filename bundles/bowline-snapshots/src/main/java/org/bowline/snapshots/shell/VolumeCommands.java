@@ -12,6 +12,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.api.console.CommandLine;
 import org.bowline.api.plan.Plan;
 import org.bowline.base.operation.Run;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.snapshots.SnapshotRow;
 import org.bowline.snapshots.Snapshots;
 import org.bowline.snapshots.VolumeList;
@@ -61,7 +62,7 @@ public final class VolumeCommands {
             Table<VolumeStatus> table = new Table<VolumeStatus>()
                     .column("claim", VolumeStatus::claim)
                     .column("node", VolumeStatus::hostName)
-                    .column("size", one -> CommandOutput.size(one.bytes()))
+                    .column("size", one -> KubernetesAccess.Volume.describeSize(one.bytes()))
                     .column("state", VolumeStatus::state)
                     .column("snapshot", one -> one.newest().map(SnapshotRow::name))
                     .column("age", one -> one.newest().map(row -> Snapshot.describeAge(row.time(), Instant.now())))
