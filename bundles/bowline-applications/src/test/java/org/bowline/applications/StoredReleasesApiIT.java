@@ -299,7 +299,9 @@ class StoredReleasesApiIT extends ModuleFixture {
 
         assertThat(logs.events(monitor.find("shop")))
                 .extracting(ApplicationEvent::message)
-                .containsExactly("2000");
+                .satisfiesExactly(
+                        notice -> assertThat(notice).contains("first 2000"),
+                        last -> assertThat(last).isEqualTo("2000"));
     }
 
     /** The events are listed by their number. Those below 2000 belong to another application. */

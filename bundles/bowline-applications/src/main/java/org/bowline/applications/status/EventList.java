@@ -44,6 +44,13 @@ final class EventList {
         }
     }
 
+    /** Tells the reader that newer events may be missing, because the API server lists events by name. */
+    void addTruncationNotice(String namespace, long limit) {
+        String message = "Bowline has read only the first %d events. To see all, run bowline kubectl get events -n %s"
+                .formatted(limit, namespace);
+        newest.add(0, new ApplicationEvent(Instant.now(), false, "Namespace " + namespace, "Truncated", message, 1));
+    }
+
     List<ApplicationEvent> newestFirst() {
         return List.copyOf(newest);
     }

@@ -156,7 +156,9 @@ public final class PodLogs {
 
     /** Like {@link #events}, but returns only the warnings. */
     public List<ApplicationEvent> warnings(ApplicationStatus status) throws IOException {
-        return readEvents(status, Map.of("type", "Warning"));
+        return readEvents(status, Map.of("type", "Warning")).stream()
+                .filter(ApplicationEvent::warning)
+                .toList();
     }
 
     private static List<String> namespaces(ApplicationStatus status) {
@@ -176,10 +178,13 @@ public final class PodLogs {
         status.volumes().forEach(one -> names.add(one.claim()));
         EventList events = new EventList(status.release(), names, redactor(revisions));
         for (String namespace : namespaces(status)) {
-            ApiCalls.forEach(
+            boolean complete = ApiCalls.forEach(
                     kubernetes.api().v1().events().inNamespace(namespace).withFields(fields),
                     MAX_READ_EVENTS,
                     events::add);
+            if (!complete) {
+                events.addTruncationNotice(namespace, MAX_READ_EVENTS);
+            }
         }
         return events.newestFirst();
     }

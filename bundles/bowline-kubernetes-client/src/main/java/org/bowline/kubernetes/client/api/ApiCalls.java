@@ -69,8 +69,12 @@ public final class ApiCalls {
         forEach(source, Long.MAX_VALUE, action);
     }
 
-    /** Like {@link #forEach(Listable, Consumer)}, but stops after the first objects, by namespace and name. */
-    public static <T extends HasMetadata> void forEach(
+    /**
+     * Like {@link #forEach(Listable, Consumer)}, but stops after the first objects, by namespace and name.
+     *
+     * @return whether the list has ended
+     */
+    public static <T extends HasMetadata> boolean forEach(
             Listable<? extends KubernetesResourceList<T>> source, long maxObjects, Consumer<T> action)
             throws IOException {
         ListOptions next = new ListOptions();
@@ -81,11 +85,12 @@ public final class ApiCalls {
             run(() -> page.getItems().forEach(action));
             String cursor = page.getMetadata().getContinue();
             if (cursor == null || cursor.isEmpty()) {
-                return;
+                return true;
             }
             next.setContinue(cursor);
             remaining -= page.getItems().size();
         }
+        return false;
     }
 
     /** Returns the HTTP status with which the server rejected a call, or 0 if the failure has another cause. */
