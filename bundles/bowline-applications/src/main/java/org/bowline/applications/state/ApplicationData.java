@@ -18,8 +18,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Takes and restores snapshots of an application's volumes, if the snapshots module is installed. Thread-safe; calls
- * block.
+ * Takes and restores snapshots of an application's volumes through the snapshots module, which may be restarting.
+ * Thread-safe; calls block.
  */
 @Component(service = ApplicationData.class)
 public final class ApplicationData {

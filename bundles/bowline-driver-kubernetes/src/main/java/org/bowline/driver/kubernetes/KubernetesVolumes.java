@@ -41,11 +41,6 @@ public final class KubernetesVolumes {
             409,
             "The volume was not erased",
             "Check that its host is reachable and that no pod uses it.");
-    private static final RefusalType JOBS_UNKNOWN = RefusalType.of(
-            "volume-jobs-unknown",
-            503,
-            "A restore or a move may need the volume",
-            "Wait until the module bowline-snapshots is running, and try again.");
 
     /**
      * A volume on a linked host.
@@ -145,7 +140,8 @@ public final class KubernetesVolumes {
         }
         // Read this first, because a reservation ends when the claim is bound.
         Set<String> reserved = reserved()
-                .orElseThrow(() -> new RefusedException(JOBS_UNKNOWN, "The module bowline-snapshots is not running"));
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.STARTING, "The snapshots module is not running, and a restore may need the volume"));
         KubernetesClient api = apiServer.client();
         PersistentVolume object = ApiCalls.get(api.persistentVolumes().withName(volume.name())::get);
         if (object != null && object.getSpec().getClaimRef() != null) {
@@ -172,7 +168,7 @@ public final class KubernetesVolumes {
      *
      * @param confirmation the volume's claim
      * @throws RefusedException {@code NOT_FOUND}, {@code not-confirmed}, {@code volume-in-use},
-     *     {@code volume-reserved}, {@code volume-jobs-unknown} or {@code volume-not-erased}
+     *     {@code volume-reserved}, {@code STARTING} or {@code volume-not-erased}
      */
     public void deleteVolume(String name, String confirmation, Actor actor) throws IOException {
         audit.run(actor, "kubernetes.volume-delete", name, "Erased the data of " + confirmation, () -> {

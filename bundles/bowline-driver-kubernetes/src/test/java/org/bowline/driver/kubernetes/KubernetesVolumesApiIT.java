@@ -102,7 +102,7 @@ class KubernetesVolumesApiIT {
         assertKept(service, NAME, CLAIM, "volume-reserved");
 
         reservation.close();
-        assertKept(service, NAME, CLAIM, "volume-jobs-unknown");
+        assertKept(service, NAME, CLAIM, Refusal.STARTING.code());
         service.reserve(Set::of);
         assertKept(service, NAME, "yes", "not-confirmed");
         service.deleteVolume(NAME, CLAIM, Actor.SYSTEM);

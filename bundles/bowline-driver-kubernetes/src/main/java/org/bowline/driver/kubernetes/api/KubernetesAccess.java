@@ -68,8 +68,8 @@ public interface KubernetesAccess {
     /**
      * Erases a volume whose claim has been deleted, and records that in the audit log. Blocks on the volume's host.
      *
-     * @throws org.bowline.api.RefusedException also {@code volume-in-use}, {@code volume-reserved},
-     *     {@code volume-jobs-unknown} or {@code volume-not-erased}
+     * @throws org.bowline.api.RefusedException also {@code volume-in-use}, {@code volume-reserved}, {@code STARTING} or
+     *     {@code volume-not-erased}
      */
     void eraseVolume(Volume volume, Actor actor) throws IOException;
 
