@@ -138,14 +138,19 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         if (needsNode()) {
             return "Add a node to the cluster. To accept the risk, set the number of copies to 0.";
         }
-        boolean recoveredFillANode = cluster.snapshots().find(Snapshot::isRecovered).stream()
-                .flatMap(snapshot -> snapshot.holders().keySet().stream())
-                .anyMatch(cluster.copies()::isFull);
-        if (recoveredFillANode) {
-            return "A node is short of space. Delete the recovered snapshots that you do not need; see volume:snapshots.";
-        }
-        return "Check the nodes and their free disk space, and then run volume:snapshot "
+        String fix = "Check the nodes and their free disk space, and then run volume:snapshot "
                 + volume.source().namespace() + ".";
+        return cluster.nodes().stream()
+                .filter(node -> isBlockedByRecovered(node.host()))
+                .findFirst()
+                .map(node -> fix + " " + node.hostName() + " is full, and its recovered snapshots never expire.")
+                .orElse(fix);
+    }
+
+    private boolean isBlockedByRecovered(HostId host) {
+        return cluster.copies().isFull(host)
+                && !cluster.copies().problem(host).isEmpty()
+                && cluster.snapshots().assignedTo(host).stream().anyMatch(Snapshot::isRecovered);
     }
 
     private String howToRecover() {

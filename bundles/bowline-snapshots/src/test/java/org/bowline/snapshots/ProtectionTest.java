@@ -155,6 +155,9 @@ class ProtectionTest {
         assertThat(problem().fix()).doesNotContain("recovered");
 
         cluster.full.add(B);
-        assertThat(problem().fix()).contains("recovered");
+        assertThat(problem().fix()).doesNotContain("recovered");
+
+        cluster.failing.add(B);
+        assertThat(problem().fix()).contains("recovered", "edge-b");
     }
 }

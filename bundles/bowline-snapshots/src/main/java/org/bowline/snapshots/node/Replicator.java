@@ -72,7 +72,7 @@ public final class Replicator implements ProtocolHandler {
     /** What decides whether this host has all of its copies. It is cheap to compare. */
     private record Holdings(SnapshotIndex index, Optional<Long> lostChunks) {}
 
-    /** @param expected whether the snapshot was recovered, so that its copy may never have been complete */
+    /** @param expected whether the snapshot is a recovered one of which no host has a complete copy */
     private record Failure(Backoff backoff, String reason, boolean expected) {}
 
     private final Group group;
@@ -232,7 +232,8 @@ public final class Replicator implements ProtocolHandler {
         Backoff backoff =
                 last == null ? new Backoff(System::nanoTime, Duration.ofSeconds(1), MAX_RETRY_DELAY) : last.backoff();
         backoff.recordFailure();
-        failures.put(assigned(snapshot), new Failure(backoff, reason, snapshot.isRecovered()));
+        boolean expected = snapshot.isRecovered() && !catalog.copies().isAvailable(snapshot);
+        failures.put(assigned(snapshot), new Failure(backoff, reason, expected));
         reporting.wake();
         if (last == null && !closed) {
             LOG.warn(
