@@ -1,6 +1,8 @@
 package org.bowline.itests.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ public final class ControllerBenchmark {
     private static final int APPLICATIONS = 100;
     private static final int PODS = 10; // for each application
     private static final int FAILURES = 9;
-    private static final int SETTLE_SECONDS = 45; // for the JIT compiler and the first snapshots
+    private static final int SETTLE_SECONDS = 90; // for the JIT compiler and the first snapshots
     private static final int IDLE_SECONDS = 60;
     private static final Pattern LISTS =
             Pattern.compile("(?m)^apiserver_request_total\\{.*,resource=\"(\\w+)\".*verb=\"LIST\".*} (\\d+)$");
@@ -55,7 +57,7 @@ public final class ControllerBenchmark {
             benchmark.measureFailures();
             // The first measurement can include the JIT compiler's work, which would flatter the ratio.
             benchmark.removeApplications();
-            double warm = benchmark.measureIdle("1 application again, with the released volumes");
+            double warm = benchmark.measureIdle("1 application again");
             System.out.printf(Locale.ROOT, "Idle CPU ratio: %.2f%n", large / Math.min(small, warm));
         }
     }
@@ -130,6 +132,19 @@ public final class ControllerBenchmark {
             arguments.add("app-" + i);
         }
         site.kubectl(arguments.toArray(String[]::new));
+        for (JsonNode volume : agent.rest().get("/kubernetes/volumes").path("items")) {
+            String claim = volume.path("claim").asText();
+            if (claim.startsWith("app-")) {
+                String path = "/kubernetes/volumes/" + volume.path("name").asText() + "?confirm=" + claim;
+                Site.await(
+                        "the volume of " + claim + " is erased",
+                        Site.TIMEOUT,
+                        () -> agent.rest()
+                                        .send("DELETE", path, BodyPublishers.noBody())
+                                        .status()
+                                == 204);
+            }
+        }
     }
 
     /** The times include kubectl's start and its request, so they are upper bounds. */
