@@ -36,10 +36,8 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     private static final long HEAP_TOLERANCE = 6 << 10; // KB: used tokens, caches, classes
 
-    private static final Pattern USED = Pattern.compile("used (\\d+)K");
-
-    /** Matches the young and old generations of the SerialGC heap. */
-    private static final Pattern GENERATION = Pattern.compile("(?m)^ *(def new|tenured) generation.*$");
+    /** The last line of a class histogram: the number of live objects, and their size in bytes. */
+    private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
     /** Samples a running agent after forcing a garbage collection. */
     public static ProcessUsage of(Agent agent) throws IOException {
@@ -49,12 +47,11 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
     /** Samples a JVM after forcing a garbage collection. */
     public static ProcessUsage of(long pid) throws IOException {
         jcmd(pid, "GC.run");
-        Matcher generations = GENERATION.matcher(jcmd(pid, "GC.heap_info"));
-        long heap = 0;
-        while (generations.find()) {
-            Matcher used = USED.matcher(generations.group());
-            heap += used.find() ? Long.parseLong(used.group(1)) : 0;
+        Matcher total = TOTAL.matcher(jcmd(pid, "GC.class_histogram")); // collects and counts in one pause
+        if (!total.find()) {
+            throw new IOException("the class histogram of process " + pid + " has no total");
         }
+        long heap = Long.parseLong(total.group(1)) >> 10;
         return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
     }
 

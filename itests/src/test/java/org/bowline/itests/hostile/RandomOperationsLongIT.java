@@ -61,7 +61,11 @@ class RandomOperationsLongIT {
         site = new Site(TestAgents.home(), folder);
         for (String name : List.of("alpha", "beta", "gamma", "delta", "epsilon")) {
             ownDisk(Files.createDirectories(folder.resolve(name)));
-            site.start(TestAgents.agent(name)).awaitReady();
+            // Soft references hold about 12 MB after a start, so the heap would depend on the last power cut.
+            site.add(TestAgents.agent(name))
+                    .withJvmOption("-XX:SoftRefLRUPolicyMSPerMB=0")
+                    .start()
+                    .awaitReady();
         }
         leader = site.agents().get(0);
         followers.addAll(site.agents().subList(1, 5));
