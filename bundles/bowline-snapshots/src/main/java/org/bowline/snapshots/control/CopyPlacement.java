@@ -64,7 +64,9 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
         Set<HostId> hosts = new HashSet<>(snapshot.holders().keySet());
         List<HostId> complete = cluster.copies().of(snapshot);
         boolean holderLeaves = !hosts.stream().allMatch(cluster::isStaying);
-        if (!complete.isEmpty() && (newest || holderLeaves)) {
+        // No later snapshot follows a volume's last one, which may have been taken while the other nodes were down.
+        boolean needsFirstCopy = snapshot.trigger() == Trigger.RELEASED && !snapshot.copied();
+        if (!complete.isEmpty() && (newest || holderLeaves || needsFirstCopy)) {
             hosts.addAll(additionalHolders(snapshot));
         }
         if (complete.stream().anyMatch(cluster::isStaying)) {

@@ -104,6 +104,13 @@ class CopyPlacementTest {
     }
 
     @Test
+    void theLastStateOfAVolumeIsCopiedOnceOtherNodesReturn() {
+        Snapshot last = cluster.add(cluster.addVolume("shop/data", B, VolumeIndex.Use.REPLACED), RELEASED, 5, B);
+
+        assertThat(place().get(last)).hasSize(3);
+    }
+
+    @Test
     void aLeavingNodeHandsOverAllOfItsCopies() {
         cluster.add(SCHEDULED, 16, A, B, C);
         cluster.add(SCHEDULED, 1, A, B, C);
