@@ -165,7 +165,7 @@ public final class HostTable {
                         "The host follows another leader (generation " + reportedGroup.generation()
                                 + "; this host is in generation " + view.generation() + ")",
                         reportedGroup.generation() < view.generation()
-                                ? "Wait a minute. The host should switch automatically; if not, check its leader."
+                                ? "Wait a minute. If the host does not switch, run link:follow on its leader."
                                 : "Another host has taken over. Check the affected host's Linked Edge Hosts page."));
     }
 }

@@ -60,7 +60,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         if (spec.controlPlane().size() > 1) {
             plan.change(
                     "",
-                    "The other control-plane nodes set their etcd data aside and join again, now or when they return");
+                    "The other control-plane nodes set their etcd data aside and join again, now or when they return. If one keeps its old leader, run link:follow on it");
         }
         plan.stays("The data in volumes");
         if (anotherIsRunning) {
@@ -78,7 +78,10 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 return Optional.of(new Reason(REFUSED, name + " has no etcd data"));
             }
             if (!hosts.quorumLost()) {
-                return Optional.of(new Reason(REFUSED, "etcd has not lost its quorum"));
+                return Optional.of(
+                        new Reason(
+                                REFUSED,
+                                "etcd is not known to have lost its quorum. If this node has just started, try again in a minute"));
             }
         } else if (!seed.snapshots().contains(snapshot)) {
             return Optional.of(new Reason(Refusal.NOT_FOUND, name + " has no snapshot named " + snapshot));
