@@ -240,7 +240,7 @@ public final class OperationSteps implements StepAction<Task> {
                     String failure = "The release was deleted, but the volume " + volume.claimName()
                             + " was not erased: " + e.detail();
                     if (isTransient(e)) {
-                        throw new RefusedException(e.refusal(), failure, e);
+                        throw new IOException(failure, e);
                     }
                     return Outcome.failed(failure);
                 }

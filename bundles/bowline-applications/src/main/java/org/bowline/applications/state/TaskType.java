@@ -1,10 +1,7 @@
 package org.bowline.applications.state;
 
-import java.io.IOException;
 import java.time.Duration;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
-import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.applications.helm.Helm;
@@ -74,11 +71,6 @@ record TaskType(Audit audit) implements OperationType<Task> {
     @Override
     public RefusalType failed() {
         return ApplicationRefusals.FAILED;
-    }
-
-    @Override
-    public boolean isWaiting(IOException error) {
-        return error instanceof RefusedException refused && refused.reason().is(Refusal.STARTING);
     }
 
     @Override

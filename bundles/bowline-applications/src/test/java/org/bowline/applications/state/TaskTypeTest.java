@@ -8,8 +8,6 @@ import static org.bowline.applications.Fixtures.request;
 import java.time.Duration;
 import java.util.List;
 import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
-import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.model.Action;
 import org.bowline.base.operation.Run;
@@ -55,16 +53,6 @@ class TaskTypeTest {
         for (Phase phase : List.of(Phase.SNAPSHOT, Phase.RESTORE, Phase.REVERT)) {
             assertThat(step(new Task(SHOP, withData, phase)).deadline()).isGreaterThanOrEqualTo(day);
         }
-    }
-
-    @Test
-    void waitingForAModuleUsesNoAttempts() {
-        TaskType type = new TaskType(new MemoryAudit(HOST));
-
-        assertThat(type.isWaiting(new RefusedException(Refusal.STARTING, "The module is not running")))
-                .isTrue();
-        assertThat(type.isWaiting(new RefusedException(Refusal.INTERNAL, "The module has failed")))
-                .isFalse();
     }
 
     private static Step<Task> step(Phase phase) {
