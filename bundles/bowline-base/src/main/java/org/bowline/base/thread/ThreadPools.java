@@ -16,6 +16,13 @@ public final class ThreadPools {
 
     /** Returns a bounded pool with an unbounded queue. Tasks that are submitted after shutdown are discarded. */
     public static ThreadPoolExecutor queued(String name, int maxThreads) {
+        ThreadPoolExecutor pool = awaited(name, maxThreads);
+        pool.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        return pool;
+    }
+
+    /** Like {@link #queued}, but rejects tasks after shutdown, because their callers wait for the results. */
+    public static ThreadPoolExecutor awaited(String name, int maxThreads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 maxThreads,
                 maxThreads,
@@ -24,7 +31,6 @@ public final class ThreadPools {
                 new LinkedBlockingQueue<>(),
                 new NamedThreads(name));
         pool.allowCoreThreadTimeOut(true);
-        pool.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         return pool;
     }
 

@@ -1,5 +1,6 @@
 package org.bowline.content.store;
 
+import org.bowline.base.thread.ThreadPools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -79,9 +80,9 @@ public final class DiskContentStore implements ContentStore {
     private final Set<ChunkBatch> batches = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean sweepScheduled = new AtomicBoolean();
     private final ExecutorService forcing =
-            Executors.newFixedThreadPool(FORCE_THREADS, new NamedThreads("bowline-content-force"));
+            ThreadPools.awaited("bowline-content-force", FORCE_THREADS);
     private final ExecutorService sweeping =
-            Executors.newSingleThreadExecutor(new NamedThreads("bowline-content-sweep"));
+            ThreadPools.awaited("bowline-content-sweep", 1);
 
     /** Opens the store. After a crash, this verifies the packs that were being written. */
     @Activate

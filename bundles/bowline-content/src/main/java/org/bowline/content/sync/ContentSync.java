@@ -1,5 +1,6 @@
 package org.bowline.content.sync;
 
+import org.bowline.base.thread.ThreadPools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class ContentSync {
     private final ChangeListeners listeners = new ChangeListeners();
     private final ChangeListeners itemListeners = new ChangeListeners();
     private final ReconcileLoop loop = new ReconcileLoop("bowline-content-sync", this::round);
-    private final ExecutorService threads = Executors.newCachedThreadPool(new NamedThreads("bowline-content-fetch"));
+    private final ExecutorService threads = ThreadPools.direct("bowline-content-fetch", Integer.MAX_VALUE);
     private List<Subscription> watches = List.of();
 
     private volatile boolean changed = true; // since the listeners were last called
